@@ -28,9 +28,9 @@ public final class Build implements AutoCloseable {
     private final Codebase code;
     private final StandardProgram program;
 
-    /// How one test went.
+    /// The result of one test.
     ///
-    /// @param result with the beginnings of its texts
+    /// @param result with long input and output truncated
     /// @param crashedAt the line at which the program crashed, if it did
     public record Tested(CaseResult result, Optional<CompilerMessage> crashedAt) {
         public boolean passed() {
@@ -44,7 +44,7 @@ public final class Build implements AutoCloseable {
         this.program = program;
     }
 
-    /// @throws IOException if the workshop failed, or the language isn't installed
+    /// @throws IOException if the program runner failed, or the language isn't installed
     public static Compilation<Build> of(Workplace place, Codebase code) throws IOException, InterruptedException {
         if (code.sources().isEmpty()) {
             return Compilation.Rejected.because(

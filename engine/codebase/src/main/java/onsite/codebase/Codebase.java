@@ -8,9 +8,9 @@ import onsite.catalog.file.Folder;
 import onsite.catalog.file.UnreadableException;
 import onsite.exercise.Language;
 
-/// A program of several files.
+/// A multi-file program.
 ///
-/// @param files text by name; only those in its language are compiled
+/// @param files contents by file name; only files in its language are compiled
 public record Codebase(Language language, SortedMap<String, String> files) {
 
     public Codebase {
@@ -28,7 +28,7 @@ public record Codebase(Language language, SortedMap<String, String> files) {
         return new Codebase(language, files);
     }
 
-    /// The files in its language.
+    /// Returns only the source files, chosen by the language's file extension.
     public SortedMap<String, String> sources() {
         var sources = new TreeMap<>(files);
         sources.keySet().removeIf(name -> !name.endsWith("." + language.extension()));
@@ -37,7 +37,7 @@ public record Codebase(Language language, SortedMap<String, String> files) {
 
     /// Applies the edits in order.
     ///
-    /// @throws IllegalArgumentException if one doesn't fit; the message says why
+    /// @throws IllegalArgumentException if one doesn't apply; the message says why
     public Codebase with(List<Edit> edits) {
         var changed = new TreeMap<>(files);
         for (Edit edit : edits) {

@@ -10,9 +10,9 @@ import onsite.exercise.Verdict;
 import onsite.workshop.run.Allowance;
 import onsite.workshop.run.StandardRun;
 
-/// Why a run didn't end well.
+/// An abnormal end of a run: an exception, a nonzero exit status or an exceeded limit.
 ///
-/// @param message a sentence
+/// @param message a sentence for the candidate
 /// @param place the line of the program at which it crashed, if its stack trace names one
 public record Crash(Verdict verdict, String message, Optional<CompilerMessage> place) {
     private static final int REASON_CHARACTERS_MAX = 200;
@@ -22,7 +22,7 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
     private static final List<String> OUT_OF_MEMORY =
             List.of("java.lang.OutOfMemoryError", "MemoryError", "runtime: out of memory");
 
-    /// Empty if the run ended well.
+    /// Returns empty if the run completed normally.
     public static Optional<Crash> of(StandardRun run, Allowance allowance, Codebase code) {
         return switch (run.ending()) {
             case COMPLETE -> Optional.empty();
@@ -62,7 +62,7 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
         List<MatchResult> frames = FRAME.matcher(trace)
                 .results()
                 .filter(frame -> code.files().containsKey(frame.group(1)))
-                // Java names a module before its own classes, which may have our names.
+                // Skip JDK frames, whose file names may match the program's.
                 .filter(frame -> !lineAt(trace, frame.start()).contains("java.base/"))
                 .toList();
         // Python prints the innermost frame and the exception last.

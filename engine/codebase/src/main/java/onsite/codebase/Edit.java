@@ -6,10 +6,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Replaces whole lines of a file. It finds them by their text, whatever their spacing, so it still
-/// fits after a formatter has wrapped them.
+/// A search-and-replace patch of whole lines. Matching ignores whitespace, so it still applies after a formatter has
+/// wrapped the lines.
 ///
-/// @param before the lines to replace; if blank, `after` goes to the end of the file
+/// @param before the lines to replace; if blank, `after` is appended to the file
 /// @param after lines that each end with a line feed
 public record Edit(String file, String before, String after) {
 
@@ -39,7 +39,7 @@ public record Edit(String file, String before, String after) {
                 file, line.startsWith("+") ? before : before + text, line.startsWith("-") ? after : after + text);
     }
 
-    /// @throws IllegalArgumentException unless the text has the lines exactly once
+    /// @throws IllegalArgumentException unless `before` occurs exactly once in the text
     public String applyTo(String text) {
         if (before.isBlank()) {
             return text + after;
@@ -48,9 +48,9 @@ public record Edit(String file, String before, String after) {
         return text.substring(0, place.start()) + after + text.substring(place.end());
     }
 
-    /// The same edit, with the lines as the text has them, and the new ones indented like them.
+    /// Returns this edit with `before` formatted as in the text, and `after` indented to match.
     ///
-    /// @throws IllegalArgumentException unless the text has the lines exactly once
+    /// @throws IllegalArgumentException unless `before` occurs exactly once in the text
     public Edit fittedTo(String text) {
         if (before.isBlank()) {
             return this;

@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// What a program reads from standard input, and what it should print.
+/// A test case: standard input, and the expected standard output.
 ///
-/// Both may use a shorthand for what's hard to type: `{{500*ab}}` is `ab` 500 times, and
-/// `{{U+0009}}` is the character with that code.
+/// Both may use a shorthand for text that's hard to type: `{{500*ab}}` is `ab` 500 times, and `{{U+0009}}` is the
+/// character with that code.
 ///
-/// @param expected empty if people only want to see the output
+/// @param expected empty if the candidate only wants to see the output
 public record TextTest(String name, String input, Optional<String> expected) {
     private static final int CHARACTERS_MAX = 16_000_000;
     private static final Pattern NAME = Pattern.compile("(?m)^===(?: (.*))?$\\n?");
@@ -21,8 +21,8 @@ public record TextTest(String name, String input, Optional<String> expected) {
     private static final Pattern SHORTHAND =
             Pattern.compile("\\{\\{(?:(\\d{1,18})\\*([^{}\\n]+)|U\\+(\\p{XDigit}{4,5}))}}");
 
-    /// Reads a file of tests. Each starts with `=== NAME`, and has `--- expected` between its input
-    /// and its output. What's above the first test is a comment.
+    /// Parses a test file. Each test starts with `=== NAME`, and has `--- expected` between its input and its output.
+    /// Text above the first test is ignored.
     public static List<TextTest> parse(String file) {
         String text = file.replace("\r\n", "\n");
         var names = NAME.matcher(text).results().toList();
@@ -39,7 +39,7 @@ public record TextTest(String name, String input, Optional<String> expected) {
         return List.copyOf(tests);
     }
 
-    /// The input as the program gets it: without shorthand, and with one line feed at its end.
+    /// Returns the input with shorthand expanded and one trailing line feed.
     ///
     /// @throws IllegalArgumentException if it's too long
     String fed() {
@@ -50,15 +50,14 @@ public record TextTest(String name, String input, Optional<String> expected) {
         return end == 0 ? "" : expand(input.substring(0, end)) + "\n";
     }
 
-    /// The expected output in the form of [#comparable].
+    /// Returns the expected output, expanded and normalized by [#comparable].
     ///
     /// @throws IllegalArgumentException if it's too long
     Optional<String> wanted() {
         return expected.map(TextTest::expand).map(TextTest::comparable);
     }
 
-    /// Removes differences that nobody can see: spaces at the end of a line, blank lines at the
-    /// end, and how Unicode spells a letter.
+    /// Normalizes output for comparison: strips trailing spaces and trailing blank lines, and applies Unicode NFC.
     static String comparable(String output) {
         return Normalizer.normalize(output, Normalizer.Form.NFC)
                 .lines()

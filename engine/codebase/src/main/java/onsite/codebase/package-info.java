@@ -1,11 +1,10 @@
-/// Exercises in a program of several files that somebody else wrote.
+/// Shared code for exercises set in an existing multi-file program.
 ///
-/// A [Codebase] is such a program, and an [Edit] a change to it. A [Build] compiles it in the
-/// workshop, and runs [TextTest]s on it: text goes in, and text has to come out. [Crash] says why a
-/// run has no output to compare.
+/// A [Codebase] is such a program, and an [Edit] is a patch to it. A [Build] compiles it with the program runner and
+/// runs [TextTest]s, which feed standard input and compare standard output. [Crash] explains an abnormal exit.
 ///
-/// This package knows no kind of exercise. `onsite.codebase.squash` has the bug squashes, and
-/// `onsite.codebase.assisted` the assisted rounds.
+/// This package is independent of exercise types. Bug squashes are in `onsite.codebase.squash`, and AI-assisted rounds
+/// in `onsite.codebase.assisted`.
 @NullMarked
 package onsite.codebase;
 

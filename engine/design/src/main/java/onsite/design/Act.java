@@ -6,40 +6,39 @@ import java.util.List;
 import java.util.Map;
 import onsite.exercise.Identified;
 
-/// Something the candidate did in an interview. An interview is the list of its acts.
+/// One candidate action. An interview is stored as a list of these events.
 ///
-/// @param fields what belongs to the kind, as [Interviewing] reads it
+/// @param fields the payload, as documented on each kind and read by [Interviewing]
 public record Act(Kind kind, Map<String, String> fields, Instant at) {
     public static final String KIND = "do";
 
     public enum Kind implements Identified {
-        /// `level`, `numbers`, `round`, `seed`; `groundwork` if the interviewer insists on
-        /// calculations; `walkthrough`, the ids of its questions; `drawing` and `dive` if it's
-        /// about fixing an earlier design.
+        /// Starts the interview. Fields: `level`, `numbers`, `round`, `seed`; `groundwork` if calculations are
+        /// required; `walkthrough`, the ids of its questions; `drawing` and `dive` when fixing an earlier design.
         BEGIN,
-        /// `text`, and what it means: `facts` or `reply`. Or what it may mean: `maybe`.
+        /// A chat message. Fields: `text`, and its match: `facts` or `reply`, or `maybe` if the match is uncertain.
         SAY,
-        /// `id`, `text`.
+        /// An estimate. Fields: `id`, `text`.
         ESTIMATE,
-        /// `text`.
+        /// A new version of the design. Field: `text`.
         DRAW,
-        /// `api`, `data`.
+        /// Notes on the API and the data model. Fields: `api`, `data`.
         NOTE,
-        /// `step`.
+        /// Moves to another phase. Field: `step`.
         GO,
-        /// `id` of a question of the [Walkthrough], `text`, and `right` if it is.
+        /// Answers a [Walkthrough] question. Fields: its `id`, `text`, and `right` if the answer is correct.
         CHOOSE,
-        /// `dive`, `outcome`, `unmet`, and a field for each prediction.
+        /// A simulation run. Fields: `dive`, `outcome`, `unmet`, and one for each prediction.
         RUN,
-        /// Only in old interviews: the [#SAY] before it answered a question without a run.
+        /// Legacy: the preceding [#SAY] answered a question that has no simulation.
         ANSWER,
-        /// The next question of the deep dive.
+        /// Moves to the next deep-dive question.
         NEXT,
-        /// Each outcome of [Interviewing#measure], under its key.
+        /// The final measurements: each outcome of [Interviewing#measure], under its key.
         MEASURE,
-        /// `points`, for lists.
+        /// Ends the interview. Field: `points`, for list pages.
         END,
-        /// `guess`: the grade that the candidate expects.
+        /// A self-assessment. Field: `guess`, the grade that the candidate expects.
         GUESS
     }
 
@@ -51,7 +50,7 @@ public record Act(Kind kind, Map<String, String> fields, Instant at) {
         return fields.getOrDefault(field, "");
     }
 
-    /// The words of a field.
+    /// Splits a field at spaces.
     List<String> words(String field) {
         var words = new ArrayList<>(List.of(get(field).split(" ")));
         words.removeIf(String::isEmpty);

@@ -11,23 +11,23 @@ import java.util.regex.Pattern;
 
 /// One step of an estimate: a line such as `feeds = 20M people × 10/day = 200M/day`.
 ///
-/// @param result empty if it can't be calculated, or doesn't follow from its own line
-/// @param trouble what to write instead; empty if there is a result
+/// @param result empty if the line can't be evaluated, or its sides disagree
+/// @param trouble the error message; empty if there is a result
 public record Calculation(String text, Optional<Quantity> result, String trouble) {
     private static final int LINES_MAX = 40;
     private static final Pattern EQUALS = Pattern.compile("=>|->|→|~=|=|(?<=[\\w)] ?)≈");
     private static final Pattern LABEL = Pattern.compile("^\\p{L}[^=:]*:");
     static final Pattern COMMENT = Pattern.compile("(#|//).*|\\([^()\\d+*×/÷]*\\)");
 
-    /// Where a result carries over into the next calculation: `= 300M / 86,400`.
+    /// Matches an operator that continues from the previous result: `= 300M / 86,400`.
     private static final Pattern GOES_ON = Pattern.compile("[*×·÷+]|\\s[x-]\\s|/\\s*[\\d(]");
 
-    /// People round: 6,944 is 7,000, and 3,472 is 3,000.
+    /// Tolerance factor for rounding: 6,944 may be written as 7,000, and 3,472 as 3,000.
     private static final double ROUNDING = 1.3;
 
-    /// Calculates one line after the other. Lines can use the names of earlier ones.
+    /// Evaluates the text line by line. A line can refer to earlier ones by name.
     ///
-    /// @param names of earlier estimates
+    /// @param names the results of earlier estimates
     public static List<Calculation> steps(String text, Map<String, Quantity> names) {
         var known = new LinkedHashMap<>(names);
         var steps = new ArrayList<Calculation>();
@@ -44,7 +44,7 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
         return steps;
     }
 
-    /// @param known gets the name of the line, if it has one
+    /// @param known named results; this line's is added if it has a name
     private static Quantity calculate(String line, Map<String, Quantity> known) {
         String named = LABEL.matcher(line).lookingAt() ? line.replaceFirst(":", "=") : line;
         List<String> sides = new ArrayList<>(List.of(EQUALS.split(named, -1)));
@@ -57,7 +57,7 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
         Quantity result = Calculator.calculate(sides.isEmpty() ? "" : sides.getFirst(), known);
         for (int i = 1; i < sides.size(); i++) {
             String side = sides.get(i);
-            // After an equals sign, 500B are bytes only if the other side is a size.
+            // After an equals sign, 500B means bytes only if the other side is a size.
             boolean isSize = result.bytes() == 1 && side.matches("[\\d.,]+B");
             Quantity next = Calculator.calculate(isSize ? side.replace("B", " B") : side, known);
             if (!follows(result, next) && !goesOn(result, side, known)) {
@@ -71,7 +71,7 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
         return result;
     }
 
-    /// A name alone is a name, even if it has a value already.
+    /// Whether this side is an expression. A bare name is an assignment target, even if it's already defined.
     private static boolean isCalculation(String side, Map<String, Quantity> known) {
         try {
             Calculator.calculate(side, known);
@@ -90,7 +90,7 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
         }
     }
 
-    /// People leave units out on one side, so `300M ÷ 86,400` may be `3,472/s`.
+    /// Whether two sides are roughly equal. One may omit its units, so `300M ÷ 86,400` may equal `3,472/s`.
     private static boolean follows(Quantity left, Quantity right) {
         if (left.isLike(right)) {
             return isNear(left.standard(), right.standard());

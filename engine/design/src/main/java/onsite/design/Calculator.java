@@ -6,11 +6,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Calculates what people write in an estimate, units included: `20M people × 0.2 posts/person/day
-/// ÷ 86,400 s/day`.
+/// Evaluates back-of-the-envelope expressions with units: `20M people × 0.2 posts/person/day ÷ 86,400 s/day`.
 ///
-/// Any word that isn't a unit counts something, so it doesn't change the number. Names of earlier
-/// results stand for them.
+/// Words that aren't units are labels, and don't change the number. Names of earlier results act as variables.
 public final class Calculator {
     private static final int LENGTH_MAX = 300;
     private static final int DEPTH_MAX = 20;
@@ -56,7 +54,7 @@ public final class Calculator {
         this.names = names;
     }
 
-    /// @param names of earlier results, in lower case
+    /// @param names earlier results, by lowercase name
     /// @throws IllegalArgumentException with a sentence that says what to write instead
     public static Quantity calculate(String text, Map<String, Quantity> names) {
         if (text.length() > LENGTH_MAX) {
@@ -73,7 +71,7 @@ public final class Calculator {
         return result;
     }
 
-    /// Without words for "roughly", and with `^` for every power.
+    /// Strips words such as "roughly", and rewrites every power with `^`.
     private static String plain(String text) {
         return Pattern.compile("[" + SUPERSCRIPTS + "]+")
                 .matcher(ROUGHLY.matcher(text).replaceAll("").replace("**", "^"))
@@ -147,7 +145,7 @@ public final class Calculator {
         Matcher number = NUMBER.matcher(text).region(at, text.length());
         if (number.lookingAt()) {
             at = number.end();
-            // 1B people are a billion, but 200 × 8B are bytes.
+            // "1B people" means a billion, but in "200 × 8B" the B means bytes.
             if ("B".equals(number.group(3)) && !isFirst && !isWord()) {
                 at = number.end() - 1;
                 return Quantity.of(Double.parseDouble(digits(number))).times(unit());
@@ -182,12 +180,12 @@ public final class Calculator {
         return word.lookingAt() && !word.group().matches("per|each|[xX]\\d*");
     }
 
-    /// The units behind a number, such as `posts/person/day`; 1 if there are none.
+    /// Parses the units after a number, such as `posts/person/day`; returns 1 if there are none.
     private Quantity unit() {
         if (isNext("%")) {
             return Quantity.of(0.01);
         }
-        // The x of "× 2x peak" multiplies nothing.
+        // The x in "× 2x peak" isn't an operator.
         if (at > 0
                 && Character.isDigit(text.charAt(at - 1))
                 && TIMES.matcher(text).region(at, text.length()).lookingAt()) {

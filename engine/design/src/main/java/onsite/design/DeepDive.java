@@ -6,15 +6,15 @@ import java.util.Set;
 import onsite.exercise.Identified;
 import onsite.exercise.interview.Level;
 
-/// A question about what a design should fear. The candidate predicts the effect, then runs it.
+/// A question about a failure or load scenario. The candidate predicts the effect, then simulates it.
 ///
-/// @param when what happened, to follow "when": `the cache died`
+/// @param when a clause to follow "when": `the cache died`
 /// @param after only ask this if the design failed another deep dive
-/// @param event what happens in the run; empty if there's nothing to run
-/// @param replies what the interviewer says to the easy ways out
-/// @param missed what the interviewer asks if the design failed
-/// @param headline of the debrief if the design failed, such as `No plan for a dead cache.`
-/// @param strong what a strong candidate says
+/// @param event the event to inject; empty if there's nothing to simulate
+/// @param replies the interviewer's replies to hand-waving answers
+/// @param missed the follow-up question if the design failed
+/// @param headline the debrief's headline if the design failed, such as `No plan for a dead cache.`
+/// @param strong a model answer
 public record DeepDive(
         String id,
         Set<Level> levels,
@@ -31,8 +31,8 @@ public record DeepDive(
     /// @param failed the id of another deep dive
     public record After(String failed) {}
 
-    /// @param says ignored: words earn nothing
-    /// @param within how close a prediction has to be: `2x` or `10 points`
+    /// @param says ignored: free text earns no points
+    /// @param within the tolerance: `2x` or `10 points`
     public record Prediction(
             Measure measure,
             Optional<String> ask,
@@ -57,7 +57,7 @@ public record DeepDive(
             this.noun = noun;
         }
 
-        /// What comes before its value in a sentence.
+        /// The phrase that precedes the value in a sentence, such as "an error rate of".
         String noun() {
             return noun;
         }
@@ -67,19 +67,19 @@ public record DeepDive(
         }
     }
 
-    /// [Fault] applies it to a design.
+    /// An event to inject into the simulation. [Fault] applies it to a design.
     ///
-    /// @param at ignored: runs are as short as they can be
-    /// @param component of the reference design; the same kind of component is meant in others
-    /// @param also other kinds of cache that are emptied, such as `memory`
-    /// @param share of the reads that a hot key gets; half if empty
-    /// @param add a formula for additional requests
-    /// @param of their kind
-    /// @param unless the component of the reference design that makes them unnecessary, because
-    ///   reads merge it in. In other designs, that's any second source of reads
-    /// @param start the share of the peak load until the event; all of it if empty
-    /// @param load how much traffic grows, such as `10x`
-    /// @param retries how often clients try again
+    /// @param at ignored: runs are as short as possible
+    /// @param component a component of the reference design; other designs are matched by its kind
+    /// @param also other kinds of cache to flush, such as `memory`
+    /// @param share the fraction of reads that go to a hot key; half if empty
+    /// @param add a formula for the size of a burst of requests
+    /// @param of the request type of that burst
+    /// @param unless the component of the reference design that avoids the burst by merging at read time. In other
+    ///     designs, any second source of reads does
+    /// @param start the fraction of the peak load before the event; all of it if empty
+    /// @param load the traffic growth, such as `10x`
+    /// @param retries the number of client retries
     public record Event(
             Optional<String> at,
             Optional<String> component,
@@ -93,12 +93,11 @@ public record DeepDive(
             Optional<String> load,
             Optional<Integer> retries) {}
 
-    /// What changes about a component.
+    /// The change that an event makes to a component.
     ///
-    /// @param hits 0 if it's emptied
+    /// @param hits 0 to flush the cache
     /// @param servers 0 if it hangs, 1 if one of its servers has a hot key
-    /// @param errors the share of its keys that a cache loses. With `hits`, caches that have
-    ///   nothing behind them fail
+    /// @param errors the fraction of its keys that a cache loses. With `hits`, caches without a backing store fail
     public record Setting(Optional<Double> hits, Optional<Integer> servers, Optional<Double> errors) {}
 
     public record Reply(List<String> to, String say) {
@@ -118,9 +117,9 @@ public record DeepDive(
         return predicts(Measure.BOTTLENECK);
     }
 
-    /// What becomes of a dead cache in a design that has none.
+    /// Rewords the dead-cache question for a design without a cache.
     ///
-    /// @param part the name of its [StandIn]
+    /// @param part the name of the component that fails instead; see [StandIn]
     DeepDive withoutCache(String part) {
         return new DeepDive(
                 id,
@@ -136,7 +135,7 @@ public record DeepDive(
                 "Without a cache, %s has to handle every request with one fewer machine.".formatted(part));
     }
 
-    /// Whether it asks for this.
+    /// Whether the candidate must predict this metric.
     public boolean predicts(Measure measure) {
         return predict.stream().anyMatch(each -> each.measure() == measure);
     }

@@ -8,18 +8,18 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.simulation.design.Architecture;
 
-/// What an interviewer prepared for one system design question.
+/// One system design question, with everything the interviewer needs to run it.
 ///
-/// Texts contain names in braces, such as `{people}`, which [Scale#fill] replaces.
+/// Texts contain placeholders, such as `{people}`, which [Scale#fill] replaces.
 ///
 /// @param opening the interviewer's first words
 /// @param system the running system to break afterward
-/// @param varies the values of the scale that are new in each interview
-/// @param requests what the design gets; the first kind is the one that reads most
+/// @param varies the scale parameters that are randomized for each interview
+/// @param requests the request types; the first is the main read
 /// @param counted the ids of the estimates that earn a point each
-/// @param api what a good API has, for the debrief
-/// @param data what a good data model has
-/// @param tradeOffs what a strong candidate says in the end
+/// @param api the elements of a good API, for the debrief
+/// @param data the elements of a good data model
+/// @param tradeOffs a model answer for the wrap-up
 public record DesignInterview(
         Slug slug,
         String title,
@@ -43,7 +43,7 @@ public record DesignInterview(
         Sample reference,
         List<Sample> flawed) {
 
-    /// An architecture that comes with the interview.
+    /// A sample architecture: the reference design or a flawed one.
     ///
     /// @param fails the deep dive that it doesn't survive; empty for the reference
     public record Sample(String text, Architecture architecture, Optional<String> fails) {}
@@ -67,7 +67,7 @@ public record DesignInterview(
         return Optional.ofNullable(scale.get(level)).orElseThrow();
     }
 
-    /// What the interviewer of a level knows.
+    /// Returns the facts that the interviewer can reveal at this level.
     public List<Fact> facts(Level level) {
         return facts.stream().filter(fact -> fact.levels().contains(level)).toList();
     }
@@ -90,7 +90,7 @@ public record DesignInterview(
                 .toList();
     }
 
-    /// Whether an estimate earns a point. The others are steps on the way.
+    /// Whether an estimate earns a point. The others are intermediate steps.
     public boolean counts(Estimate estimate) {
         return counted.contains(estimate.id());
     }
@@ -99,7 +99,7 @@ public record DesignInterview(
         return requests.stream().flatMap(each -> each.needs().stream()).toList();
     }
 
-    /// Requests per second at peak, by their kind.
+    /// Peak requests per second, by request type.
     public Map<String, Double> rates(Scale numbers) {
         var rates = new LinkedHashMap<String, Double>();
         requests.forEach(each -> rates.put(each.id(), value(each.rate(), numbers)));
@@ -111,7 +111,7 @@ public record DesignInterview(
         return rates(numbers).values().stream().mapToDouble(rate -> rate).sum();
     }
 
-    /// @param formula of the scale's values and the estimates
+    /// Evaluates a formula over the scale parameters and the estimates.
     double value(String formula, Scale numbers) {
         Map<String, Quantity> names = numbers.names();
         estimates.forEach(each -> names.put(each.id(), each.calculated(each.formula(), names)));

@@ -25,15 +25,15 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 import onsite.simulation.design.ArchitectureFile;
 
-/// The design interviews of a content folder, and what is wrong with the others.
+/// The design interviews loaded from a content folder, with diagnostics for the invalid ones.
 ///
-/// @param interviews those without a mistake
+/// @param interviews the valid ones
 public record DesignInterviews(SortedMap<Slug, DesignInterview> interviews, List<Diagnostic> diagnostics) {
     private static final String DESIGNS = "designs";
     private static final String FILE = "interview.yaml";
     private static final String WALKTHROUGH = "walkthrough.yaml";
 
-    /// What requests need if the file doesn't say.
+    /// The default requirement, for files that list no request types.
     private static final Need STORED = new Need(
             "A request finds its data",
             List.of("service", "database or storage"),
@@ -49,7 +49,9 @@ public record DesignInterviews(SortedMap<Slug, DesignInterview> interviews, List
         diagnostics = diagnostics.stream().sorted().toList();
     }
 
-    /// @param rubric ignored, like a level's `reference`, so that older files can be read
+    /// The contents of `interview.yaml`.
+    ///
+    /// @param rubric ignored, like a level's `reference`, so that older files still load
     private record Whole(
             String title,
             String problem,
@@ -191,7 +193,7 @@ public record DesignInterviews(SortedMap<Slug, DesignInterview> interviews, List
         }
     }
 
-    /// Every name in a formula has to be known where it's used.
+    /// Checks that each formula uses only names defined before it, and that exactly one estimate is the load.
     private static void check(Whole whole, Lines at) {
         scales(whole.scale()).forEach((level, scale) -> {
             Map<String, Quantity> names = scale.names();

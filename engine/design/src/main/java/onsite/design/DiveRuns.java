@@ -10,16 +10,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 import onsite.design.Interviewing.DiveRun;
 
-/// The runs of each deep dive in one interview.
+/// The simulation runs of each deep dive in one interview.
 final class DiveRuns {
     private final Map<String, List<DiveRun>> runs = new HashMap<>();
     private final Set<String> tried = new HashSet<>();
     private final Map<String, DeepDive> firstAsked = new HashMap<>();
 
-    /// Runs of a design that lacked a part for them, until the candidate goes back to the drawing.
+    /// Runs that didn't count because a required component was missing. Cleared when the candidate returns to the
+    /// drawing.
     private final Map<String, DiveRun> untested = new HashMap<>();
 
-    /// @param asked the deep dive in the words that the candidate heard
+    /// @param asked the deep dive as it was worded for the candidate
     void add(DeepDive dive, DiveRun run, Supplier<DeepDive> asked) {
         String id = dive.id();
         tried.add(id);
@@ -36,17 +37,17 @@ final class DiveRuns {
         untested.clear();
     }
 
-    /// In the words that the candidate heard before its [#first] run.
+    /// Returns the deep dive as it was worded before its [#first] run.
     DeepDive firstAsked(DeepDive dive) {
         return firstAsked.getOrDefault(dive.id(), dive);
     }
 
-    /// Whether the candidate ran it, even if the design lacked a part for it.
+    /// Whether the candidate ran it, even if a required component was missing.
     boolean tried(DeepDive dive) {
         return tried.contains(dive.id());
     }
 
-    /// The first run that tested it. The candidate predicted it without knowing the outcome.
+    /// Returns the first valid run, which the candidate predicted without knowing the outcome.
     Optional<DiveRun> first(DeepDive dive) {
         return runs.getOrDefault(dive.id(), List.of()).stream().findFirst();
     }

@@ -19,15 +19,15 @@ import onsite.simulation.design.Kind;
 import onsite.simulation.design.Patience;
 import onsite.simulation.design.RequestKind;
 
-/// A candidate's design in the interviewer's world. They chose the parts, how many, and what calls
-/// what. The load, speeds, prices and cache hits are the same for everyone, whatever the text says.
+/// A candidate's design, normalized for simulation. The candidate chooses the components, machine counts and calls.
+/// Load, latencies, prices and cache hit rates are the same for everyone, whatever the YAML says.
 ///
-/// @param unmet what the design doesn't do
+/// @param unmet the requirements that the design misses
 public record Drawing(Architecture architecture, List<Need> unmet) {
-    /// When people give up. Otherwise, requests that hang wouldn't count as failed.
+    /// The client timeout. Without it, hanging requests wouldn't count as failed.
     static final double PATIENCE_SECONDS = 2;
 
-    /// For parts that never run out of servers.
+    /// An effectively unlimited server count.
     private static final int PLENTY = 1_000_000;
 
     private static final int PARTS_MAX = 40;
@@ -40,7 +40,7 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
         unmet = List.copyOf(unmet);
     }
 
-    /// @return empty if the text has a mistake
+    /// @return empty if the text is invalid
     public static Optional<Drawing> read(String text, DesignInterview interview, Scale scale, Mistakes mistakes) {
         Map<String, Double> rates = interview.rates(scale);
         Optional<Architecture> sketch = ArchitectureFile.sketch(text, List.copyOf(rates.keySet()), mistakes);
@@ -63,7 +63,7 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
         for (Component each : sketch.components().values()) {
             design = design.with(standard(each, sketch, interview.speeds()));
         }
-        // A second in-process cache has the same hot values as the first.
+        // A second in-process cache holds the same hot values as the first, so it gets no hits.
         for (String name : behind(design, Set.of(Kind.MEMORY))) {
             Component each = design.component(name);
             if (kind(each) == Kind.MEMORY && each.cache().isPresent()) {
@@ -91,7 +91,7 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
     private static Component standard(Component drawn, Architecture sketch, Speeds speeds) {
         Kind kind = kind(drawn, sketch);
         boolean isCache = Speeds.isCache(kind);
-        // A cache that calls something asks it for what it doesn't have.
+        // A cache's outgoing calls happen only on a miss.
         Component part = isCache && drawn.misses().isEmpty()
                 ? drawn.withSteps(List.of(), drawn.calls())
                 : isCache
@@ -119,12 +119,12 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
                 Optional.of(kind.dollars()));
     }
 
-    /// How many requests can wait for a part. It turns the others away.
+    /// Returns a component's queue capacity. Further requests are rejected.
     static int waiting(int servers) {
         return Math.max(WAITING_MIN, 10 * servers);
     }
 
-    /// The time of an index is for a whole query, however many shards it asks.
+    /// Caps retries, and calls an index only once: its latency covers the whole query, across all shards.
     private static Call standard(Call call, Architecture sketch) {
         Patience old = call.patience();
         return (kind(sketch.component(call.to())) == Kind.INDEX ? call.withTimes(1) : call)
@@ -139,7 +139,7 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
                         old.required()));
     }
 
-    /// Only a program has memory of its own. Anywhere else, it's a cache with machines.
+    /// Treats a cache as in-process only if all its callers are services. Otherwise, it needs machines of its own.
     private static Kind kind(Component drawn, Architecture sketch) {
         Kind kind = kind(drawn);
         boolean isFree = kind == Kind.CACHE && drawn.dollars().equals(Optional.of(0.0));
@@ -158,7 +158,7 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
         return component.kind().orElse(component.cache().isPresent() ? Kind.CACHE : Kind.SERVICE);
     }
 
-    /// The names of the components that requests reach after a miss in one of these kinds.
+    /// Returns the names of the components downstream of any component of these kinds.
     static Set<String> behind(Architecture design, Set<Kind> kinds) {
         Set<String> behind = new HashSet<>();
         for (Component each : Demand.of(design).callersFirst()) {
@@ -174,8 +174,8 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
         return architecture.cost().orElse(0.0);
     }
 
-    /// How the capacity of a run follows from the table of speeds. Empty if the bottleneck has
-    /// changed since then.
+    /// Explains how a run's capacity follows from the bottleneck's speed. Empty if the bottleneck has changed since
+    /// then.
     public Optional<String> limit(Outcome run) {
         Component part = architecture.components().get(run.bottleneck());
         if (part == null || part.cost().orElse(0.0) == 0) {
@@ -200,8 +200,7 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
                 .formatted(name, Quantity.of(one), Quantity.of(all / one), gets));
     }
 
-    /// The names of parts that are connected to nothing, or that only pass requests on and have
-    /// nowhere to send them.
+    /// Returns the names of unconnected components, and of CDNs and load balancers with no backend.
     List<String> idle() {
         Set<String> called = new HashSet<>();
         architecture.requests().forEach(kind -> called.add(kind.entry()));
@@ -216,14 +215,14 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
                 .toList();
     }
 
-    /// The first need without which it doesn't work.
+    /// Returns the first unmet requirement without which the design doesn't work.
     Optional<Need> broken() {
         return unmet.stream().filter(Need::isVital).findFirst();
     }
 
-    /// What the interviewer points out after a run; empty if nothing is missing for it.
+    /// Returns the interviewer's hint about a missing component after a run, or an empty string.
     ///
-    /// @param dive empty for the busiest hour, after which they point out any missing part
+    /// @param dive empty for the peak-load run, after which any missing component gets a hint
     public String hint(Optional<DeepDive> dive) {
         return broken().or(() -> dive.isPresent()
                         ? unmet(dive.get().id())
@@ -232,7 +231,7 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
                 .orElse("");
     }
 
-    /// The first missing need that costs this deep dive.
+    /// Returns the first unmet requirement that fails this deep dive.
     Optional<Need> unmet(String dive) {
         return unmet.stream()
                 .filter(need -> need.costs().equals(Optional.of(dive)))

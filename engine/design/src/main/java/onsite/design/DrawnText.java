@@ -25,9 +25,9 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/// The text of an architecture, which people edit by drawing.
+/// Applies diagram edits to an architecture's YAML.
 ///
-/// Every edit returns the new text, and keeps comments and whatever else it doesn't touch.
+/// Every edit returns the new text, and preserves comments and unrelated content.
 public final class DrawnText {
     private static final String COMPONENTS = "components";
     private static final String TO = "to";
@@ -45,11 +45,11 @@ public final class DrawnText {
         this.root = root;
     }
 
-    /// Adds a part, and a call to it.
+    /// Adds a component, and a call to it.
     ///
     /// @param caller the component that calls it; empty if nothing does yet
-    /// @param kind of request that makes this call; empty for all. Without a caller, such requests
-    ///   begin at the new part
+    /// @param kind the request type that makes this call; empty for all. Without a caller, such requests enter at the
+    ///     new component
     /// @param isSketch whether it's for an interview
     /// @throws IllegalArgumentException with a sentence if the text can't be edited
     public static Added add(String text, Part part, Optional<String> caller, String kind, boolean isSketch) {
@@ -101,7 +101,7 @@ public final class DrawnText {
             settings.getValue().removeIf(is(key));
         } else {
             put(settings, key, scalar(value.strip()));
-            // Both say how many servers there are.
+            // Both keys set the server count, so keep only one.
             if (key.equals("machines") || key.equals("servers")) {
                 settings.getValue().removeIf(is(key.equals("servers") ? "machines" : "servers"));
             }
@@ -129,7 +129,7 @@ public final class DrawnText {
         return drawn.text();
     }
 
-    /// Turns those that are only a name into mappings.
+    /// Returns the calls to a component, expanding bare names into mappings.
     private static List<MappingNode> callsTo(MappingNode caller, String to) {
         List<MappingNode> found = new ArrayList<>();
         for (NodeTuple each : caller.getValue()) {
@@ -152,7 +152,7 @@ public final class DrawnText {
         return call;
     }
 
-    /// With these numbers of machines, and without rates, because an interview sets its own.
+    /// Sets the machine counts, and removes the load settings, because an interview sets its own.
     static String sized(String text, Map<String, Integer> machines) {
         DrawnText drawn = of(text);
         machines.forEach((name, count) -> {
@@ -226,7 +226,7 @@ public final class DrawnText {
                 .orElseThrow(() -> new IllegalArgumentException("There's no component called " + name + "."));
     }
 
-    /// A cache calls others only for what it doesn't have.
+    /// Adds a call. For a cache, it goes under `misses`.
     private void call(String from, String to, boolean isAsynchronous) {
         MappingNode caller = component(from);
         boolean isCache = value(caller, "hits").isPresent()
@@ -284,7 +284,7 @@ public final class DrawnText {
         return unused;
     }
 
-    /// Changes what refers to a component.
+    /// Renames all references to a component.
     private static void refer(Node node, String old, String name) {
         if (node instanceof SequenceNode list) {
             list.getValue().replaceAll(each -> word(each).equals(old) ? scalar(name) : each);

@@ -7,12 +7,12 @@ import onsite.exercise.interview.Level;
 
 /// A number that the candidate should estimate.
 ///
-/// @param formula of the scale's values and earlier estimates
+/// @param formula over the scale parameters and earlier estimates
 /// @param unit such as `/s` or `TB`
-/// @param accept the least and the most multiple of the right value that counts as right
-/// @param expected as the author calculated it, in the unit; a test compares it with the formula
+/// @param accept the minimum and maximum accepted ratio to the true value
+/// @param expected the author's result, in the unit; a test compares it with the formula
 /// @param load whether it becomes the load of the simulation
-/// @param slips typical mistakes
+/// @param slips common mistakes
 public record Estimate(
         String id,
         String label,
@@ -24,9 +24,11 @@ public record Estimate(
         List<Slip> slips) {
     private static final double BYTES_MIN = 1e5;
 
+    /// A common estimation mistake.
+    ///
     /// @param id for [Fact.Consequence#slip]
-    /// @param formula what the mistake leads to
-    /// @param say what the interviewer says then
+    /// @param formula computes the mistaken result
+    /// @param say the interviewer's response
     public record Slip(Optional<String> id, String formula, String say) {}
 
     public Estimate {
@@ -39,8 +41,8 @@ public record Estimate(
         Calculator.calculate("1 " + unit, Map.of());
     }
 
-    /// A result in the unit of this estimate. People leave units out, or multiply days by years. A
-    /// large plain number is in bytes, and a small one in the estimate's own unit.
+    /// Converts a result to this estimate's unit, because candidates omit units or multiply days by years. A large
+    /// unitless number is taken as bytes, and a small one as the estimate's own unit.
     public Quantity inUnit(Quantity result) {
         Quantity one = one();
         int bytes = result.bytes() == 0 ? one.bytes() : result.bytes();
@@ -52,7 +54,7 @@ public record Estimate(
                 value, bytes, isPerSecond || isRate && !result.times().isEmpty() ? result.times() : one.times());
     }
 
-    /// A result as people read it, such as `7,083/s`.
+    /// Formats a result for display, such as `7,083/s`.
     public String words(Quantity result) {
         return inUnit(result).toString();
     }
@@ -61,7 +63,7 @@ public record Estimate(
         return Calculator.calculate("1 " + unit, Map.of());
     }
 
-    /// @param names the scale's values and earlier results
+    /// @param names the scale parameters and earlier results
     Quantity calculated(String formula, Map<String, Quantity> names) {
         return inUnit(Calculator.calculate(formula, names));
     }

@@ -8,17 +8,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Grades estimates by order of magnitude. The interviewer doesn't take a number that follows from
-/// a wrong one for a second slip.
+/// Grades estimates by order of magnitude. An error carried forward from an earlier estimate doesn't count twice.
 public final class EstimateGrades {
     private static final Pattern TERM = Pattern.compile("[a-z]+|\\d{4,}");
 
     /// @param written empty if the candidate didn't estimate this
     /// @param right the true value
-    /// @param calculation that leads to it, such as `3M × 1,825 = 5.48B`
-    /// @param consistent whether it follows from the candidate's own earlier numbers, even if these
-    ///   are wrong
-    /// @param slip the typical mistake that leads to this number
+    /// @param calculation the derivation of the true value, such as `3M × 1,825 = 5.48B`
+    /// @param consistent whether it follows from the candidate's own earlier numbers, even if these are wrong
+    /// @param slip the common mistake that produces this number
     public record Grade(
             Estimate estimate,
             Optional<Quantity> written,
@@ -73,7 +71,7 @@ public final class EstimateGrades {
         return of(interview, scale, results);
     }
 
-    /// The formula with numbers for its names. The load is a sum, and shows each of its terms.
+    /// Substitutes numbers for the names in a formula. The load is a sum, so each of its terms is expanded.
     private static String spelled(Estimate estimate, Map<String, Quantity> truth, Map<String, String> formulas) {
         return TERM.matcher(estimate.formula().replace("*", "×").replace("/", "÷"))
                 .replaceAll(term -> {

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.interview.Level;
 
-/// Something the interviewer says only when asked.
+/// A requirement or number that the interviewer reveals only when asked.
 ///
-/// @param essential the candidate gets it before the estimate anyway, without credit
-/// @param asks ways to ask for it
-/// @param confirmed the fact in a few words, for the candidate's notes
-/// @param missed ignored, so that older files can be read
-/// @param shows what goes wrong if nobody asks, which decides what the question counts for
+/// @param essential whether the candidate gets it before estimating anyway, without credit
+/// @param asks sample questions that ask for it
+/// @param confirmed a short summary, for the candidate's notes
+/// @param missed ignored, so that older files still load
+/// @param shows the consequence of not asking, which decides how the question is scored
 public record Fact(
         String id,
         boolean essential,
@@ -25,13 +25,13 @@ public record Fact(
     static final String SPEED = "speed";
     static final String COST = "cost";
 
-    /// What goes wrong if nobody asks. One of these is present.
+    /// The consequence of not asking for a fact. One field is present.
     ///
-    /// @param drawn parts of a drawing that nobody needed
-    /// @param slip a typical mistake in an estimate
-    /// @param estimate an estimate that was wrong
-    /// @param objective an objective that the design missed
-    /// @param dive a deep dive that the design didn't survive
+    /// @param drawn unnecessary components in the design
+    /// @param slip a common estimation mistake
+    /// @param estimate a wrong estimate
+    /// @param objective a missed objective
+    /// @param dive a failed deep dive
     public record Consequence(
             Optional<List<String>> drawn,
             Optional<String> slip,
@@ -44,7 +44,7 @@ public record Fact(
         asks = List.copyOf(asks);
     }
 
-    /// What a design has to meet because of it: one of the constants, or the id of a deep dive.
+    /// Returns the requirement that this fact reveals: `PEAK`, `SPEED`, `COST`, or the id of a deep dive.
     Optional<String> requirement() {
         return shows.flatMap(it -> it.dive()
                 .or(() -> it.slip().map(_ -> PEAK))

@@ -22,19 +22,18 @@ import onsite.simulation.design.RequestKind;
 import onsite.simulation.design.Settings;
 import onsite.simulation.design.Step;
 
-/// What a deep dive's event does to one design. It finds its parts by their kind and their place,
-/// never by their names.
+/// A deep dive's event, applied to one design. Targets are chosen by kind and position, never by name.
 ///
-/// @param design as it is from the start of the run
-/// @param hit the parts that change during the run
-/// @param burst additional work for one part
+/// @param design the architecture at the start of the run
+/// @param hit the components that change during the run
+/// @param burst extra jobs for one component
 record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
-    /// The half of a cache that has the popular key is called like the cache, with this ending.
+    /// Name suffix of the cache shard that holds the hot key.
     static final String HOT = " (hot)";
 
     static final String OTHERS = " (others)";
 
-    /// How long people take to send a burst that no queue takes.
+    /// The duration of a burst when there are no workers to queue it for.
     private static final double BURST_SECONDS = 5;
 
     record Hit(String component, Settings settings) {}
@@ -78,7 +77,7 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
                 .isPresent();
     }
 
-    /// The design once everything has happened.
+    /// Returns the design with all changes applied.
     Architecture afterward() {
         Architecture changed = design;
         for (Hit each : hit) {
@@ -108,7 +107,7 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
                 Optional.empty(), Optional.of(servers), Optional.empty(), Optional.of(waiting), Optional.empty());
     }
 
-    /// One machine of a part dies.
+    /// Kills one machine of a component.
     static Fault machineLost(Architecture design, Component part) {
         int left = (int) ((long) part.servers() * (part.machines() - 1) / part.machines());
         Settings settings =
@@ -116,9 +115,9 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
         return new Fault(design, List.of(new Hit(part.name(), settings)), Optional.empty());
     }
 
-    /// Of several layers of a CDN, only the one near the viewers is emptied.
+    /// Flushes caches. In a multi-tier CDN, only the edge is flushed.
     ///
-    /// @param dead whether caches that have nothing behind them fail
+    /// @param dead whether caches without a backing store fail
     private static Fault emptied(Architecture design, Set<Kind> kinds, boolean dead) {
         Set<String> shields = Drawing.behind(design, Set.of(Kind.CDN));
         List<Hit> hit = parts(design, each -> kinds.contains(Drawing.kind(each))).stream()
@@ -129,7 +128,8 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
         return new Fault(design, hit, Optional.empty());
     }
 
-    /// A store of counts is a cache with nothing behind it, or else any cache, or else a database.
+    /// Hangs the components of a kind. For a counter store, prefers a cache without a backing store, then any cache,
+    /// then a database.
     private static Fault hung(Architecture design, Kind kind) {
         Demand demand = Demand.of(design);
         Predicate<Component> same = each -> Drawing.kind(each) == kind;
@@ -159,7 +159,8 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
                 .max(Comparator.comparingDouble(each -> demand.rate(each.name())));
     }
 
-    /// Callers ask their fallback for the lost keys. If they have none, these keys are misses.
+    /// Drops a share of the busiest cache's keys. Callers use their fallback for these keys, or see misses if they have
+    /// none.
     private static Fault lostNode(Architecture design, double share) {
         Optional<Component> found = busiestCache(design, _ -> true);
         if (found.isEmpty()) {
@@ -184,8 +185,8 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
         return new Fault(changed, List.of(new Hit(name, settings)), Optional.empty());
     }
 
-    /// One key gets a share of the reads, and lives on one machine of a cache, or of its [StandIn].
-    /// Memory in front of it has the key, and keeps these reads away.
+    /// Sends a share of the reads to one key, on one machine of a cache or of its [StandIn]. An in-process cache in
+    /// front absorbs these reads.
     private static Fault hotKey(Architecture design, double share) {
         Set<String> spared = Drawing.behind(design, Set.of(Kind.MEMORY));
         Predicate<Component> exposed = each -> !spared.contains(each.name()) && each.machines() > 1;
@@ -227,8 +228,8 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
                 .with(cache.named(others.to()).withServers(cache.servers() - slots)));
     }
 
-    /// The work goes to the least busy workers that get such requests. Without workers, it arrives
-    /// like any other request.
+    /// Sends a burst of jobs to the least busy workers that handle this request type. Without workers, it arrives as
+    /// ordinary requests.
     private static Fault burst(Event event, Architecture design, double jobs) {
         RequestKind kind = design.requests().stream()
                 .filter(each -> event.of().equals(Optional.of(each.name())))
@@ -245,7 +246,7 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
             double factor = 1 + jobs / BURST_SECONDS / Trial.rate(kind);
             return none(design.withRequests(each -> each.equals(kind) ? each.times(factor) : each));
         }
-        // Additional jobs are requests of the first kind.
+        // The simulation treats extra jobs as the first request type.
         List<RequestKind> requests = new ArrayList<>(design.requests());
         requests.remove(kind);
         requests.addFirst(kind);
@@ -255,8 +256,7 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
                 Optional.of(new Burst(workers.get().name(), (int) Math.round(jobs))));
     }
 
-    /// Whether a service puts nearly every read together from two sources. A cache and the database
-    /// that it falls back on are one source.
+    /// Whether a service merges two sources on nearly every read. A cache and its backing database count as one source.
     private static boolean merges(Architecture design) {
         Demand demand = Demand.of(design);
         RequestKind reads = design.requests().getFirst();
@@ -279,7 +279,7 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
         return false;
     }
 
-    /// The same, with clients that try again at once.
+    /// Returns this fault with clients that retry immediately.
     Fault retried(int retries) {
         var patience = new Patience(
                 Drawing.PATIENCE_SECONDS,

@@ -17,7 +17,7 @@ final class Gibberish {
             Pattern.compile(".*(asdf|sdfg|dfgh|fghj|ghjk|hjkl|qwer|uiop|zxcv|xcvb|[b-df-hj-np-tv-xz]{6}).*"
                     + "|(.)\\2{3,}|lorem|ipsum|dolor|blah?");
 
-    /// What holds a sentence together.
+    /// Stop words: articles, pronouns, prepositions and the like.
     private static final Set<String> GLUE = Set.copyOf(words("""
                             a an the i we you it its they them their my our this that these those
                             is are was be been do does don doesn have has can could will would should
@@ -26,7 +26,7 @@ final class Gibberish {
                             any both one two how what which why who where there
                             """));
 
-    /// What engineers say in an interview about any system.
+    /// Common system design vocabulary.
     private static final String JARGON = """
             ack adaptive append async atomic availability backoff backpressure batch bitrate bloom
             bottleneck breaker broker bucket buffer cas cassandra cdn checkpoint circuit clock cluster
@@ -41,7 +41,7 @@ final class Gibberish {
             ulid unique upsert uuid vector version virtual websocket window zookeeper
             """;
 
-    /// Words that begin with this many equal letters are forms of one word.
+    /// Words that share a prefix of this length count as the same word.
     private static final int STEM = 5;
 
     /// A question with this many words and no [#GLUE] is a list of keywords.
@@ -52,7 +52,7 @@ final class Gibberish {
 
     private final Set<String> known = new HashSet<>();
 
-    /// What earlier questions were padded with.
+    /// Filler words repeated in earlier questions.
     private final Set<String> padding = new HashSet<>();
 
     Gibberish(DesignInterview interview) {
@@ -80,7 +80,7 @@ final class Gibberish {
                 && clauses(text).noneMatch(this::isHeap);
     }
 
-    /// A long run of the field's terms, with next to nothing that relates them to each other.
+    /// Detects keyword stuffing: a long run of technical terms with almost no stop words.
     private boolean isHeap(List<String> clause) {
         long terms = clause.stream().filter(word -> known.contains(stem(word))).count();
         return clause.size() >= WORDS_MIN && 7 * glue(clause) < clause.size() && 2 * terms > clause.size();
@@ -96,7 +96,7 @@ final class Gibberish {
                 && words.stream().allMatch(word -> GLUE.contains(word) || asked.contains(stem(word)));
     }
 
-    /// Stricter, because a question that isn't understood can be asked again at no cost.
+    /// Stricter than [#isAnswer], because a rejected question can be asked again at no cost.
     boolean isQuestion(String text) {
         padding.addAll(repeated(text));
         return isAnswer(text)
@@ -104,7 +104,7 @@ final class Gibberish {
                 && clauses(text).noneMatch(it -> it.size() >= KEYWORDS && glue(it) == 0);
     }
 
-    /// Stray words that come twice in a clause that isn't a sentence.
+    /// Returns the unknown words that repeat within a clause that has few stop words.
     private List<String> repeated(String text) {
         return clauses(text)
                 .filter(clause -> 5 * glue(clause) < clause.size())

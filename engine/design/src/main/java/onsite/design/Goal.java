@@ -3,11 +3,11 @@ package onsite.design;
 import java.util.Optional;
 import onsite.exercise.Identified;
 
-/// An objective of a system, such as "99% of feeds load in under 500 ms".
+/// A service-level objective, such as "99% of feeds load in under 500 ms".
 ///
-/// @param of the requests it's about
+/// @param of the requests it applies to
 /// @param percentile such as 99; empty if it isn't about a percentile
-/// @param under the limit, such as `500ms`, `0.1%`, or the name of a value of the scale
+/// @param under the limit, such as `500ms`, `0.1%`, or the name of a scale parameter
 public record Goal(Optional<String> of, Optional<Double> percentile, String under, Optional<String> per) {
 
     public enum Measure implements Identified {
@@ -17,7 +17,7 @@ public record Goal(Optional<String> of, Optional<Double> percentile, String unde
         COST
     }
 
-    /// In seconds, dollars, or as a share.
+    /// In seconds, in dollars, or as a fraction.
     public double limit(Scale scale) {
         return Calculator.calculate(under, scale.names()).standard();
     }

@@ -2,7 +2,7 @@ package onsite.design;
 
 import java.util.Optional;
 
-/// The objectives of a system. Those that nobody cares about are empty.
+/// A system's service-level objectives and budget. Each is optional.
 public record Goals(Optional<Goal> latency, Optional<Goal> errors, Optional<Goal> freshness, Optional<Goal> cost) {
 
     public Optional<Goal> of(Goal.Measure measure) {

@@ -12,7 +12,7 @@ import onsite.design.Marks.Row;
 import onsite.design.Marks.Topic;
 import onsite.exercise.interview.Grade;
 
-/// Decides whether a design works, and adds its [MeasuredPoints] up to [Marks].
+/// Decides whether a design works, and totals its [MeasuredPoints] into [Marks].
 final class Grading {
     private final Interviewing over;
     private final List<String> mistakes = new ArrayList<>();
@@ -63,7 +63,7 @@ final class Grading {
         weakest.map(Flaw::headline).ifPresent(headline::add);
         int points = rows.stream().mapToInt(Row::points).sum();
         List<String> lacks = lacks(rows);
-        // Repairs come after the debrief has shown a design that holds, so they prove nothing.
+        // A repair gets no hiring vote, because the debrief has already shown a working design.
         Optional<Grade> vote = Optional.of(Score.vote(points, lacks.isEmpty())).filter(_ -> !over.isRepair());
         return new Marks(rows, headline, weakest, vote, true, Score.withheld(points, lacks));
     }
@@ -91,7 +91,7 @@ final class Grading {
                 : topic.praise();
     }
 
-    /// What a strong yes would need beyond points.
+    /// Returns the unmet conditions for a strong yes, other than points.
     private List<String> lacks(List<Row> rows) {
         boolean survives = rows.stream()
                 .filter(row -> row.topic() == Topic.FAULTS || row.topic() == Topic.MACHINES)
@@ -106,7 +106,8 @@ final class Grading {
         return lacks;
     }
 
-    /// There's not enough to tell after a third of the time, or if the design couldn't run.
+    /// Returns the vote for a design that doesn't count: strong no, or none if the interview ended in its first third,
+    /// the design couldn't run, or it's a repair.
     private Optional<Grade> stopped() {
         boolean isEarly = Score.isEarly(
                 over.used(over.latest()), Duration.ofMinutes(over.interview().minutes()));
@@ -141,7 +142,7 @@ final class Grading {
                                 over.drawingBegan())));
     }
 
-    /// Each wrong number with its calculation, and one sentence for all that were skipped.
+    /// Lists each wrong estimate with its calculation, then the skipped ones in one sentence.
     private String mistakes(List<EstimateGrades.Grade> wrong, int asked) {
         List<String> lines = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
@@ -184,7 +185,7 @@ final class Grading {
         return "%s: %s%s.".formatted(estimate.label(), wrote, guess);
     }
 
-    /// Why the design doesn't count.
+    /// Returns the flaw that disqualifies the design, if any.
     private Optional<Flaw> stop() {
         if (!over.hasDrawn()) {
             return flaw(

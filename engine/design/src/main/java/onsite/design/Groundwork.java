@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Set;
 import onsite.design.EstimateGrades.Grade;
 
-/// What a candidate has worked out before drawing. Any stock design survives a small load, so a
-/// design only counts if it was made for this interview: the load and one more estimate have to be
-/// close, and calculated from the interviewer's numbers.
+/// The estimates that a candidate must make before drawing. Any stock design survives a small load, so a design only
+/// counts if it was sized for this interview: the load and one more estimate must be close, and calculated from the
+/// interviewer's numbers.
 ///
 /// @param counted the estimates that earn a point
 /// @param derived the ids of the estimates that aren't guesses
-/// @param isDemanded whether the interviewer insists on it. If not, a load that's close is enough
+/// @param isDemanded whether calculations are required. If not, a close load estimate is enough
 record Groundwork(List<Grade> counted, Set<String> derived, boolean isDemanded) {
 
     /// @param texts what the candidate typed, by the id of the estimate

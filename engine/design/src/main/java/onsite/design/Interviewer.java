@@ -13,7 +13,7 @@ import onsite.design.Interviewing.DiveRun;
 import onsite.design.Interviewing.Line;
 import onsite.exercise.interview.Level;
 
-/// What the interviewer says. They never praise words, and never object to the same thing twice.
+/// Generates the interviewer's lines. The interviewer never praises free text, and never raises an objection twice.
 final class Interviewer {
     static final String WRAP_UP = "Let's wrap up. What breaks first if we keep growing, and what did you give up?";
 
@@ -48,7 +48,7 @@ final class Interviewer {
         return List.copyOf(lines);
     }
 
-    /// Whether they gave this fact away without a question.
+    /// Whether the interviewer volunteered this fact.
     boolean told(Fact fact) {
         return told.contains(fact);
     }
@@ -65,13 +65,13 @@ final class Interviewer {
         return facts.stream().map(Fact::answer).collect(Collectors.joining(" "));
     }
 
-    /// They neither answer nor suggest a question, so it earns nothing.
+    /// Asks the candidate to rephrase, without answering or suggesting a question, so gibberish earns nothing.
     void hearGibberish(Act act) {
         lines.add(new Line(true, act.get("text"), act.at(), List.of()));
         say(AGAIN, act.at());
     }
 
-    /// @param strong what a strong candidate answers
+    /// @param strong the model answer
     void hearAnswer(Act act, Spoken.Heard heard, String strong) {
         lines.add(new Line(true, act.get("text"), act.at(), List.of()));
         say(
@@ -134,7 +134,7 @@ final class Interviewer {
         }
     }
 
-    /// A guess gets no comment, or guessing on would lead to the answer.
+    /// Points out common estimation mistakes. Guesses get no feedback, or repeated guessing would find the answer.
     void noticeSlips(List<Grade> grades, Supplier<Groundwork> work, Instant at) {
         for (Grade grade : grades) {
             grade.slip()
@@ -143,8 +143,8 @@ final class Interviewer {
         }
     }
 
-    /// Asks for another look at the load, and then at the other estimates. The second time, they
-    /// repeat every fact that these follow from. After that, they let the candidate draw.
+    /// Challenges the load estimate, then the other estimates. The second challenge repeats the relevant facts. After
+    /// that, the candidate may draw anyway.
     ///
     /// @return whether the candidate has to go back to the estimates
     boolean doubts(Groundwork work, Instant at) {
@@ -189,7 +189,7 @@ final class Interviewer {
                         .collect(Collectors.joining(" or ", "I also need ", ".")));
     }
 
-    /// They ask the same about every guess, whether it's close or not.
+    /// Words the challenge. Every guess gets the same one, close or not.
     private static String doubt(Grade grade, Groundwork work) {
         if (grade.written().isEmpty()) {
             return "I don't have your number for “%s” yet."
@@ -206,7 +206,7 @@ final class Interviewer {
                         .formatted(written, written.standard() < grade.right().standard() ? "low" : "high");
     }
 
-    /// Points out why a design wouldn't count, before anything breaks.
+    /// Explains why a design wouldn't count, before any fault is injected.
     ///
     /// @return whether the candidate has to go back to the drawing
     boolean objects(DiveRun peak, double budget, Instant at) {

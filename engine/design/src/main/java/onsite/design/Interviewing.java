@@ -17,7 +17,8 @@ import onsite.design.EstimateGrades.Grade;
 import onsite.exercise.Identified;
 import onsite.exercise.interview.Level;
 
-/// One interview as it stands, replayed from its acts. The [Interviewer]'s lines follow from them.
+/// The current state of one interview, rebuilt by replaying its [Act]s. The [Interviewer]'s lines are derived from
+/// them.
 public final class Interviewing {
     private final DesignInterview interview;
     private final Function<String, Outcome> outcomes;
@@ -42,15 +43,17 @@ public final class Interviewing {
     private Optional<DeepDive> current = Optional.empty();
     private boolean isOver;
 
-    /// @param candidate whether the candidate said it, not the interviewer
-    /// @param choices what the candidate may have meant
+    /// One line of the transcript.
+    ///
+    /// @param candidate true for the candidate, false for the interviewer
+    /// @param choices suggested questions, if the candidate's was ambiguous
     public record Line(boolean candidate, String text, Instant at, List<String> choices) {
         public Line {
             choices = List.copyOf(choices);
         }
     }
 
-    /// @param predicted by the name of what was measured
+    /// @param predicted the candidate's predictions, by metric name
     public record DiveRun(Map<String, String> predicted, Outcome outcome, Instant at) {
         /// The field with the hint about a [Need] that the design didn't meet.
         public static final String UNMET = "unmet";
@@ -64,11 +67,11 @@ public final class Interviewing {
         }
     }
 
-    /// What the candidate had asked and estimated at some time.
+    /// A snapshot of the candidate's questions and estimates.
     private record Known(Set<String> asked, Map<String, String> estimates, Instant at) {}
 
     /// @param acts not empty; the first begins the interview
-    /// @param outcomes reads the field `outcome`
+    /// @param outcomes parses the `outcome` field
     public Interviewing(DesignInterview interview, List<Act> acts, Function<String, Outcome> outcomes) {
         this.interview = interview;
         this.outcomes = outcomes;
@@ -170,7 +173,7 @@ public final class Interviewing {
     private void go(Step to) {
         boolean isFirst = to.compareTo(step) > 0;
         boolean beginsDrawing = step.compareTo(Step.DESIGN) < 0 && to.compareTo(Step.DESIGN) >= 0;
-        // Interviews without numbers of their own are from before this question existed.
+        // Interviews without randomized numbers predate this check.
         if (beginsDrawing
                 && beforeDrawing.isEmpty()
                 && !first.get("numbers").isEmpty()
@@ -228,7 +231,7 @@ public final class Interviewing {
         interviewer.comment(dive.get(), run, failed(run));
     }
 
-    /// A deep dive in words that are true of the design as it is now.
+    /// Rewords a deep dive to match the current design.
     public DeepDive fitted(DeepDive dive) {
         return dive.event()
                 .filter(Fault::killsCaches)
@@ -246,7 +249,7 @@ public final class Interviewing {
         return walkthrough;
     }
 
-    /// Whether the answers in words meant nothing, although the interviewer asked again.
+    /// Whether the free-text answers stayed gibberish after the interviewer asked again.
     public boolean spokeGibberish() {
         return !isRepair() && spoken.stayedGibberish();
     }
@@ -264,7 +267,7 @@ public final class Interviewing {
         return runs.last(dive);
     }
 
-    /// What the candidate estimated, as far as it can be calculated.
+    /// Grades the candidate's estimates, as far as they can be evaluated.
     public List<Grade> grades() {
         return EstimateGrades.ofTexts(interview, scale, estimates);
     }
@@ -294,7 +297,7 @@ public final class Interviewing {
         return beforeDrawing.orElseGet(this::known).at();
     }
 
-    /// The design as it runs; empty if it has a mistake.
+    /// Returns the design, ready to simulate; empty if it's invalid.
     public Optional<Drawing> drawn(Mistakes mistakes) {
         return Drawing.read(drawing, interview, scale, mistakes);
     }
@@ -303,8 +306,8 @@ public final class Interviewing {
         return Shapes.of(drawing).map(shapes -> !shapes.isEmpty()).orElse(true);
     }
 
-    /// Runs the design as it is now through everything that counts, for [Act.Kind#MEASURE]. This
-    /// takes seconds. Empty if it can't run.
+    /// Runs all scored simulations on the current design, for [Act.Kind#MEASURE]. Takes seconds. Empty if the design
+    /// can't run.
     public Map<String, Outcome> measure() {
         List<DeepDive> faults = interview.faults().stream()
                 .filter(dive -> isRepair() || runs.tried(dive))
@@ -314,7 +317,7 @@ public final class Interviewing {
                 .orElse(Map.of());
     }
 
-    /// What [#measure] found when the interview ended.
+    /// Returns the results of [#measure], as recorded when the interview ended.
     public Map<String, Outcome> measured() {
         return Collections.unmodifiableMap(measured);
     }
@@ -362,7 +365,7 @@ public final class Interviewing {
                 .toList();
     }
 
-    /// The calculations by the id of their estimate.
+    /// The candidate's calculations, by estimate id.
     public Map<String, String> estimates() {
         return Collections.unmodifiableMap(estimates);
     }
@@ -371,14 +374,14 @@ public final class Interviewing {
         return drawing;
     }
 
-    /// What was written down and earns nothing; empty if there's none.
+    /// Returns an ungraded note, or an empty string.
     ///
     /// @param what `api`, `data`, `trade-offs`, `guess`, or a field of [Act.Kind#END]
     public String written(String what) {
         return written.getOrDefault(what, "");
     }
 
-    /// The candidate's answer to a question without a run; empty if there's none.
+    /// Returns the candidate's answer to a question that has no simulation, or an empty string.
     public String answer(DeepDive dive) {
         return written("dive " + dive.id());
     }
@@ -392,12 +395,12 @@ public final class Interviewing {
         return current;
     }
 
-    /// Whether it began with the design of an interview that's over.
+    /// Whether this session fixes the design of a finished interview.
     public boolean isRepair() {
         return !first.get("drawing").isEmpty();
     }
 
-    /// The mock round that it's the evidence of; empty if there's none.
+    /// Returns the mock round that this interview belongs to, or an empty string.
     public String round() {
         return first.get("round");
     }
@@ -410,7 +413,7 @@ public final class Interviewing {
         return first.at();
     }
 
-    /// When the candidate last did something, up to the end.
+    /// The time of the candidate's last action, at most the end of the interview.
     Instant latest() {
         return latest;
     }

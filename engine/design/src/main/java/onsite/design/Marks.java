@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.interview.Grade;
 
-/// What an interview earned, out of 20. First, the design has to work; then each point comes from a
-/// measurement. Words earn nothing.
+/// An interview's score, out of 20. The design has to work first; then every point comes from a measurement. Free text
+/// earns nothing.
 ///
 /// @param headline one or two sentences: what worked, and what didn't
 /// @param weakest empty if nothing was missing
-/// @param vote empty if there's not enough to tell
-/// @param works whether the rows beyond the estimates count
-/// @param withheld why enough points aren't a strong yes, as a sentence; may be empty
+/// @param vote the hiring recommendation; empty if there's too little evidence
+/// @param works whether the rows other than the estimates count
+/// @param withheld a sentence on why a high score isn't a strong yes; may be empty
 public record Marks(
         List<Row> rows,
         List<String> headline,
@@ -21,7 +21,7 @@ public record Marks(
         boolean works,
         String withheld) {
 
-    /// In the order in which the headline prefers them.
+    /// Score categories, in order of preference for the headline.
     public enum Topic {
         FAULTS("Faults", "Your design survived every fault."),
         ESTIMATES("Estimates", "Your estimates were right."),
@@ -48,14 +48,14 @@ public record Marks(
         }
     }
 
-    /// @param measured the reason for the points, with a line for each thing that was measured
-    /// @param flaw what cost points; empty if it has them all
+    /// @param measured the reason for the points, one line per measurement
+    /// @param flaw the reason for lost points; empty for a full score
     public record Row(Topic topic, int points, int most, String measured, Optional<Flaw> flaw) {}
 
     /// @param headline such as `You skipped a fault.`
-    /// @param measured what happened, with its numbers
+    /// @param measured the evidence, with numbers
     /// @param advice what to do next time
-    /// @param dive the deep dive that the design has to survive; empty if it's about something else
+    /// @param dive the deep dive that the design has to survive; empty for other flaws
     public record Flaw(String headline, String measured, String advice, Instant at, Optional<DeepDive> dive) {
         Flaw(String headline, String measured, String advice, Instant at) {
             this(headline, measured, advice, at, Optional.empty());
@@ -67,7 +67,7 @@ public record Marks(
         headline = List.copyOf(headline);
     }
 
-    /// @param over an interview whose final design was measured, if it has one that can run
+    /// @param over a finished interview, whose final design was measured if it can run
     public static Marks of(Interviewing over) {
         return new Grading(over).marks();
     }
@@ -76,7 +76,7 @@ public record Marks(
         return rows.stream().mapToInt(Row::points).sum();
     }
 
-    /// 0 for a row that doesn't count.
+    /// Returns 0 for a topic that wasn't scored.
     public int points(Topic topic) {
         return rows.stream()
                 .filter(row -> row.topic() == topic)

@@ -3,11 +3,11 @@ package onsite.design;
 import java.util.Locale;
 import java.util.Map;
 
-/// What a run measured, in words.
+/// Formats a simulation's metrics for display.
 public final class Measured {
     private Measured() {}
 
-    /// By the names that an interviewer's lines use.
+    /// Returns the formatted metrics, keyed by the placeholders in the interviewer's lines.
     public static Map<String, String> words(Outcome outcome) {
         return Map.of(
                 "errors", outcome.errors() == 0 ? "0%" : share(outcome.errors()),
@@ -45,13 +45,13 @@ public final class Measured {
                 : new Quantity(seconds, 0, Map.of(Quantity.Time.SECOND, 1)).toString();
     }
 
-    /// Rounded to two digits: `7,000`, `2.4`.
+    /// Rounds to two significant digits: `7,000`, `2.4`.
     public static String count(double value) {
         double unit = Math.pow(10, Math.floor(Math.log10(Math.max(1, value))) - 1);
         return Quantity.of(Math.rint(value / unit) * unit).toString();
     }
 
-    /// A clause on its own.
+    /// Capitalizes a clause and adds a period.
     public static String sentence(String clause) {
         return clause.substring(0, 1).toUpperCase(Locale.ROOT) + clause.substring(1) + ".";
     }
@@ -60,14 +60,14 @@ public final class Measured {
         return String.format(Locale.ROOT, "$%,.0f", amount);
     }
 
-    /// What a deep dive measured: the delay if that was the question and nothing went wrong.
+    /// Summarizes a deep dive's run, reporting the delay if the question asked for it and the design survived.
     public static String clause(DeepDive dive, Outcome outcome, Goals goals, Scale scale) {
         return dive.predicts(DeepDive.Measure.FRESHNESS) && outcome.survives(goals, scale)
                 ? "the delay was " + time(outcome.freshness())
                 : clause(outcome, goals, scale);
     }
 
-    /// What matters most about a run, to follow a comma: `54% of requests failed`.
+    /// Summarizes a run's most important result as a clause: `54% of requests failed`.
     public static String clause(Outcome outcome, Goals goals, Scale scale) {
         if (!outcome.meets(goals, Goal.Measure.ERRORS, scale)) {
             return share(outcome.errors()).toLowerCase(Locale.ROOT) + " of requests failed";

@@ -13,7 +13,7 @@ import onsite.design.Marks.Flaw;
 import onsite.design.Marks.Row;
 import onsite.design.Marks.Topic;
 
-/// The points of a design that works, each from a measurement of its final version.
+/// Scores a working design from measurements of its final version.
 final class MeasuredPoints {
     static final String DIVIDE =
             "Divide the requests per second by what one machine can do. That's how many machines you need.";
@@ -21,7 +21,7 @@ final class MeasuredPoints {
     /// Four of the five requirements are enough, because the interviewer may misunderstand one.
     private static final int QUESTIONS = 4;
 
-    /// How much more than the reference design a frugal one may cost.
+    /// The highest cost that earns both cost points, as a multiple of the reference design's.
     private static final double FRUGAL = 1.5;
 
     private final Interviewing over;
@@ -102,7 +102,7 @@ final class MeasuredPoints {
                 flaws.stream().findFirst());
     }
 
-    /// What there is to say if the design didn't survive.
+    /// Describes a deep dive's result, as the flaw to report if the design failed it.
     private Flaw fault(DeepDive dive) {
         Outcome outcome = over.measured().get(dive.id());
         if (outcome == null) {
@@ -126,7 +126,7 @@ final class MeasuredPoints {
                         Optional.of(dive)));
     }
 
-    /// A deep dive's own headline is about an outage, which a slow answer isn't.
+    /// A deep dive's own headline describes an outage, so a design that was only slow gets a different one.
     private String headline(DeepDive dive, Outcome outcome) {
         boolean isOnlySlow = outcome.meets(interview.objectives(), Measure.ERRORS, over.scale())
                 && outcome.meets(interview.objectives(), Measure.FRESHNESS, over.scale());
@@ -175,7 +175,8 @@ final class MeasuredPoints {
         return row(Topic.COST, points, 2, measured, new Flaw(headline, measured, DIVIDE, over.latest()));
     }
 
-    /// A question counts if it came before the drawing, and the final design meets the answer.
+    /// Scores clarifying questions. One counts if it came before the drawing, and the final design meets its
+    /// requirement.
     Row questions() {
         Map<String, Boolean> met = new LinkedHashMap<>();
         met.put(Fact.PEAK, keepsUp());

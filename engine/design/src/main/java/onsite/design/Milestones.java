@@ -9,25 +9,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The numbers that a calculation may start from: the interviewer's own, and what people work out
-/// from them in their heads. For `people × 10 ÷ 86,400 × 3`, these are the people, the requests of
-/// a day, and the average rate.
+/// The numbers that a calculation may start from: the interviewer's own, and intermediate results that candidates work
+/// out mentally. For `people × 10 ÷ 86,400 × 3`, these are the people, the daily requests, and the average rate.
 final class Milestones {
     private static final Pattern FACTOR = Pattern.compile("[a-z]+|[\\d.]+( [KMGT]?B)?");
 
-    /// People round a day to 100,000 seconds, and calculate one year before five.
+    /// Common approximations: 100,000 seconds in a day, and one year before five.
     private static final Map<String, String> SHORTCUTS = Map.of("86400", "100000", "1825", "365");
 
     /// Below this, there are so many partial products that any guess would be near one.
     private static final double DISTINCT = 1e4;
 
-    /// Smaller numbers are in every calculation.
+    /// Smaller numbers appear in any calculation, so they prove nothing.
     private static final double LEAST = 10;
 
     private final DesignInterview interview;
     private final Map<String, Quantity> names;
 
-    /// Each estimate's formula, with formulas for the estimates in it.
+    /// Each estimate's formula, with the estimates that it refers to inlined.
     private final Map<String, String> formulas = new HashMap<>();
 
     Milestones(DesignInterview interview, Scale scale) {
@@ -51,7 +50,7 @@ final class Milestones {
                 .map(value -> Math.max(value, 1 / value));
     }
 
-    /// Those on the way to an estimate, without its result.
+    /// Returns the intermediate results of an estimate, excluding the final one.
     List<Quantity> toward(Estimate estimate) {
         String whole = formulas.getOrDefault(estimate.id(), estimate.formula());
         double result = value(whole).standard();
@@ -63,7 +62,7 @@ final class Milestones {
                 .toList();
     }
 
-    /// The first factor says how large the system is, so it's always there.
+    /// Returns the partial products. Each includes the first factor, which is the size of the system.
     private Stream<Quantity> partial(String formula) {
         List<String> factors = factors(formula).toList();
         List<String> any = List.of(formula);

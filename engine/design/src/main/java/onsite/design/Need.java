@@ -8,17 +8,16 @@ import java.util.stream.Stream;
 import onsite.exercise.Identified;
 import onsite.simulation.design.Kind;
 
-/// Something a design has to do for a request, and the parts that do it.
+/// A functional requirement for a request type, expressed as the components that a request must pass through.
 ///
 /// @param says the requirement, such as `A click finds its link`
-/// @param path the kinds of part that a request passes, in this order, such as `service` and
-///   `database or storage`. Other parts may be in between. Gateways and workers are services, too
-/// @param share of the requests that have to get there
-/// @param machines a formula for how many machines the last part needs
-/// @param costs the deep dive that a design fails without this, or `peak`. If empty, the design
-///   doesn't work at all
-/// @param missing the headline of the debrief
-/// @param hint what the interviewer says while it's missing
+/// @param path the component kinds, in order, such as `service` and `database or storage`. Others may be in between.
+///     Gateways and workers count as services
+/// @param share the fraction of requests that must get there
+/// @param machines a formula for the minimum machine count of the last component
+/// @param costs the deep dive that a design fails without this, or `peak`. If empty, the design doesn't work at all
+/// @param missing the debrief's headline if it's unmet
+/// @param hint the interviewer's hint while it's unmet
 public record Need(
         String says,
         List<String> path,
@@ -31,13 +30,13 @@ public record Need(
     static final String PEAK = "peak";
 
     public enum Timing implements Identified {
-        /// The request waits, and fails without it.
+        /// Synchronous and required: the request fails without it.
         WAITS,
-        /// The same, but a queue on the way is enough.
+        /// Like `WAITS`, but handing the work to a queue is enough.
         STORED,
-        /// The request waits, but may give up.
+        /// Synchronous, but the request may succeed without it.
         OPTIONAL,
-        /// It may happen in the background.
+        /// May be asynchronous.
         LATER
     }
 

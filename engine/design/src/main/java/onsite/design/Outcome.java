@@ -3,17 +3,17 @@ package onsite.design;
 import java.util.List;
 import java.util.Map;
 
-/// What a drawing did under the true load. Times are in seconds, errors are a share.
+/// The metrics of one simulation at the true load. Times are in seconds, errors are a fraction.
 ///
-/// @param event seconds until the deep dive's event; negative on a normal day
+/// @param event seconds until the deep dive's event; negative if there is none
 /// @param load requests per second that clients sent
 /// @param errors after the event
 /// @param latency the 99th percentile after the event
-/// @param freshness until 99% of requests had finished everything, including what nobody waits for
+/// @param freshness the 99th percentile of the time to finish all work, including asynchronous work
 /// @param capacity requests per second that the bottleneck can handle
-/// @param busy the share of busy servers after the event, by component
-/// @param served successful requests per second, in each part of the run
-/// @param seconds how long each of these parts is
+/// @param busy utilization after the event, by component
+/// @param served successful requests per second, in each interval of the run
+/// @param seconds the length of each interval
 /// @param cost dollars per month
 public record Outcome(
         double event,
@@ -42,17 +42,17 @@ public record Outcome(
         };
     }
 
-    /// Whether more than one request in ten fails, or piles up somewhere.
+    /// Whether it's overloaded: over 10% of requests fail or exceed the capacity.
     public boolean drowns() {
         return errors > 0.1 || capacity < 0.9 * load;
     }
 
-    /// Whether it met an objective; also if there is none.
+    /// Whether it met an objective. True if the objective isn't set.
     public boolean meets(Goals goals, Goal.Measure measure, Scale scale) {
         return goals.of(measure).map(goal -> of(measure) <= goal.limit(scale)).orElse(true);
     }
 
-    /// Whether it met all objectives but the one about money, which an event doesn't change.
+    /// Whether it met every objective except cost, which an event doesn't change.
     public boolean survives(Goals goals, Scale scale) {
         return meets(goals, Goal.Measure.LATENCY, scale)
                 && meets(goals, Goal.Measure.ERRORS, scale)

@@ -3,7 +3,7 @@ package onsite.design;
 import onsite.exercise.Identified;
 import onsite.simulation.design.Kind;
 
-/// What people add to a drawing. Its [Kind] decides its speed and its price.
+/// A component in the diagram editor's palette. Its [Kind] determines its speed and price.
 public enum Part implements Identified {
     LOAD_BALANCER("Load balancer", "balancer", Kind.BALANCER),
     CDN("CDN", "cdn", Kind.CDN),
@@ -27,7 +27,7 @@ public enum Part implements Identified {
     private final String component;
     private final Kind kind;
 
-    /// @param component what its first one is called in a file
+    /// @param component the default name in the YAML
     Part(String label, String component, Kind kind) {
         this.label = label;
         this.component = component;
@@ -46,7 +46,7 @@ public enum Part implements Identified {
         return component;
     }
 
-    /// @param isSketch whether it's for an interview, which decides about hits and free parts
+    /// @param isSketch whether it's for an interview, which sets hit rates and the size of free components itself
     String settings(boolean isSketch) {
         boolean isFree = kind.dollars() == 0;
         return "kind: "

@@ -10,7 +10,7 @@ import onsite.design.Marks.Flaw;
 import onsite.design.Marks.Row;
 import onsite.design.Marks.Topic;
 
-/// The points for knowing what a run would show.
+/// Scores the candidate's predictions of simulation results.
 final class PredictionPoints {
     private static final String LATENCY =
             "Add up the parts that a request waits for. Their p99 is several times their average, and far more once one is nearly full.";
@@ -25,7 +25,7 @@ final class PredictionPoints {
         interview = over.interview();
     }
 
-    /// Only the first run counts: after that, everybody knows.
+    /// Only the first run counts: after that, the result is known.
     Row row() {
         List<DeepDive> dives = new ArrayList<>(interview.faults());
         interview.deepDives().stream().filter(DeepDive::isGrowth).findFirst().ifPresent(dives::add);

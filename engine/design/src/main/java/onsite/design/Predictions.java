@@ -7,15 +7,15 @@ import onsite.design.Interviewing.DiveRun;
 
 /// Compares what a candidate predicted with what a run measured.
 public final class Predictions {
-    /// Parts that are nearly as busy as the busiest one fill up together with it.
+    /// A component with at least this fraction of the highest utilization also counts as the bottleneck.
     private static final double TIE = 0.85;
 
-    /// With more failures than this, a high p99 is right if nobody asked for the failures.
+    /// Above this error rate, a high p99 prediction is accepted, unless the error rate was also asked for.
     static final double FAILING = 0.01;
 
     private Predictions() {}
 
-    /// Whether the prediction is as close as it has to be.
+    /// Whether the prediction is within its tolerance.
     public static boolean isClose(Prediction prediction, DeepDive dive, DiveRun run, Interviewing now) {
         String typed =
                 run.predicted().getOrDefault(prediction.measure().id(), "").strip();
@@ -53,7 +53,7 @@ public final class Predictions {
         return predicted <= measured * factor && predicted >= measured / factor;
     }
 
-    /// As the candidate typed it, with its unit.
+    /// Returns the prediction as the candidate typed it, with its unit.
     public static String typed(Prediction prediction, DiveRun run) {
         String typed = run.predicted().getOrDefault(prediction.measure().id(), "");
         if (prediction.measure() == Measure.BOTTLENECK) {
@@ -63,7 +63,7 @@ public final class Predictions {
         return typed + (unit.matches("\\w+") ? " " : "") + unit;
     }
 
-    /// Not a number if it can't be read. People also write 1 s where the page expects milliseconds.
+    /// Parses a prediction, or returns NaN. Accepts `1 s` where the page expects milliseconds.
     private static double number(String typed, Measure measure) {
         try {
             Quantity number = Calculator.calculate(typed.replace("%", ""), Map.of());

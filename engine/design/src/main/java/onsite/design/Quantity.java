@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 
 /// A number with its units, such as 7.3 TB or 2,315/s.
 ///
-/// What is counted doesn't matter: 20 people are 20. Times keep their unit until it cancels out, so
-/// that 4 GB/day stays 4 GB/day, and 4 GB/day × 5 years becomes 7.3 TB.
+/// Counts are dimensionless: 20 people is just 20. Times keep their unit until it cancels out, so that 4 GB/day stays 4
+/// GB/day, and 4 GB/day × 5 years becomes 7.3 TB.
 ///
-/// @param value in bytes if there are any
-/// @param bytes the power of bytes, such as 1 for a size and 0 for a count
-/// @param times the power of each unit of time, such as `-1` for `SECOND` in a rate; none is 0
+/// @param value in bytes, for a size
+/// @param bytes the exponent of bytes, such as 1 for a size and 0 for a count
+/// @param times the nonzero exponent of each time unit, such as `-1` for `SECOND` in a rate
 public record Quantity(double value, int bytes, Map<Time, Integer> times) {
 
     /// A unit of time.
@@ -55,18 +55,18 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
         return new Quantity(number, 0, Map.of(time, 1));
     }
 
-    /// Multiplies, and keeps every unit: 86,400 s/day stays that.
+    /// Multiplies without canceling units: 86,400 s/day stays as it is.
     Quantity times(Quantity other) {
         return new Quantity(value * other.value, bytes + other.bytes, powers(other, 1));
     }
 
-    /// Divides, and keeps every unit.
+    /// Divides without canceling units.
     Quantity per(Quantity other) {
         return new Quantity(value / other.value, bytes - other.bytes, powers(other, -1));
     }
 
-    /// Divides like people do: what they count is per day unless they say otherwise, and 86,400 are
-    /// the seconds of a day. Some round them to 100,000.
+    /// Divides with the conventions of estimates: counts are per day by default, and 86,400 (or 100,000) means the
+    /// seconds in a day.
     Quantity dividedBy(Quantity other) {
         boolean isDaily = times.equals(Map.of(Time.DAY, -1));
         boolean isSeconds = other.value == 86_400 || other.value == 100_000;
@@ -75,7 +75,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
                 || times.isEmpty() && other.times.equals(Map.of(Time.SECOND, 1, Time.DAY, -1))) {
             return new Quantity(value / other.value, bytes, Map.of(Time.SECOND, -1));
         }
-        // Per day ÷ 24 ÷ 3,600.
+        // Converts a rate step by step, as in "per day ÷ 24 ÷ 3,600".
         for (Time unit : List.of(Time.HOUR, Time.MINUTE, Time.SECOND)) {
             if (other.isNumber()
                     && timePower() == -1
@@ -92,14 +92,14 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
         return new Quantity(changed, bytes, times);
     }
 
-    /// Cancels years against days.
+    /// Cancels time units against each other, such as years against days.
     Quantity reduced() {
         return timePower() != 0 || times.isEmpty() ? this : new Quantity(standard(), bytes, Map.of());
     }
 
-    /// @throws IllegalArgumentException if one is, say, a rate and the other a size
+    /// @throws IllegalArgumentException if the dimensions differ, such as a rate and a size
     Quantity plus(Quantity other, int sign) {
-        // People leave "/s" out of some of their terms.
+        // Candidates omit "/s" from some terms.
         Map<Time, Integer> rate = Map.of(Time.SECOND, -1);
         if (isNumber() && other.times.equals(rate) && other.bytes == 0
                 || other.isNumber() && times.equals(rate) && bytes == 0) {
@@ -133,17 +133,17 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
                 .reduce(1, (a, b) -> a * b);
     }
 
-    /// In bytes and seconds.
+    /// Returns the value in base units: bytes and seconds.
     double standard() {
         return value * factor();
     }
 
-    /// Whether both measure the same thing, such as a rate or a size.
+    /// Whether both have the same dimension, such as a rate or a size.
     boolean isLike(Quantity other) {
         return bytes == other.bytes && timePower() == other.timePower();
     }
 
-    /// As people say it: `7,083/s`, `4M/day`, `7.3 TB`.
+    /// Formats for display: `7,083/s`, `4M/day`, `7.3 TB`.
     @Override
     public String toString() {
         String per = times.entrySet().stream()
@@ -183,7 +183,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
         return size >= 999_999.5 ? digits(number / 1e6) + "M" : digits(number);
     }
 
-    /// Three significant digits below 100, all digits before the point from there on.
+    /// Three significant digits below 100; otherwise rounded to an integer.
     private static String digits(double number) {
         double size = Math.abs(number);
         int decimals = size == 0 || size >= 100 ? 0 : Math.clamp(2 - (long) Math.floor(Math.log10(size)), 0, 9);

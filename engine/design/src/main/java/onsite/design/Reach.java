@@ -16,7 +16,7 @@ import onsite.simulation.design.Kind;
 import onsite.simulation.design.RequestKind;
 import onsite.simulation.design.Step;
 
-/// Follows one kind of request through a design, to see whether it gets what it needs.
+/// Traces one request type through a design to check that it meets a [Need].
 final class Reach {
     private static final double NEARLY_ALL = 0.95;
 
@@ -27,8 +27,8 @@ final class Reach {
     private final boolean hitsEnd;
     private final Map<Place, Double> shares = new HashMap<>();
 
-    /// @param passed how many parts of the path are behind it
-    /// @param queued whether nobody has to wait from here on
+    /// @param passed the number of path elements already passed
+    /// @param queued whether calls may be asynchronous from here on
     private record Place(String component, int passed, boolean queued) {}
 
     /// @param design after [Routing#split]
@@ -36,7 +36,7 @@ final class Reach {
         this(design, request, need, false);
     }
 
-    /// @param hitsEnd whether a hit in a cache keeps the request from its goal, as for a write
+    /// @param hitsEnd whether a cache hit keeps the request from its destination, as for a write
     private Reach(Architecture design, RequestKind request, Need need, boolean hitsEnd) {
         this.design = design;
         this.request = request;
@@ -49,7 +49,7 @@ final class Reach {
         return share(start()) >= NEARLY_ALL * need.share().orElse(1.0);
     }
 
-    /// How many machines the parts at the end of the path have.
+    /// Returns the machine count of the components at the end of the path.
     int machines() {
         return design.components().values().stream()
                 .filter(each -> path.getLast().contains(Drawing.kind(each)))
@@ -58,8 +58,8 @@ final class Reach {
                 .sum();
     }
 
-    /// The design in which the request really gets there: writes pass through caches, and neither
-    /// `required: false` nor a fallback to something else makes a failure look like an answer.
+    /// Rewrites the design to enforce the requirement: writes go through caches, and neither `required: false` nor an
+    /// unrelated fallback can hide a failure.
     Architecture enforced(boolean writes) {
         if (!need.isVital() || !isMet()) {
             return design;
@@ -113,7 +113,7 @@ final class Reach {
         return new Place(to, here.passed(), here.queued() || isQueue && need.timing() == Timing.STORED);
     }
 
-    /// Of the requests that arrive here, the share that gets to the end of the path.
+    /// Returns the fraction of requests arriving here that reach the end of the path.
     private double share(Place at) {
         Double known = shares.get(at);
         if (known != null) {
@@ -137,7 +137,7 @@ final class Reach {
                         .sum()));
     }
 
-    /// A call counts if somebody waits for it where they have to, and long enough for an answer.
+    /// A call counts only if it's synchronous where required, and its timeout leaves time for a response.
     private double share(Place here, Call call) {
         Place next = next(here, call.to());
         boolean counts = call.isFor(request.name())

@@ -8,12 +8,12 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.Demand;
 
-/// The design that comes with an interview, with as many machines as its numbers need.
+/// An interview's reference design, with machine counts sized for its numbers.
 public record Reference(String text, Drawing drawing) {
-    /// How busy a part may be at peak, and in a fault.
+    /// The maximum utilization at peak and during a fault.
     private static final double BUSY = 0.7;
 
-    /// How busy it may be without one of its machines.
+    /// The maximum utilization with one machine down.
     private static final double BUSY_WITHOUT_ONE = 0.75;
 
     public static Reference of(DesignInterview interview, Scale scale) {
@@ -31,7 +31,7 @@ public record Reference(String text, Drawing drawing) {
                 machines.put(part.name(), Math.max(least(part, interview, scale), needed(part, demands)));
             }
         }
-        // A fallback gets a part of the load of what it stands in for.
+        // A fallback takes part of its primary's load, so give it at least half as many machines.
         design.components().values().stream()
                 .flatMap(Component::allCalls)
                 .forEach(call -> call.patience().fallback().ifPresent(name -> {
@@ -50,7 +50,7 @@ public record Reference(String text, Drawing drawing) {
                 Math.ceil(worst / BUSY / part.slots()), Math.ceil(usual / BUSY_WITHOUT_ONE / part.slots()) + 1);
     }
 
-    /// Two, unless the interviewer's facts ask for more.
+    /// Returns the minimum machine count: two, unless a requirement needs more.
     private static int least(Component part, DesignInterview interview, Scale scale) {
         return interview.needs().stream()
                 .filter(need -> Need.kinds(need.path().getLast()).contains(Drawing.kind(part)))

@@ -2,11 +2,11 @@ package onsite.design;
 
 import java.util.List;
 
-/// One kind of request that the interviewer sends to every design, such as a click.
+/// A type of request that the interviewer sends to every design, such as a click.
 ///
-/// @param id what a call's `for` names
-/// @param rate the id of the estimate that says how many arrive at peak
-/// @param writes whether it changes something, so that no cache can answer it
+/// @param id the name used in a call's `for`
+/// @param rate the id of the estimate for its peak rate
+/// @param writes whether it modifies data, so that no cache can serve it
 public record RequestType(String id, String rate, boolean writes, List<Need> needs) {
     public RequestType {
         needs = List.copyOf(needs);

@@ -15,26 +15,26 @@ import onsite.simulation.design.Component;
 import onsite.simulation.design.Demand;
 import onsite.simulation.design.Step;
 
-/// Gives each kind of request its own calls. People who write 99% and 1% mean the reads and the
-/// writes, so shares that look like the mix of requests are read as these kinds.
+/// Splits a design's calls by request type. Candidates who write 99% and 1% mean reads and writes, so call shares that
+/// match the request mix are treated as those types.
 final class Routing {
-    /// How far the shares of branches may be from the mix, all together.
+    /// The maximum total difference between the branches' shares and the request mix.
     private static final double BRANCHES_OFF = 0.25;
 
-    /// How far a single share may be from it, as a part of itself.
+    /// The maximum relative difference between one call's share and a request type's.
     private static final double SINGLE_OFF = 0.1;
 
     private final Map<String, Double> rates;
 
-    /// The kinds of request that get to each component.
+    /// The request types that reach each component.
     private final Map<String, Set<String>> arriving = new HashMap<>();
 
     private Routing(Map<String, Double> rates) {
         this.rates = rates;
     }
 
-    /// @param rates per second, by kind of request
-    /// @return an architecture in which every call is for exactly one kind
+    /// @param rates requests per second, by type
+    /// @return an architecture in which every call is for exactly one type
     static Architecture split(Architecture drawn, Map<String, Double> rates) {
         var routing = new Routing(rates);
         drawn.requests().forEach(kind -> routing.arrives(kind.entry(), kind.name()));
@@ -91,9 +91,10 @@ final class Routing {
         return Optional.of(all.size() == 1 ? all.getFirst() : new Step.Choice(all, choice.leastBusy()));
     }
 
-    /// Tries every way to send each kind down one branch. Equal shares are shards.
+    /// Tries every assignment of request types to branches. Branches with equal shares are shards, and stay as they
+    /// are.
     ///
-    /// @return whether one of them fits
+    /// @return whether an assignment matches the shares
     private boolean branches(List<Call> calls, List<String> kinds, IdentityHashMap<Call, Set<String>> meant) {
         if (calls.size() > kinds.size()
                 || calls.stream().map(Call::share).distinct().count() < 2

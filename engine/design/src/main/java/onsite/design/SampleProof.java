@@ -7,8 +7,8 @@ import java.util.Optional;
 import onsite.design.DesignInterview.Sample;
 import onsite.exercise.interview.Level;
 
-/// Runs the designs that come with an interview: the reference has to earn every measured point
-/// with any numbers, and each flawed one fails only for its reason.
+/// Content check: simulates an interview's sample designs. The reference must earn every measured point at any scale,
+/// and each flawed design must fail only its own deep dive.
 public final class SampleProof {
     private final DesignInterview interview;
     private final List<String> complaints = new ArrayList<>();
@@ -17,7 +17,7 @@ public final class SampleProof {
         this.interview = interview;
     }
 
-    /// What the author has to fix, in sentences. Tries each level's smallest and largest numbers.
+    /// Returns sentences that tell the author what to fix. Tries each level's smallest and largest scale.
     public static List<String> complaints(DesignInterview interview) {
         List<Scale> scales = new ArrayList<>();
         for (Level level : Level.values()) {
@@ -55,7 +55,7 @@ public final class SampleProof {
                 .ifPresent(lost -> complain(file, "it can't lose a machine of " + lost.getKey(), lost.getValue()));
     }
 
-    /// With the numbers that are nearest to the load in its file.
+    /// Checks a flawed design at the scale closest to the load in its file.
     private void flawed(Sample flawed) {
         double load = Trial.load(flawed.architecture());
         Scale scale = ScaleDraw.all(interview, Level.SENIOR).stream()
@@ -68,7 +68,7 @@ public final class SampleProof {
                 flawed.fails());
     }
 
-    /// @return how it did at peak
+    /// @return the outcome at peak load
     private Outcome check(String file, Drawing drawing, Scale scale, Optional<String> fails) {
         var trial = new Trial(interview, scale, drawing);
         Outcome peak = trial.peak();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// How large the system is in an interview.
+/// The size parameters of an interview's system.
 ///
 /// @param values by name, such as `people`
 public record Scale(Map<String, Double> values) {
@@ -16,14 +16,14 @@ public record Scale(Map<String, Double> values) {
         values = Map.copyOf(values);
     }
 
-    /// With some values replaced.
+    /// Returns a copy with some values replaced.
     Scale with(Map<String, Double> changed) {
         var all = new HashMap<>(values);
         all.putAll(changed);
         return new Scale(all);
     }
 
-    /// The values, as a [Calculator] needs them.
+    /// Returns the values as [Calculator] variables.
     Map<String, Quantity> names() {
         var names = new HashMap<String, Quantity>();
         values.forEach((name, value) -> names.put(name, Quantity.of(value)));
@@ -44,7 +44,7 @@ public record Scale(Map<String, Double> values) {
         });
     }
 
-    /// As people say it: `20 million`, `100,000`, `0.2`.
+    /// Formats a number for prose: `20 million`, `100,000`, `0.2`.
     static String words(double value) {
         if (value >= 1e9) {
             return plain(value / 1e9) + " billion";

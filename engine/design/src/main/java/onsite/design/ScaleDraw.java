@@ -10,18 +10,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import onsite.exercise.interview.Level;
 
-/// Draws the numbers of an interview, so that the last debrief isn't the answer.
+/// Randomizes an interview's scale, so that the last debrief doesn't give away the answer.
 public final class ScaleDraw {
     static final String BUDGET = "budget";
 
-    /// Multiples of a level's own numbers.
+    /// Multipliers for a level's base numbers.
     private static final List<Double> FACTORS =
             List.of(0.2, 0.25, 0.3, 0.4, 0.5, 0.6, 0.8, 1.0, 1.2, 1.5, 2.0, 2.5, 3.0);
 
     /// More would take too long to simulate.
     private static final double STAFF_FACTOR_MAX = 1.5;
 
-    /// Three times, with room for rounding.
+    /// The minimum load ratio to the previous interview: 3, with room for rounding.
     private static final double APART = 2.99;
 
     /// The budget, as a multiple of what the reference design costs.
@@ -29,10 +29,10 @@ public final class ScaleDraw {
 
     private ScaleDraw() {}
 
-    /// The same seed gives the same numbers.
+    /// Picks a scale, deterministically for a seed.
     ///
-    /// @param last those of the candidate's last interview about this system; the new load is at
-    ///   least three times as large, or at most a third
+    /// @param last the scale of the candidate's last interview about this system; the new load is at least three times
+    ///     as large, or at most a third
     public static Scale draw(DesignInterview interview, Level level, Optional<Scale> last, long seed) {
         List<Scale> all = unpriced(interview, level);
         double old = last.map(interview::load).orElse(Double.POSITIVE_INFINITY);
@@ -72,7 +72,7 @@ public final class ScaleDraw {
         return scale.with(Map.of(BUDGET, step * Math.ceil(cost / step)));
     }
 
-    /// As an interview stores them: `budget=5000 links=3000000`.
+    /// Serializes a scale: `budget=5000 links=3000000`.
     public static String text(Scale scale) {
         return new TreeMap<>(scale.values())
                 .entrySet().stream()
@@ -84,7 +84,7 @@ public final class ScaleDraw {
                         .collect(Collectors.joining(" "));
     }
 
-    /// Leaves out what is damaged.
+    /// Parses a serialized scale, skipping malformed entries.
     static Map<String, Double> read(List<String> words) {
         return words.stream()
                 .filter(word -> word.matches("[a-z-]+=\\d{1,15}(\\.\\d+)?"))

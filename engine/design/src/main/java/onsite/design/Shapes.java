@@ -17,11 +17,11 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/// What there is to draw in the text of an architecture, even if it has mistakes.
+/// Extracts the boxes and arrows of a diagram from an architecture's YAML, even if the architecture is invalid.
 public final class Shapes {
     private Shapes() {}
 
-    /// A component as the text has it, whether or not it makes sense.
+    /// A component as written in the YAML, unvalidated.
     ///
     /// @param settings the keys with a single value, such as `servers`
     public record Shape(String name, Map<String, String> settings, List<Arrow> arrows) {

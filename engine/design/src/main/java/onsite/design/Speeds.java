@@ -5,12 +5,14 @@ import java.util.Optional;
 import onsite.simulation.design.Distribution;
 import onsite.simulation.design.Kind;
 
-/// How fast parts are in one system, for every candidate: as [Kind] has it, unless the interviewer
-/// knows better.
+/// Service times and cache hit rates in one system, the same for every candidate: the defaults of [Kind], unless the
+/// interview overrides them.
 public record Speeds(List<Known> known) {
 
-    /// @param takes milliseconds for one request, on average
-    /// @param hits the share of reads that a cache can answer
+    /// An override for one component kind.
+    ///
+    /// @param takes the mean service time in milliseconds
+    /// @param hits the cache hit rate
     public record Known(String kind, Optional<Double> takes, Optional<Double> hits) {
         public Known {
             Need.kind(kind);
@@ -31,7 +33,7 @@ public record Speeds(List<Known> known) {
                 .orElse(kind.service());
     }
 
-    /// A CDN only helps systems whose interviewer says so.
+    /// Returns the cache hit rate. A CDN's is 0 unless the interview overrides it.
     public double hits(Kind kind) {
         return of(kind).flatMap(Known::hits).orElse(kind == Kind.CACHE ? 0.9 : kind == Kind.MEMORY ? 0.5 : 0);
     }

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Which of the interviewer's questions got an answer in words, and which only got [Gibberish].
+/// Tracks which of the interviewer's questions got a real free-text answer, and which only got gibberish.
 final class Spoken {
     enum Heard {
         ANSWER,
@@ -17,7 +17,7 @@ final class Spoken {
     private final Gibberish gibberish;
     private final Set<String> answered = new HashSet<>();
 
-    /// How often, for each question without an answer.
+    /// The number of gibberish replies to each unanswered question.
     private final Map<String, Integer> garbled = new HashMap<>();
 
     Spoken(DesignInterview interview) {
@@ -28,8 +28,8 @@ final class Spoken {
         return gibberish.isQuestion(text);
     }
 
-    /// @param question its id
-    /// @param asked its words
+    /// @param question the question's id
+    /// @param asked the question's text
     Heard hear(String question, String asked, String text) {
         if (gibberish.isAnswer(text) && !Gibberish.echoes(asked, text)) {
             answered.add(question);
@@ -41,7 +41,7 @@ final class Spoken {
                 : Heard.GIBBERISH_AGAIN;
     }
 
-    /// Whether it came more than once, and for most of the questions that weren't skipped.
+    /// Whether gibberish came more than once, and for most of the questions that weren't skipped.
     boolean stayedGibberish() {
         return garbled.values().stream().mapToInt(times -> times).sum() > 1 && garbled.size() > answered.size();
     }

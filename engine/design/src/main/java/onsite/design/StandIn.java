@@ -8,16 +8,16 @@ import onsite.simulation.design.Component;
 import onsite.simulation.design.Demand;
 import onsite.simulation.design.Kind;
 
-/// Finds the part that a [Fault] hits in a design that lacks the one it's aimed at.
+/// Finds the component that a cache [Fault] hits instead in a design without a cache.
 final class StandIn {
-    /// A cache that gets a smaller share of the requests is just for show.
+    /// A cache that gets a smaller fraction of the requests counts as unused.
     private static final double USED = 0.02;
 
     private static final Set<Kind> STORES = Set.of(Kind.DATABASE, Kind.STORAGE);
 
     private StandIn() {}
 
-    /// The busiest store; empty if the design uses a cache.
+    /// Returns the busiest data store, or empty if the design uses a cache.
     static Optional<Component> forCache(Architecture design) {
         Demand demand = Demand.of(design);
         boolean hasCache = demand.callersFirst().stream()

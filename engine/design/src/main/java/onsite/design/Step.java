@@ -2,7 +2,7 @@ package onsite.design;
 
 import onsite.exercise.Identified;
 
-/// A part of a system design interview.
+/// A phase of a system design interview.
 public enum Step implements Identified {
     CLARIFY("Clarify"),
     ESTIMATE("Estimate"),

@@ -19,9 +19,9 @@ import onsite.simulation.run.Report;
 import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
 
-/// Runs a [Drawing] at the busiest hour, with and without faults.
+/// Simulates a [Drawing] at peak load, with and without faults.
 public final class Trial {
-    /// The keys of [#measure]: this, the ids of deep dives, and [#MACHINE] with a part's name.
+    /// The key of the peak run in [#measure]. The others are deep dive ids, and [#MACHINE] plus a component's name.
     static final String PEAK = "peak";
 
     static final String MACHINE = "machine of ";
@@ -29,10 +29,10 @@ public final class Trial {
     /// The share of requests that may fail while a machine is dead.
     private static final double MACHINE_ERRORS = 0.02;
 
-    /// A part that stays less busy than this without one machine isn't worth testing.
+    /// Skip the machine-loss run if utilization would stay below this.
     private static final double SAFE = 0.7;
 
-    /// Larger systems run for a shorter time, so that nobody waits for more than a second or two.
+    /// The budget of component visits per run. Larger systems simulate less time, so that a run takes a second or two.
     private static final double VISITS = 3e5;
 
     private static final double SECONDS_MIN = 1.5;
@@ -61,7 +61,7 @@ public final class Trial {
         return run(Fault.none(drawing.architecture()), 1);
     }
 
-    /// Growth needs no run of its own: the busiest part at peak is the one that maxes out first.
+    /// Simulates a deep dive. Growth reuses the peak run: the busiest component at peak saturates first.
     public Outcome run(DeepDive dive) {
         if (dive.event().isEmpty() || dive.isGrowth()) {
             return peak();
@@ -72,7 +72,7 @@ public final class Trial {
                 event.retries().map(fault::retried).orElse(fault), event.start().orElse(1.0));
     }
 
-    /// Everything that [Marks] needs to know about a final design.
+    /// Runs all the simulations that [Marks] needs for a final design.
     ///
     /// @param faults the deep dives that the candidate tried
     public Map<String, Outcome> measure(Collection<DeepDive> faults) {
@@ -86,7 +86,7 @@ public final class Trial {
         return outcomes;
     }
 
-    /// The first part that can't lose a machine, and what happened without it.
+    /// Returns the first component that can't survive losing a machine, with the outcome of that run.
     Optional<Map.Entry<String, Outcome>> lostMachine(Outcome peak) {
         Architecture design = drawing.architecture();
         for (Component part : Demand.of(design).callersFirst()) {
@@ -116,7 +116,7 @@ public final class Trial {
         if (start < 1) {
             events.add(new Change.Traffic(at, FOREVER, 1 / start, Set.of()));
         }
-        // Requests that hang only fail when people give up.
+        // Hanging requests fail only at the client timeout.
         double settled = at + (fault.hangs() ? 1.1 * Drawing.PATIENCE_SECONDS : 0);
         Run run = Simulation.run(design.withRequests(kind -> kind.times(start))
                 .during(events, Math.max(0.3, seconds / 10), settled + seconds - at));
@@ -135,7 +135,7 @@ public final class Trial {
             String name = each.name().replace(Fault.HOT, "").replace(Fault.OTHERS, "");
             double measured = after.component(each.name()).utilization();
             busy.merge(name, measured, Math::max);
-            // Servers that wait for others are busier than their own work makes them.
+            // Blocking servers are also busy while they wait for downstream calls.
             double needed = demand.busyServers(each) / Math.max(1, each.servers());
             double share = each.blocking() ? Math.max(needed, measured) : needed;
             if (share > most) {
@@ -163,8 +163,8 @@ public final class Trial {
                 drawing.cost());
     }
 
-    /// Until 99% of the slowest kind of request have finished everything. Work for a part that
-    /// hangs is expected to wait. A backlog may outlast the run, so its length is calculated.
+    /// Returns the p99 time to finish all work, for the slowest request type. Work for a hung component is expected to
+    /// wait. A backlog may outlast the run, so its drain time is calculated.
     private static double freshness(Fault fault, Report after) {
         if (fault.hangs()) {
             return 0;

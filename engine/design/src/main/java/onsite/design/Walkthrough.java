@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/// The interviewer's questions about how a design works, and what the candidate answered.
+/// Multiple-choice questions about how the design works, and the candidate's answers.
 ///
-/// A drawing can't show its keys or what happens in which order, and the same boxes fit most
-/// systems. Free text can't be graded, so the candidate commits to one of a few answers.
+/// A diagram can't show keys or the order of operations, and the same boxes fit most systems. Free text can't be
+/// graded, so the candidate picks one of a few answers.
 public final class Walkthrough {
-    /// What anybody may answer.
+    /// An extra choice that every question offers.
     public static final String UNSURE = "I'm not sure";
 
     private final List<Question> questions;
@@ -26,7 +26,7 @@ public final class Walkthrough {
             wrong = List.copyOf(wrong);
         }
 
-        /// What goes wrong with an answer; empty if it isn't one of the wrong ones.
+        /// Explains why an answer is wrong; empty if it isn't one of the wrong choices.
         public Optional<String> reply(String answer) {
             return wrong.stream()
                     .filter(it -> it.say().equals(answer))
@@ -35,10 +35,10 @@ public final class Walkthrough {
         }
     }
 
-    /// @param reply what goes wrong then
+    /// @param reply explains why this choice is wrong
     public record Wrong(String say, String reply) {}
 
-    /// @param isRight as it was judged then, so that a reworded question changes no old result
+    /// @param isRight as graded at the time, so that rewording a question doesn't change old results
     public record Answer(Question question, String text, boolean isRight) {}
 
     Walkthrough(List<Question> questions, long seed) {
@@ -51,7 +51,7 @@ public final class Walkthrough {
         return questions.stream().filter(it -> !answers.containsKey(it.id())).findFirst();
     }
 
-    /// The answers to choose from, in an order that is new in each interview.
+    /// Returns the choices, shuffled differently in each interview.
     public List<String> choices(Question question) {
         var choices = new ArrayList<>(question.wrong().stream().map(Wrong::say).toList());
         choices.add(question.right());
@@ -79,12 +79,12 @@ public final class Walkthrough {
         return (int) answers.values().stream().filter(Answer::isRight).count();
     }
 
-    /// Two thirds. With six questions of four answers, guessing gets there once in 27 times.
+    /// Returns the pass mark: two thirds. With six questions of four choices, guessing passes once in 27 times.
     int needed() {
         return Math.ceilDiv(2 * size(), 3);
     }
 
-    /// Whether enough was right for the design to count.
+    /// Whether enough answers were correct for the design to count.
     public boolean isPassed() {
         return right() >= needed();
     }

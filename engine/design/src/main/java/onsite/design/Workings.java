@@ -16,30 +16,29 @@ import onsite.design.EstimateGrades.Grade;
 
 /// Tells an estimate that was calculated from the interview's numbers from a lucky guess.
 ///
-/// A calculation depends on its input. So we double a number in it that comes from the interview,
-/// and look at whether the result grows with it: `3M × 10 ÷ 86,400` does, but `700 × 1` has no such
-/// number, and `3M × 0 + 700` ignores it. A result without a calculation has to be right.
+/// It doubles an input that comes from the interview, and checks whether the result grows: `3M × 10 ÷ 86,400` does, but
+/// `700 × 1` has no such input, and `3M × 0 + 700` ignores it. A result without a calculation has to be accurate.
 final class Workings {
     private static final Pattern OPERATOR = Pattern.compile("[*×·÷+]|/\\s*[\\d(]|[xX]\\s*\\d|%\\s*of");
 
-    /// What divides by it, its digits, and what says how large it is.
+    /// Groups: a preceding division sign, the digits, and a magnitude suffix such as `million` or `GB`.
     private static final Pattern NUMBER =
             Pattern.compile("([/÷][\\s(~]*)?(\\d+(?:[,_']\\d{3})*(?:\\.\\d+)?(?:[eE]\\d{1,2})?)"
                     + "(\\s*(?i:thousand|million|billion|bn|mil|[kmgtp]i?b|[kmb])\\b)?");
 
-    /// What converts between units of time, or of size.
+    /// Conversion factors between units of time or size.
     private static final List<Double> DIVISORS =
             List.of(24.0, 60.0, 3_600.0, 86_400.0, 1e5, 2.6e6, 3.15e7, 1_440.0, 1e3, 1e6, 1e9, 1e12);
 
     /// Dividing by less than this may be an assumption, such as eight busy hours.
     private static final double ASSUMED = 100;
 
-    /// Nobody hits a count this large by chance, so it may be rounded more.
+    /// A count this large isn't matched by chance, so it gets a looser rounding tolerance.
     private static final double LARGE = 1e4;
 
     private static final double ROUNDED = 1.1;
 
-    /// How far off mental math may be: for a result with two digits, and for one with more.
+    /// Tolerance for mental math: `ROUGH` for two significant digits, `PRECISE` for more.
     private static final double ROUGH = 1.06;
 
     private static final double PRECISE = 1.02;
@@ -49,7 +48,7 @@ final class Workings {
 
     private final Milestones milestones;
 
-    /// The small numbers that the interviewer says, such as a report every 30 seconds.
+    /// The small numbers in the interviewer's facts, such as a report every 30 seconds.
     private final List<Double> stated;
 
     /// The results of earlier estimates, by their ids.
@@ -82,7 +81,7 @@ final class Workings {
         return Set.copyOf(workings.derived);
     }
 
-    /// Without comments, and with `3e6` for `3 × 10^6`.
+    /// Strips comments, and rewrites `3 × 10^6` as `3e6`.
     private static String plain(String text) {
         return Calculation.COMMENT
                 .matcher(text)
@@ -107,8 +106,7 @@ final class Workings {
         return madeUp(numbers) <= ASSUMED && dependsOn(given, text, numbers);
     }
 
-    /// What a calculation divides by for no known reason. That leads from anywhere to any result:
-    /// `3M ÷ 4,000`.
+    /// Returns the product of the unexplained divisors, which could produce any result: `3M ÷ 4,000`.
     private double madeUp(List<MatchResult> numbers) {
         List<Double> known = Stream.of(DIVISORS.stream(), milestones.divisors(), stated.stream())
                 .flatMap(it -> it)
@@ -156,7 +154,7 @@ final class Workings {
                         || given.stream().anyMatch(it -> standsFor(value, it, it.bytes() == 0 && it.value() >= LARGE)));
     }
 
-    /// People leave units out, but a size never stands for a count.
+    /// Whether a written number matches a known one. Units may be omitted, but a size never matches a count.
     private static boolean standsFor(Quantity written, Quantity known, boolean loosely) {
         return written.bytes() <= known.bytes()
                 && (loosely ? isNear(written.value(), known.value(), ROUNDED) : isRounded(written, known));
@@ -167,7 +165,8 @@ final class Workings {
         return text.substring(0, number.start(2)) + digits.add(digits).toPlainString() + text.substring(number.end(2));
     }
 
-    /// A term of a sum doubles only a part of it. A line that states its result no longer holds.
+    /// Whether doubling an input increased the result. A term of a sum doubles only part of it, and a line that states
+    /// its result becomes invalid.
     private static boolean grew(Quantity before, Calculation after) {
         return after.result()
                 .map(it -> it.standard() / before.standard())

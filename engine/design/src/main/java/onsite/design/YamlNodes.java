@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/// YAML as a tree that keeps its comments and its order.
+/// Reads and edits YAML node trees, preserving comments and key order.
 final class YamlNodes {
     private static final int LENGTH_MAX = 100_000;
 

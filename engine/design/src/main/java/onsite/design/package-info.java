@@ -1,16 +1,15 @@
-/// System design interviews. An interview is a list of acts, which [Interviewing] replays and the
-/// [Interviewer] replies to.
+/// System design interviews. An interview is event-sourced: [Interviewing] replays its [Act]s, and the [Interviewer]
+/// replies to them.
 ///
-/// - [ScaleDraw] draws each interview's own numbers, and [Reference] sizes our design for them.
-/// - [Calculator] and [Calculation] read estimates, and [EstimateGrades] compares them. [Workings]
-///   tells calculations from guesses, and [Groundwork] says which ones a design needs.
-/// - [DrawnText] edits a design. [Drawing] puts it under the interviewer's load, with the same
-///   speeds and prices for everybody, and [Reach] checks that it does each [Need].
-/// - [Trial] runs it, with and without a [Fault].
-/// - [Marks] are the points: [Grading] decides whether it works, and [MeasuredPoints] what it
-///   earned.
+/// - [ScaleDraw] randomizes each interview's numbers, and [Reference] sizes the reference design for them.
+/// - [Calculator] and [Calculation] parse estimates, and [EstimateGrades] grades them. [Workings] tells calculations
+///   from guesses, and [Groundwork] says which ones must precede a design.
+/// - [DrawnText] edits a design. [Drawing] applies the interviewer's load, speeds and prices, which are the same for
+///   everybody, and [Reach] checks each [Need].
+/// - [Trial] simulates it, with and without a [Fault].
+/// - [Marks] holds the score: [Grading] decides whether the design works, and [MeasuredPoints] awards the points.
 ///
-/// [DesignInterviews] reads them from `content/designs`. Knows nothing about HTTP, SQL or users.
+/// [DesignInterviews] loads the questions from `content/designs`. Knows nothing about HTTP, SQL or users.
 @NullMarked
 package onsite.design;
 

@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import onsite.explorer.inside.Limits;
 
-/// The part of our scheduler that is written in the submission's language.
+/// The sources of the scheduler for Go or Python.
 ///
-/// @param folder next to this class
-/// @param names of its files
+/// @param folder a resource folder next to this class
+/// @param names the file names
 record EngineSource(String folder, List<String> names) {
 
     /// Sources by name.
@@ -31,12 +31,12 @@ record EngineSource(String folder, List<String> names) {
         return files;
     }
 
-    /// The sources, with the numbers that all explorers share as constants of this language.
+    /// Returns the sources, plus a generated file that defines the shared search limits as constants.
     ///
     /// @param extension such as `py`
-    /// @param before what a file of constants begins with
-    /// @param constant such as `%s = %s`, with the name and the value
-    /// @param name spells a name such as `moreRuns` as this language does
+    /// @param before the header of the generated file
+    /// @param constant a format such as `%s = %s`, for the name and the value
+    /// @param name converts a name such as `moreRuns` to the language's naming style
     SortedMap<String, String> withLimits(String extension, String before, String constant, UnaryOperator<String> name)
             throws IOException {
         Properties limits = Limits.read();

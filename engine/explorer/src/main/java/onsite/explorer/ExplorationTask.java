@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Map;
 import java.util.function.Function;
 
-/// What our code in Go and Python reads from standard input.
+/// The JSON task that the Go and Python explorers read from standard input.
 final class ExplorationTask {
     private static final JsonMapper JSON = new JsonMapper();
 
     private ExplorationTask() {}
 
-    /// @param times how many times to explore the submission, each time in another order
-    /// @param program describes a program in the form that this language reads
+    /// @param times how many times to explore the submission, each time in a different order
+    /// @param program converts a test program to this language's format
     static byte[] json(
             Kata kata, Map<String, String> files, int times, Function<Kata.Program, Map<String, Object>> program)
             throws JsonProcessingException {

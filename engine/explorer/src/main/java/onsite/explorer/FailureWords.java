@@ -11,13 +11,13 @@ import onsite.catalog.text.Wording;
 import onsite.explorer.KataResult.Step;
 import onsite.explorer.KataResult.Stuck;
 
-/// A failure in words, for all languages. The explorers say what happened; this adds the evidence,
-/// what should have happened, and which promise that breaks.
+/// The description of a failure, for all languages. The explorers report what happened; this adds the evidence, the
+/// expected behavior, and the violated guarantee.
 ///
-/// @param name of the bug, such as `Deadlock`
-/// @param should empty if `happened` says it already, as in "returns 1 instead of 2"
-/// @param promise empty if the kata names none
-/// @param steps up to the failure
+/// @param name the kind of bug, such as `Deadlock`
+/// @param should the expected behavior; empty if `happened` includes it, as in "returns 1 instead of 2"
+/// @param promise the violated guarantee; empty if the kata names none
+/// @param steps the trace up to the failure
 record FailureWords(String name, String happened, String should, String promise, List<Step> steps) {
     private static final List<String> ORDINALS =
             List.of("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth");
@@ -29,11 +29,10 @@ record FailureWords(String name, String happened, String should, String promise,
             "repeat\\(\\d+, (?:\\w+ ->|lambda \\w+:|func\\([\\w ]+\\) \\{) ([\\w.]+\\([^()]*\\))(?: })?\\)");
     private static final Pattern HELPER = Pattern.compile("(pause|print|interrupt)\\(.*");
 
-    /// @param facts the fields of an explorer's other lines, by their first one: `printed` and
-    ///   `expected` have words; `blamed` has a thread, the index of its call, and the results that
-    ///   the call could have had; `earlier` has thread, index and result of each call before it;
-    ///   `unawaited` has the line and name of a call that lacks `await`; for `meetings`, see
-    ///   [Waiting]
+    /// @param facts the explorer's other output lines, keyed by their first field: `printed` and `expected` have words;
+    ///     `blamed` has a thread, the index of its call, and the call's allowed results; `earlier` has the thread,
+    ///     index and result of each call before it; `unawaited` has the line and name of a call that lacks `await`; for
+    ///     `meetings`, see [Waiting]
     static FailureWords of(
             Kata.Program program,
             String bug,
@@ -89,7 +88,7 @@ record FailureWords(String name, String happened, String should, String promise,
                 .causedBy(unawaited);
     }
 
-    /// Puts a missing `await`, if there is one, before its effect.
+    /// Prepends a missing `await`, if there is one, as the root cause.
     private FailureWords causedBy(List<String> unawaited) {
         if (unawaited.isEmpty()) {
             return this;
@@ -114,9 +113,9 @@ record FailureWords(String name, String happened, String should, String promise,
                 : sentence;
     }
 
-    /// The last calls that returned, which decide what's right for the next one.
+    /// Lists the last calls that returned, which determine the correct result of the next one.
     ///
-    /// @param onlyResults whether to leave out calls that return nothing
+    /// @param onlyResults whether to omit calls that return nothing
     private static String earlier(Kata.Program program, List<String> fields, boolean onlyResults) {
         var calls = new ArrayList<String>();
         for (int i = 0; i + 2 < fields.size(); i += 3) {
@@ -149,9 +148,9 @@ record FailureWords(String name, String happened, String should, String promise,
         };
     }
 
-    /// A call of the program.
+    /// One call in the test program.
     ///
-    /// @param calls all those of its thread
+    /// @param calls all the calls of its thread
     private record Call(String thread, List<String> calls, int index, List<String> results) {
         static Call of(Kata.Program program, List<String> fact) {
             return new Call(
@@ -201,7 +200,7 @@ record FailureWords(String name, String happened, String should, String promise,
                     : sentence;
         }
 
-        /// Its result after a space; empty unless it has exactly one.
+        /// Returns the result with a leading space; empty unless there is exactly one.
         String value() {
             String value = results.size() == 1 ? results.getFirst() : "";
             return value.isEmpty() || value.equals("None") ? "" : " " + value;

@@ -10,7 +10,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import onsite.catalog.yaml.YamlValue;
 
-/// The events that a program's printed words stand for: `ended` means "the task ends".
+/// Maps the words that a test program prints to event descriptions: `ended` means "the task ends".
 public record Glossary(List<Entry> entries) {
     static final Glossary NONE = new Glossary(List.of());
 
@@ -26,7 +26,7 @@ public record Glossary(List<Entry> entries) {
         var entries = new ArrayList<Entry>();
         value.entries().orElse(Map.of()).forEach((word, clause) -> {
             try {
-                // The empty alternative matches, so that the groups are looked up.
+                // The empty alternative always matches, so `replaceFirst` validates the group references.
                 Matcher any = Pattern.compile("|" + word).matcher("");
                 clause.text().ifPresent(text -> {
                     var _ = any.replaceFirst(text);

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Runs the `go` command outside the sandbox, so only on our own sources.
+/// Runs the `go` command outside the sandbox, so use it only on our own sources.
 ///
-/// @param root its GOROOT
-/// @param folder that it runs in
+/// @param root the GOROOT
+/// @param folder the working directory
 record GoCommand(Path root, Path folder) {
 
-    /// What the command has compiled. Delete it afterwards.
+    /// The build cache. Delete it afterward.
     Path cache() {
         return folder.resolve("build-cache");
     }
@@ -37,7 +37,7 @@ record GoCommand(Path root, Path folder) {
                         "GOENV", "off"));
     }
 
-    /// What a program prints.
+    /// Runs a command and returns its standard output.
     static String output(List<String> command, Path folder, Map<String, String> environment)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());

@@ -15,8 +15,8 @@ import onsite.workshop.language.StandardProgram;
 import onsite.workshop.run.Launch;
 import onsite.workshop.run.StandardRun;
 
-/// Explores a submission in Go. [GoWeaver] rewrites it, and `explore.go` and the files next to it
-/// run it in the sandbox.
+/// Explores the interleavings of a Go submission. [GoWeaver] instruments it, and `explore.go` and its sibling files run
+/// it in the sandbox.
 final class GoJudge {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final EngineSource ENGINE = new EngineSource(
@@ -49,7 +49,7 @@ final class GoJudge {
 
     private GoJudge() {}
 
-    /// @param times how many times to explore it, each time in another order
+    /// @param times how many times to explore it, each time in a different order
     static KataJudge.Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
             throws IOException, InterruptedException {
         Optional<String> missing = place.languages().of(Language.GO).missing();

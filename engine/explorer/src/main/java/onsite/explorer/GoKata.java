@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Translates the programs of a kata into Go. Its folder `go` has the code, and its own programs if
-/// translating them isn't enough.
+/// Translates a kata's test programs from Java to Go. The kata's `go` folder has the Go code, and extra programs where
+/// translation isn't enough.
 final class GoKata {
     private static final Pattern DECLARATION = Pattern.compile("\\bvar (\\w+) =");
     private static final Pattern NEW = Pattern.compile("\\bnew (\\w+)(<[\\w, ]*>)?\\(");

@@ -25,10 +25,10 @@ import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.Confinement.Mount;
 
-/// Rewrites submissions in Go, so that our scheduler decides which goroutine runs next.
+/// Instruments Go submissions, so that our scheduler decides which goroutine runs next.
 ///
-/// The program that does this, `go/weaver`, needs Go's own parser and type checker. We compile it
-/// once for each version of Go, which takes about half a minute.
+/// The tool that does this, `go/weaver`, needs Go's own parser and type checker. We compile it once for each version of
+/// Go, which takes about half a minute.
 final class GoWeaver {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final Allowance ALLOWANCE =
@@ -36,15 +36,15 @@ final class GoWeaver {
     private static final EngineSource SOURCE =
             new EngineSource("go/weaver", List.of("main.go", "names.go", "sharing.go", "statements.go", "weave.go"));
 
-    /// The same for the weaver and its library, or Go would compile their packages twice.
+    /// Shared by the weaver and its library, or Go would compile their packages twice.
     private static final List<String> COMPILER_FLAGS = List.of("-trimpath", "-gcflags=all=-dwarf=false");
 
-    /// In the sandbox, as [#LIBRARY].
+    /// A path inside the sandbox, like [#LIBRARY].
     private static final Path PROGRAM = Path.of("/judge/weave");
 
     private static final Path LIBRARY = Path.of("/judge/library");
 
-    /// Prints the folder and version of the Go that compiled it.
+    /// A program that prints the GOROOT and version of the Go that compiled it.
     private static final String QUESTION = """
             package main
 
@@ -67,7 +67,7 @@ final class GoWeaver {
         this.folder = folder;
     }
 
-    /// The weaver for the Go that compiles submissions.
+    /// Returns the weaver for the Go toolchain that compiles submissions.
     static GoWeaver of(Workplace place) throws IOException, InterruptedException {
         synchronized (WEAVERS) {
             StandardLanguage go = place.languages().of(Language.GO);
@@ -139,12 +139,12 @@ final class GoWeaver {
         Files.move(program, folder.resolve("weave"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /// Weaves a submission and the reference solution into one program.
+    /// Instruments a submission and the reference solution, and combines them into one program.
     ///
     /// @param task see [ExplorationTask]
-    /// @return what `go/weaver/main.go` printed
+    /// @return the output of `go/weaver/main.go`
     StandardRun weave(Workplace place, byte[] task) throws IOException, InterruptedException {
-        // Nobody closes it, because that would delete the folder.
+        // Never closed, because that would delete the cached folder.
         var program = new StandardProgram(
                 List.of(PROGRAM.toString(), LIBRARY.toString()),
                 List.of(new Mount(folder.resolve("weave"), PROGRAM), new Mount(folder.resolve("library"), LIBRARY)),

@@ -13,9 +13,9 @@ import onsite.explorer.KataResult.Place;
 import onsite.explorer.KataResult.Variable;
 import org.jspecify.annotations.Nullable;
 
-/// An order of threads that breaks a class, as the judgement keeps it. Texts may be empty.
+/// A failing thread interleaving, as stored in the judgement. Strings may be empty.
 ///
-/// @param about what the threads do, for people
+/// @param about a readable description of what the threads do
 /// @param account null in judgements of older versions
 public record Interleaving(
         String about,
@@ -25,27 +25,29 @@ public record Interleaving(
         @Nullable Account account) {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /// The parts of the failure's message, and the rest of the program.
+    /// The parts of the failure message, and the test program's setup and final calls.
     ///
-    /// @param should what should have happened, unless `happened` says it
-    /// @param promise of the statement that is broken
+    /// @param should the expected behavior, unless `happened` includes it
+    /// @param promise the violated guarantee from the statement
     /// @param setup the code that runs before the threads start
-    /// @param afterwards calls once all threads have ended
+    /// @param afterwards the calls made after all threads have ended
     public record Account(String happened, String should, String promise, String setup, List<String> afterwards) {}
 
-    /// @param calls on the class, as the program makes them
+    /// A thread of the test program.
+    ///
+    /// @param calls its calls on the class under test
     public record Actor(String name, List<String> calls) {}
 
-    /// @param line from 1; 0 if it isn't in the submission
-    /// @param what completes a sentence that begins with the line
-    /// @param variable that it read or wrote
-    /// @param value of the variable after it
+    /// @param line 1-based; 0 if it isn't in the submission
+    /// @param what the action, to follow the line number in a sentence
+    /// @param variable the variable read or written
+    /// @param value the variable's value after the step
     public record Step(String thread, int line, String code, String what, String variable, String value) {}
 
     /// A thread that waits forever.
     ///
-    /// @param lock that it waits for
-    /// @param holder the thread that has the lock
+    /// @param lock the lock it waits for
+    /// @param holder the thread that holds the lock
     public record Stuck(String thread, int line, String code, String lock, String holder) {}
 
     public Interleaving {
@@ -120,7 +122,7 @@ public record Interleaving(
         }
     }
 
-    /// Empty if no order of threads is to blame, as for code that doesn't compile.
+    /// Returns empty if the failure has no interleaving, as for code that doesn't compile.
     public static Optional<Interleaving> read(Failure failure) {
         return failure.input().map(json -> {
             try {

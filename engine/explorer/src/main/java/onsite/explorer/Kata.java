@@ -13,16 +13,15 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// A threading kata in one language.
+/// A threading kata in one language: an exercise to write a thread-safe class.
 ///
-/// @param language that its code is written in
 /// @param type the class to write, such as `BoundedQueue`
-/// @param expectedMinutes that it takes a candidate who is ready
-/// @param knownAs names of the class and its methods on other sites, by ours
+/// @param expectedMinutes the time that a prepared candidate needs
+/// @param knownAs maps our class and method names to those on other sites
 /// @param statement Markdown
-/// @param starter the given code, which is part of the statement
+/// @param starter the starter code, which is part of the statement
 /// @param given sources that are compiled with the submission, by file name
-/// @param reference a right solution; results that it can't give are wrong
+/// @param reference a correct solution; results that it can't produce are wrong
 /// @param correct solutions in several styles, the reference first
 /// @param broken versions with one bug each
 /// @param translations the same kata in other languages
@@ -55,9 +54,9 @@ public record Kata(
         translations = List.copyOf(translations);
     }
 
-    /// The same kata in another language.
+    /// Returns the same kata in another language.
     ///
-    /// @param folder has the starter, and the correct and broken versions
+    /// @param folder contains the starter, and the correct and broken versions
     Kata translated(Language other, List<Program> programs, Folder folder) throws UnreadableException {
         return new Kata(
                 slug,
@@ -100,10 +99,10 @@ public record Kata(
                 translations);
     }
 
-    /// The class, as somebody could write it.
+    /// A sample solution, correct or broken.
     ///
-    /// @param about what is special about it, or wrong with it; may be empty
-    /// @param source without the comment that says so
+    /// @param about its approach or its bug, from the first-line comment; may be empty
+    /// @param source without that comment
     public record Version(String about, String source) {}
 
     /// The name of the candidate's file.
@@ -121,27 +120,27 @@ public record Kata(
         return inEachLanguage().stream().filter(kata -> kata.language == wanted).findFirst();
     }
 
-    /// How many orders of a program are tried. `limits.properties` has the numbers.
+    /// How thoroughly a test program's interleavings are searched. The limits are in `limits.properties`.
     public enum Depth {
         FULL,
-        /// One of many that differ only in which calls meet.
+        /// A short search, for one of many programs that `pick` generates from combinations of calls.
         PICKED,
-        /// It has too many threads or steps for more than a few orders.
+        /// Only a few interleavings, because it has too many threads or steps.
         LARGE
     }
 
-    /// Threads that use one object, in every order that matters. If there's only one thread, and
-    /// the program doesn't say what to print, the thread makes its calls in many random orders.
+    /// A test program: threads that call one object, explored in every relevant interleaving. With a single thread and
+    /// no `prints`, the calls run in many random orders instead.
     ///
-    /// @param about what the threads do, for people
+    /// @param about a readable description of what the threads do
     /// @param create a statement that creates the objects
     /// @param threads calls by thread
-    /// @param afterwards calls once all threads have ended; may be empty
-    /// @param prints a regular expression that everything printed has to match; if it's empty, the
-    ///   results have to be those of the reference in some order
-    /// @param depth of the search for a bug
-    /// @param promises which one a failure of this program breaks
-    /// @param words what its output means
+    /// @param afterwards the calls made after all threads have ended; may be empty
+    /// @param prints a regular expression for the whole output; if empty, the results must match the reference's in
+    ///     some order
+    /// @param depth how thoroughly to search
+    /// @param promises maps a failure to the guarantee it violates
+    /// @param words explains the printed words
     public record Program(
             String about,
             String create,
@@ -151,10 +150,10 @@ public record Kata(
             Depth depth,
             Promises promises,
             Glossary words) {
-        /// The name under which results and orders show the calls of `afterwards`.
+        /// The name of the pseudo-thread that makes the `afterwards` calls in results and traces.
         public static final String AFTERWARDS = "Afterwards";
 
-        /// How a call begins that interrupts a thread.
+        /// The prefix of a call that interrupts a thread.
         static final String INTERRUPT = "interrupt(";
 
         public Program {
@@ -162,7 +161,7 @@ public record Kata(
             afterwards = List.copyOf(afterwards);
         }
 
-        /// @param translation of a statement or a call into another language
+        /// @param translation translates a statement or a call into another language
         Program translated(UnaryOperator<String> translation) {
             var translated = new LinkedHashMap<String, List<String>>();
             threads.forEach((name, calls) ->
@@ -178,7 +177,7 @@ public record Kata(
                     words);
         }
 
-        /// The calls of each thread, and those that come afterwards.
+        /// Returns each thread's calls, followed by the `afterwards` calls.
         Map<String, List<String>> inOrder() {
             var all = new LinkedHashMap<>(threads);
             if (!afterwards.isEmpty()) {
@@ -192,8 +191,8 @@ public record Kata(
             return threads.values().stream().flatMap(List::stream).anyMatch(call -> call.startsWith(INTERRUPT));
         }
 
-        /// Whether something takes time in the program itself. Then people expect that everything
-        /// else takes none. In other programs, a timeout may end at any moment.
+        /// Whether the program itself pauses or sleeps. If so, everything else is assumed to take no time. In other
+        /// programs, a timeout may fire at any moment.
         boolean measuresTime() {
             return (create + inOrder().values()).matches("(?is).*\\b(pause|sleep)\\(.*");
         }

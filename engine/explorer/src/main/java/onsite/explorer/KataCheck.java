@@ -13,8 +13,8 @@ import onsite.exercise.CheckDepth;
 import onsite.exercise.Language;
 import onsite.workshop.Workplace;
 
-/// Judges every version of a kata that its author wrote: those in `correct/` have to pass, and
-/// those in `broken/` have to fail.
+/// Content check: judges all of a kata's sample solutions. Those in `correct/` must pass, and those in `broken/` must
+/// fail.
 public final class KataCheck {
     private static final int BROKEN_MIN = 5;
     private static final String STATEMENT = "statement.md";
@@ -22,15 +22,15 @@ public final class KataCheck {
     private KataCheck() {}
 
     /// @param file such as `broken/no-lock.java`
-    /// @param same how many times the verdict was the same
-    /// @param cpu what one exploration needed, with its share of starting the sandbox
-    /// @param mistake what is wrong with the kata or with our judge; empty if nothing is
+    /// @param same how many explorations gave the same verdict
+    /// @param cpu the CPU time per exploration, including its share of sandbox startup
+    /// @param mistake the problem with the kata or with our judge, if any
     public record Version(String file, KataResult result, int same, Duration cpu, Optional<String> mistake) {}
 
-    /// The versions of a kata, such as `correct/reference.java`. The code in `statement.md` is a
-    /// broken one.
+    /// Lists a kata's sample solutions, such as `correct/reference.java`. The starter code in `statement.md` counts as
+    /// a broken one.
     ///
-    /// @param folder the kata's own
+    /// @param folder the kata's folder
     public static List<String> files(Path folder) throws IOException {
         var files = new ArrayList<String>();
         for (String group : List.of("correct", "broken")) {
@@ -40,10 +40,10 @@ public final class KataCheck {
         return files;
     }
 
-    /// Everything that is wrong with a kata, each with what the judge found.
+    /// Returns all of a kata's problems, each with the judge's result.
     ///
-    /// @param depth for `SOLUTIONS`, only the reference in each language runs: all versions of all
-    ///   katas take longer than CI has
+    /// @param depth for `SOLUTIONS`, only the reference in each language runs: all versions of all katas would take too
+    ///     long for CI
     public static List<String> mistakes(Workplace place, Kata kata, Path folder, CheckDepth depth)
             throws IOException, InterruptedException {
         var mistakes = new ArrayList<String>();
@@ -62,8 +62,8 @@ public final class KataCheck {
         return mistakes;
     }
 
-    /// Whether each program is tied to a promise, and each listed promise to a program. Reading the
-    /// kata has shown that the statement makes them. A kata may name no promises at all.
+    /// Checks that each program maps to a guarantee, and each listed guarantee to a program. Loading has already
+    /// checked that the statement contains them. A kata may name no guarantees at all.
     static List<String> promiseMistakes(Kata kata) {
         List<Kata.Program> programs = kata.inEachLanguage().stream()
                 .flatMap(each -> each.programs().stream())
@@ -133,7 +133,7 @@ public final class KataCheck {
                                 : "the given code has to compile and fail");
     }
 
-    /// What is wrong with the kata as a whole.
+    /// Checks that the kata has enough broken versions.
     public static Optional<String> mistake(Path folder) throws IOException {
         int broken = names(folder.resolve("broken")).size();
         return broken >= BROKEN_MIN

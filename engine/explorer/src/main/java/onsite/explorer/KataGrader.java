@@ -24,10 +24,10 @@ import onsite.workshop.sandbox.MachineTrouble;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a submitted class in every order of threads that matters.
+/// Grades a threading kata by running the submitted class in every relevant thread interleaving.
 ///
-/// Each order counts as a test. The failure's test is the name of the bug, such as `Deadlock`. Its
-/// input is an [Interleaving], and the actual answer is the same as text.
+/// Each interleaving counts as a test. The failure's test is the name of the bug, such as `Deadlock`. Its input is an
+/// [Interleaving] as JSON, and its actual answer is the same as text.
 public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grader {
     private static final Logger log = LoggerFactory.getLogger(KataGrader.class);
 

@@ -25,18 +25,17 @@ import onsite.workshop.run.StandardRun;
 import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.Confinement.Mount;
 
-/// Compiles a submission with the programs of its kata, and explores them in the sandbox.
-/// Thread-safe.
+/// Compiles a submission with its kata's test programs, and explores their interleavings in the sandbox. Thread-safe.
 public final class KataJudge {
     private static final long MEMORY_BYTES = 384L << 20;
 
-    /// Where [StandardProgram] has its classes.
+    /// The sandbox path of the [StandardProgram]'s classes.
     private static final Path PROGRAM = Path.of("/judge/program.jar");
 
     private static final Path REFERENCE = Path.of("/judge/reference.jar");
     private static final Path ENGINE = Path.of("/judge/threads.jar");
 
-    /// Our virtual threads need a scheduler of ours, and we look at the order of a `LinkedHashMap`.
+    /// Opens JDK internals to give virtual threads a custom scheduler, and to read a `LinkedHashMap`'s `accessOrder`.
     private static final List<String> OPTIONS = List.of(
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "--add-opens=java.base/java.util=ALL-UNNAMED",
@@ -46,32 +45,34 @@ public final class KataJudge {
     private KataJudge() {}
 
     /// @param files sources by name
-    /// @param progress told when the sources are compiled
-    /// @throws IOException if our own machinery failed
+    /// @param progress notified once the sources are compiled
+    /// @throws IOException if our own infrastructure failed
     public static KataResult judge(Workplace place, Kata kata, Map<String, String> files, Progress progress)
             throws IOException, InterruptedException {
         progress.compiling();
         return judge(place, kata, files, 1, progress).result();
     }
 
-    /// Compiles what we need for Go, unless that's done.
+    /// Builds the Go tooling, unless it's already cached.
     public static void prepare(Workplace place, Language language) throws IOException, InterruptedException {
         if (language == Language.GO && place.languages().of(language).missing().isEmpty()) {
             var _ = GoWeaver.of(place);
         }
     }
 
-    /// @param same how many times the verdict was the same
-    /// @param cpu what the sandbox needed, for all times together
+    /// The result of repeated explorations.
+    ///
+    /// @param same how many gave the same verdict
+    /// @param cpu the sandbox's total CPU time
     record Repeated(KataResult result, int same, Duration cpu) {
 
-        /// There was nothing to explore.
+        /// Returns the result for a submission that couldn't be explored.
         static Repeated undecided(String reason, int times) {
             return new Repeated(new KataResult.Undecided(reason), times, Duration.ZERO);
         }
     }
 
-    /// Explores the programs several times, each time in another order.
+    /// Explores the programs several times, each time in a different order.
     static Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times)
             throws IOException, InterruptedException {
         return judge(place, kata, files, times, Progress.NONE);
@@ -111,7 +112,7 @@ public final class KataJudge {
         return place.languages().of(Language.JAVA).build(sources, Optional.of(ProgramSource.CLASS), MEMORY_BYTES);
     }
 
-    /// A mistake in our own file means that the submission lacks something.
+    /// Attributes errors in our generated file to the submission: they mean that it lacks a required class or method.
     private static List<CompilerMessage> asCandidatesOwn(Kata kata, List<CompilerMessage> messages) {
         List<CompilerMessage> own = messages.stream()
                 .filter(message -> !message.file().equals(ProgramSource.FILE))
@@ -125,7 +126,7 @@ public final class KataJudge {
                         .toList();
     }
 
-    /// The reference solution with its programs, which we compile once.
+    /// Returns the cached jar of the reference solution and its test programs.
     private static Path reference(Workplace place, Kata kata) throws IOException, InterruptedException {
         int version = List.of(kata.reference(), ProgramSource.of(kata.programs()), kata.given())
                 .hashCode();
@@ -174,7 +175,7 @@ public final class KataJudge {
         return place.runner().run(launch, in -> in.write(programs.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
     }
 
-    /// What [Main] reads about a program.
+    /// Serializes a test program as one line of input for [Main].
     private static String line(Kata.Program program) {
         var sequences = Sequences.of(program);
         return String.join(

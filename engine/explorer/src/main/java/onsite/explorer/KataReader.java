@@ -24,14 +24,14 @@ final class KataReader {
     private static final Pattern ABOUT = Pattern.compile("(?://|#) (.*)\n");
     private static final String REFERENCE = "reference.";
 
-    /// In the folder of a language: more programs, which are written in that language.
+    /// An optional file in a language's folder, with extra test programs written in that language.
     private static final String PROGRAMS = "programs.yaml";
 
     private static final Pattern STORY = Pattern.compile("(?m)^```story$");
 
     private KataReader() {}
 
-    /// `kata.yaml`.
+    /// The contents of `kata.yaml`.
     private record KataFile(
             String name,
             List<String> aliases,
@@ -59,7 +59,7 @@ final class KataReader {
         }
     }
 
-    /// `go/programs.yaml`.
+    /// The contents of a language's `programs.yaml`.
     private record ProgramsFile(List<ProgramEntry> programs) {}
 
     private static Binder binder(Diagnostics diagnostics, Path yaml) {
@@ -74,7 +74,7 @@ final class KataReader {
                 .check(ProgramEntry.class, ProgramEntry::check);
     }
 
-    /// @return empty if there is a mistake
+    /// @return empty if the kata is invalid
     static Optional<Kata> read(Path path, Diagnostics diagnostics) {
         Path yaml = path.resolve("kata.yaml");
         Path markdown = path.resolve("statement.md");

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Judgement.CompilerMessage;
 
-/// What became of a submission.
+/// The outcome of exploring a submission.
 public sealed interface KataResult {
 
-    /// @param orders of threads that were tried
+    /// @param orders the number of interleavings tried
     record Passed(int orders) implements KataResult {}
 
     /// It doesn't compile, or doesn't have the methods that the kata asks for.
@@ -19,11 +19,11 @@ public sealed interface KataResult {
         }
     }
 
-    /// We can't tell whether it's right, which is no verdict on it.
+    /// No verdict: we can't tell whether the submission is correct.
     ///
     /// @param reason a sentence for the candidate
     record Undecided(String reason) implements KataResult {
-        /// @param error of our test program or scheduler
+        /// Reports an internal error in our test program or scheduler.
         static Undecided ownFault(String error) {
             return new Undecided("Onsite failed while it was testing your class, so there's no verdict. The bug"
                     + " is in Onsite, not in your code: "
@@ -31,13 +31,13 @@ public sealed interface KataResult {
         }
     }
 
-    /// An order of threads shows a bug.
+    /// An interleaving exposed a bug.
     ///
-    /// @param name in a few words, such as `Deadlock`
-    /// @param sentence what happened
-    /// @param should what should have happened; empty if the sentence says it
-    /// @param promise of the statement that it breaks; empty if the kata names none
-    /// @param steps the shortest order that shows it
+    /// @param name the kind of bug, such as `Deadlock`
+    /// @param sentence the observed behavior
+    /// @param should the expected behavior; empty if the sentence includes it
+    /// @param promise the violated guarantee; empty if the kata names none
+    /// @param steps the shortest interleaving that shows it
     /// @param stuck threads that wait forever
     record Failed(
             String name,
@@ -53,29 +53,31 @@ public sealed interface KataResult {
             stuck = List.copyOf(stuck);
         }
 
-        /// What happened, what should have happened, and the promise.
+        /// Joins the observed behavior, the expected behavior and the violated guarantee.
         String message() {
             return (sentence + " " + should).strip()
                     + (promise.isEmpty() ? "" : " Broken promise: \"" + promise + "\"").replace('\n', ' ');
         }
     }
 
-    /// @param line of the file, from 1; 0 if it isn't in one
-    /// @param code what is on this line
+    /// A source location.
+    ///
+    /// @param line 1-based; 0 if there is none
+    /// @param code the text of that line
     record Place(String file, int line, String code) {}
 
     /// @param thread such as `P`
-    /// @param what completes a sentence that begins with the thread or the line: `reads count: 0`
-    /// @param variable that was read or written, with its value after this step
+    /// @param what the action, to follow the thread or the line in a sentence: `reads count: 0`
+    /// @param variable the variable read or written, with its value after this step
     record Step(String thread, Place place, String what, Optional<Variable> variable) {}
 
     record Variable(String name, String value) {}
 
     /// @param action the method that doesn't return, such as `wait`, or `lock`
-    /// @param lock that it waits for; empty if it doesn't wait for a lock
+    /// @param lock the lock it waits for, if any
     record Stuck(String thread, Place place, String action, Optional<Lock> lock) {}
 
-    /// @param name in the source, such as `forks[0]`, or `this`
-    /// @param holder the thread that has it
+    /// @param name as in the source, such as `forks[0]`, or `this`
+    /// @param holder the thread that holds it
     record Lock(String name, String holder) {}
 }

@@ -11,9 +11,9 @@ import onsite.catalog.file.Folder;
 import onsite.catalog.file.UnreadableException;
 import onsite.exercise.Slug;
 
-/// The katas of a content folder, and what is wrong with the others.
+/// The katas loaded from a content folder, with diagnostics for the invalid ones.
 ///
-/// @param katas those without a mistake
+/// @param katas the valid ones
 public record Katas(SortedMap<Slug, Kata> katas, List<Diagnostic> diagnostics) {
     private static final String THREADS = "threads";
 
@@ -45,7 +45,6 @@ public record Katas(SortedMap<Slug, Kata> katas, List<Diagnostic> diagnostics) {
         return new Katas(katas, diagnostics.all());
     }
 
-    /// Where a kata's files are.
     public static Path folder(Path contentRoot, Kata kata) {
         return contentRoot.resolve(THREADS).resolve(kata.slug().text());
     }

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.harness.BareCode;
 
-/// Accepts Java as people paste it: with a package, without the usual imports, or with the names
-/// that the class has on another site. Lines stay where they are.
+/// Makes pasted Java compile: tolerates a package declaration, missing imports, and the class and method names of other
+/// sites. Preserves line numbers.
 final class PastedJava {
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s+[\\w.\\s]+;");
     private static final Pattern PUBLIC =
@@ -20,7 +20,7 @@ final class PastedJava {
 
     private PastedJava() {}
 
-    /// @param kata whose class the source declares
+    /// @param kata the kata whose class the source declares
     static String compilable(Kata kata, String source) {
         String text = blanked(PACKAGE, source);
         if (isKnownAs(kata, source)) {
@@ -49,7 +49,7 @@ final class PastedJava {
         return Pattern.compile("\\bclass\\s+" + type + "\\b").matcher(bare).find();
     }
 
-    /// How to call what the source declares, in a program of the kata.
+    /// Returns a function that renames a test program's calls to the names that the source uses.
     static UnaryOperator<String> calls(Kata kata, String source) {
         if (!isKnownAs(kata, source)) {
             return UnaryOperator.identity();

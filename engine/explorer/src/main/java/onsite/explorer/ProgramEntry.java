@@ -11,12 +11,12 @@ import onsite.catalog.yaml.Lines;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Language;
 
-/// A program as its author writes it. `content/threads/README.md` explains the keys.
+/// A test program as written in YAML. `content/threads/README.md` explains the keys.
 ///
-/// @param pick makes one program of every combination of so many threads
-/// @param promise that its failures break, where the kata's rules would name the wrong one
-/// @param words what its output means, where the kata's glossary would be wrong
-/// @param except languages that don't get it
+/// @param pick generates one program for every combination of this many threads
+/// @param promise overrides the kata's rules for which guarantee a failure violates
+/// @param words overrides the kata's glossary of printed words
+/// @param except the languages that skip this program
 record ProgramEntry(
         String about,
         String create,
@@ -30,7 +30,7 @@ record ProgramEntry(
         List<Language> except) {
     private static final Pattern THREAD = Pattern.compile("[A-Z][A-Za-z0-9 ]{0,11}");
 
-    /// What the programs of a kata have in common.
+    /// Settings shared by all of a kata's programs.
     record Shared(String statement, Promises promises, Glossary words) {}
 
     static List<Kata.Program> programs(List<ProgramEntry> entries, Language language, Shared shared) {
@@ -63,7 +63,7 @@ record ProgramEntry(
         return new Kata.Program(about, create, calls, last, prints, depth, promises, glossary);
     }
 
-    /// The order doesn't matter, and the same one may be picked several times.
+    /// Returns the combinations with repetition.
     private static <T> List<List<T>> combinations(List<T> all, int size) {
         if (size == 0) {
             return List.of(List.of());

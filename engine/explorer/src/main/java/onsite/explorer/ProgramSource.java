@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Writes the class that creates a kata's objects and lists what each thread calls. Compiling it
-/// with a submission also checks that the submission has the right methods.
+/// Generates the Java class that creates a kata's objects and lists each thread's calls. Compiling it with a submission
+/// also checks that the submission has the right methods.
 final class ProgramSource {
     static final String CLASS = "OnsitePrograms";
     static final String FILE = CLASS + ".java";
@@ -58,8 +58,8 @@ final class ProgramSource {
 
     private ProgramSource() {}
 
-    /// Programs that create the same objects share their calls, because each lambda takes time to
-    /// compile, to rewrite and to link.
+    /// Generates the source. Programs with the same setup share their calls, because each lambda takes time to compile,
+    /// instrument and link.
     static String of(List<Kata.Program> programs) {
         var source = new StringBuilder(BEGINNING);
         var setups = new ArrayList<String>();
@@ -100,7 +100,7 @@ final class ProgramSource {
         """.formatted(number, setup, threads);
     }
 
-    /// @param known calls of the program's setup; gets those that are new
+    /// @param known the calls already generated for this setup; new ones are added
     private static String threads(Kata.Program program, List<String> known) {
         var source = new StringBuilder();
         program.inOrder().forEach((name, calls) -> {
@@ -123,7 +123,7 @@ final class ProgramSource {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
-    /// The calls of a thread, which are separated by semicolons.
+    /// Splits a thread's calls at top-level semicolons.
     static List<String> calls(String text) {
         var calls = new ArrayList<String>();
         int depth = 0;

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.catalog.yaml.YamlValue;
 
-/// Which promise of the statement a failure breaks. The first rule that fits decides.
+/// Maps a failure to the guarantee ("promise") in the kata's statement that it violates. The first matching rule wins.
 ///
-/// @param rules empty for a kata that names no promises
+/// @param rules empty for a kata that names no guarantees
 public record Promises(List<Rule> rules) {
     static final Promises NONE = new Promises(List.of());
 
@@ -23,9 +23,9 @@ public record Promises(List<Rule> rules) {
     private static final Set<String> HANGING =
             Set.of("Deadlock", "Livelock", "Endless loop", "Blocked event loop", "Goroutine leak");
 
-    /// @param symptom `hangs`, `race`, `early`, `crashes`, `otherwise`, or words that the verdict
-    ///   contains; several are joined by ` + `
-    /// @param promises in the statement's words; several if the symptom fits each of them
+    /// @param symptom `hangs`, `race`, `early`, `crashes`, `otherwise`, or a substring of the verdict; several are
+    ///     joined by ` + `
+    /// @param promises as worded in the statement; several if the symptom fits each of them
     public record Rule(String symptom, List<String> promises) {
         public Rule {
             promises = List.copyOf(promises);
@@ -60,9 +60,9 @@ public record Promises(List<Rule> rules) {
         rules = List.copyOf(rules);
     }
 
-    /// Reports each promise that the statement doesn't make.
+    /// Parses the rules, and reports each guarantee that isn't in the statement.
     ///
-    /// @param value a promise, or promises by symptom
+    /// @param value a guarantee, or guarantees by symptom
     static Promises read(YamlValue value, String statement) {
         Map<String, YamlValue> bySymptom =
                 value.isMapping() ? value.entries().orElse(Map.of()) : Map.of(OTHERWISE, value);
@@ -79,8 +79,8 @@ public record Promises(List<Rule> rules) {
         return new Promises(rules);
     }
 
-    /// These rules, after one for each given method: a call that crashes doesn't do what its
-    /// comment says. A kata's own rule for `crashes` comes first.
+    /// Prepends a rule for each method of the starter code: a call that crashes violates that method's doc comment. A
+    /// kata's own rule for `crashes` comes first.
     Promises withCrashes(String statement) {
         var crashes = new ArrayList<Rule>();
         comments(statement)
@@ -93,7 +93,7 @@ public record Promises(List<Rule> rules) {
                 : new Promises(own).before(new Promises(crashes)).before(this);
     }
 
-    /// The comments in the given code, by method.
+    /// Returns the doc comments in the starter code, by method.
     private static Map<String, String> comments(String statement) {
         var comments = new LinkedHashMap<String, String>();
         METHOD.matcher(statement).results().forEach(each -> comments.put(each.group(2), prose(each.group(1))));
@@ -104,14 +104,14 @@ public record Promises(List<Rule> rules) {
         return text.replace("`", "").replace("///", "").replaceAll("\\s+", " ").strip();
     }
 
-    /// @param text the name of a listed promise, or a sentence of the statement
+    /// @param text the name of a listed guarantee, or a sentence of the statement
     private static Optional<String> promise(YamlValue value, String text, String statement) {
         Map<String, String> listed = listed(statement);
         if (listed.containsKey(text)) {
             return Optional.of(listed.get(text));
         }
         if (text.endsWith(".") && prose(statement).contains(text)) {
-            // A method's comment has no subject.
+            // A doc comment has no subject, so prefix the method's name.
             return comments(statement).entrySet().stream()
                     .filter(comment -> comment.getValue().contains(text))
                     .map(comment -> comment.getKey() + ": " + text)
@@ -125,7 +125,7 @@ public record Promises(List<Rule> rules) {
         return Optional.empty();
     }
 
-    /// The promises under "What we check", such as `Order: jobs come out…`, by name.
+    /// Returns the guarantees under "What we check", such as `Order: jobs come out…`, by name.
     static Map<String, String> listed(String statement) {
         var listed = new LinkedHashMap<String, String>();
         BULLET.matcher(statement)
@@ -140,13 +140,15 @@ public record Promises(List<Rule> rules) {
         return new Promises(Stream.concat(rules.stream(), others.rules.stream()).toList());
     }
 
-    /// Whether every failure gets a promise.
+    /// Whether every failure maps to a guarantee.
     boolean isComplete() {
         return rules.stream().anyMatch(rule -> rule.symptom.equals(OTHERWISE));
     }
 
-    /// @param bug its name, such as `Deadlock`
-    /// @param sentence what happened
+    /// Returns the violated guarantee.
+    ///
+    /// @param bug the kind of bug, such as `Deadlock`
+    /// @param sentence the observed behavior
     Optional<String> broken(String bug, String sentence) {
         return rules.stream()
                 .filter(rule -> rule.fits(bug, sentence))

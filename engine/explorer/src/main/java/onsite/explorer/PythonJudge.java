@@ -13,7 +13,7 @@ import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StandardProgram;
 import onsite.workshop.run.Launch;
 
-/// Explores a submission in Python. `explore.py` and the files next to it do that in the sandbox.
+/// Explores the interleavings of a Python submission, by running `explore.py` and its sibling files in the sandbox.
 final class PythonJudge {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final String MAIN = "explore.py";
@@ -36,7 +36,7 @@ final class PythonJudge {
 
     private PythonJudge() {}
 
-    /// @param times how many times to explore it, each time in another order
+    /// @param times how many times to explore it, each time in a different order
     static KataJudge.Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
             throws IOException, InterruptedException {
         Optional<String> missing = place.languages().of(Language.PYTHON).missing();

@@ -6,8 +6,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Translates the programs of a kata into Python. Its folder `python` has the code, and its own
-/// programs if translating them isn't enough.
+/// Translates a kata's test programs from Java to Python. The kata's `python` folder has the Python code, and extra
+/// programs where translation isn't enough.
 final class PythonKata {
     private static final Pattern TEXT = Pattern.compile("\"([\\w ]+)\" \\+ (\\w+)");
     private static final Pattern DECLARATION = Pattern.compile("\\b(var|[A-Z]\\w*(<[\\w, ]*>)?) (?=\\w+ =)");
@@ -21,7 +21,7 @@ final class PythonKata {
 
     private PythonKata() {}
 
-    /// Also those that interrupt a thread: they cancel tasks of asyncio.
+    /// Includes programs that interrupt a thread: in Python, they cancel asyncio tasks.
     static List<Kata.Program> programs(List<Kata.Program> java) {
         return java.stream()
                 .map(program -> program.translated(PythonKata::translated))
@@ -47,7 +47,7 @@ final class PythonKata {
         return METHOD.matcher(python).replaceAll(method -> snakeCase(method.group()));
     }
 
-    /// A lambda in Python has one expression, so its calls become the parts of a tuple.
+    /// A Python lambda is a single expression, so several calls become the elements of a tuple.
     private static String lambda(MatchResult block) {
         String parameter = block.group(1).equals("()") ? "" : " " + block.group(1);
         String calls = String.join(", ", block.group(2).split("; ?"));

@@ -21,8 +21,8 @@ import onsite.explorer.KataResult.Undecided;
 import onsite.explorer.KataResult.Variable;
 import onsite.workshop.run.StandardRun;
 
-/// Reads what the exploration printed, and adds the lines of the source.
-/// [onsite.explorer.inside.Main], `explore.py` and `explore.go` print the same format.
+/// Parses an explorer's output into a result, and attaches the source lines. [onsite.explorer.inside.Main],
+/// `explore.py` and `explore.go` print the same format.
 final class Report {
     private static final int ABOVE_MAX = 5;
 
@@ -91,7 +91,7 @@ final class Report {
                 Optional<Variable> variable =
                         line[4].isEmpty() ? Optional.empty() : Optional.of(new Variable(line[4], line[5]));
                 Place place = place(line[2], line[3]);
-                // The only variable that such a program reads is the clock it hands over.
+                // The only variable that such a test program reads is the fake clock it passes in.
                 String what = place.line() == 0 && program(first).create().contains("time.get()")
                         ? line[3].replaceFirst("^reads (\\d+)$", "reads the clock: $1")
                         : line[3];
@@ -117,7 +117,7 @@ final class Report {
                 words.name(), words.happened(), words.should(), words.promise(), program, words.steps(), stuck);
     }
 
-    /// One thread was enough to find it.
+    /// Parses a failure found by single-threaded call sequences.
     private Failed brokenRule(String[] first, List<String[]> lines) {
         var calls = new ArrayList<String>();
         var steps = new ArrayList<Step>();
@@ -147,7 +147,7 @@ final class Report {
                 file, line, line > source.size() ? "" : source.get(line - 1).strip());
     }
 
-    /// A `synchronized` method takes the lock before its first line.
+    /// Finds the `synchronized` keyword above a line, because a synchronized method locks before its first line.
     private static int synchronizedLine(List<String> source, int line) {
         for (int above = line; above > 0 && above > line - ABOVE_MAX; above--) {
             if (above <= source.size() && source.get(above - 1).contains("synchronized")) {

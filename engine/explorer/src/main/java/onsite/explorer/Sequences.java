@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/// Random sequences of a program's calls, which one thread makes one after another. They find rules
-/// that a submission breaks without any other thread, such as when a token comes back.
+/// Random single-threaded sequences of a test program's calls. They find logic errors that need no concurrency, such as
+/// refilling a token at the wrong time.
 ///
-/// The same program always gets the same sequences. The explorers make them on the submission and
-/// on the reference solution, and compare what the calls return.
+/// The same program always gets the same sequences. The explorers run them on the submission and on the reference
+/// solution, and compare the results.
 ///
-/// @param all calls by their position among all calls of the program
-/// @param interrupts whether a call that waits is interrupted, so that the sequence can go on
+/// @param all the sequences, as indices into the program's calls
+/// @param interrupts whether a blocked call is interrupted, so that the sequence can continue
 record Sequences(List<List<Integer>> all, boolean interrupts) {
-    /// For a program with one thread, which is made for this. Its calls can come in any order.
+    /// The number of sequences for a single-threaded program, whose calls can come in any order.
     private static final int MANY = 60;
 
-    /// For a program with several threads, whose calls can depend on each other: `unlockRead` comes
-    /// after `lockRead`, and nobody calls `first` twice. So one thread is called after another.
+    /// The number of sequences for a multi-threaded program. Its calls can depend on each other (`unlockRead` follows
+    /// `lockRead`, and `first` runs only once), so whole threads are shuffled.
     private static final int FEW = 8;
 
     private static final int CALLS_MAX = 14;
@@ -56,7 +56,7 @@ record Sequences(List<List<Integer>> all, boolean interrupts) {
         return new Sequences(all, program.interrupts());
     }
 
-    /// Calls that stay together.
+    /// Returns the units to shuffle: single calls, or each thread's calls as a group.
     private static List<List<Integer>> parts(Kata.Program program) {
         var parts = new ArrayList<List<Integer>>();
         int position = 0;
@@ -84,9 +84,9 @@ record Sequences(List<List<Integer>> all, boolean interrupts) {
                 .collect(Collectors.joining(";"));
     }
 
-    /// What people read about a sequence that shows a bug.
+    /// Wraps a failing sequence as a one-thread program, for display.
     ///
-    /// @param calls of the sequence, in order
+    /// @param calls the sequence's calls, in order
     static Kata.Program shown(Kata.Program program, List<String> calls) {
         var all = new ArrayList<>(List.of(program.create()));
         all.addAll(calls);

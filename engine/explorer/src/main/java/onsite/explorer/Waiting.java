@@ -11,10 +11,10 @@ import onsite.catalog.text.Wording;
 import onsite.explorer.KataResult.Step;
 import onsite.explorer.KataResult.Stuck;
 
-/// Tells why threads wait forever, as far as their steps show it.
+/// Explains why threads wait forever, as far as the trace shows.
 ///
-/// @param meetings three fields for each thread that waits at a barrier of the test: its name, the
-///   barrier's number, and how many threads the barrier needs
+/// @param meetings three fields for each thread that waits at a barrier of the test: its name, the barrier's number,
+///     and how many threads the barrier needs
 record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
     private static final int NAMES_MAX = 4;
 
@@ -23,7 +23,7 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
         return stuck.stream().allMatch(each -> waitsForSignal(each) && !wasWoken(each));
     }
 
-    /// Sentences, each after a space.
+    /// Returns the supporting sentences, each with a leading space.
     String evidence(String bug) {
         return switch (bug) {
                     case "Lost wake-up" ->
@@ -48,7 +48,7 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
                 .collect(Collectors.joining());
     }
 
-    /// Empty if it's unknown, or if [#barriers()] explains it.
+    /// Returns why a thread is stuck; empty if that's unknown, or if [#barriers()] explains it.
     private String reason(Stuck thread) {
         if (meetings.contains(thread.thread())) {
             return "";
@@ -79,7 +79,7 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
                 .collect(Collectors.joining());
     }
 
-    /// Names the first write that replaces a value that its thread hasn't seen.
+    /// Describes the lost update: the first write over a value that its thread hasn't seen.
     private String overwritten() {
         var writers = new HashMap<String, String>();
         var isStale = new HashMap<String, Map<String, Boolean>>(); // by variable and reader

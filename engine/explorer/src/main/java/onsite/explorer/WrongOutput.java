@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.explorer.KataResult.Step;
 
-/// Tells who prints the first wrong word, and which words could have come instead.
+/// Explains wrong output: which thread prints the first wrong word, and which words were allowed there.
 final class WrongOutput {
-    /// How many of the right words before it are shown.
+    /// The maximum number of preceding correct words to show.
     private static final int WORDS_MAX = 8;
 
     private static final String PRINTS = "prints ";
@@ -26,10 +26,10 @@ final class WrongOutput {
     /// For each word, the index of its step; empty if the steps don't show them all.
     private final List<Integer> printing;
 
-    /// How many words are right.
+    /// The length of the correct prefix, in words.
     private final int right;
 
-    /// @param expected what the reference prints, which may be one of several right outputs
+    /// @param expected the reference's output, which may be one of several correct ones
     WrongOutput(Kata.Program program, List<String> printed, List<String> expected, List<Step> steps) {
         this.program = program;
         this.printed = printed;
@@ -48,7 +48,7 @@ final class WrongOutput {
         this.right = count;
     }
 
-    /// Whether a right output can continue with a word after so many printed ones.
+    /// Whether a correct output can continue with this word after the first `count` printed words.
     @SuppressWarnings("JdkObsolete") // only hitEnd() says whether more input could match
     private boolean canFollow(int count, String word) {
         List<String> before = printed.subList(0, count);
@@ -85,7 +85,7 @@ final class WrongOutput {
         return right < printed.size();
     }
 
-    /// The first wrong event, and the one that should have come. Promises are chosen by this.
+    /// Describes the first wrong event and the expected one, for matching against [Promises].
     String symptom() {
         List<String> next = next();
         return "wrong: "
@@ -95,7 +95,7 @@ final class WrongOutput {
                 + (later() < 0 ? "; never comes" : "; comes later");
     }
 
-    /// Up to the wrong word, or up to the missing one if that comes later.
+    /// Returns the trace up to the wrong word, or up to the expected word if that's printed later.
     List<Step> steps() {
         int last = Math.max(right, later());
         return last < printing.size() ? steps.subList(0, printing.get(last) + 1) : steps;
@@ -133,7 +133,7 @@ final class WrongOutput {
                 + (isLate ? onlyOrder() : "");
     }
 
-    /// Says whom the early word overtook, if only one short order is right.
+    /// States the whole expected order, if it's short and the only correct one.
     private String onlyOrder() {
         return expected.size() > 2
                         && expected.size() <= WORDS_MAX
@@ -150,7 +150,7 @@ final class WrongOutput {
                 .toList();
     }
 
-    /// The index at which the missing word is printed after all; -1 if it isn't.
+    /// Returns the index at which the expected word is eventually printed, or -1.
     private int later() {
         List<String> next = next();
         return IntStream.range(right + 1, printed.size())

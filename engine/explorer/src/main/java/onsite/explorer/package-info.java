@@ -1,21 +1,18 @@
-/// Threading katas: the candidate writes a class, and Onsite finds the order of threads that breaks
-/// it. Knows nothing about pages, users or the database.
+/// Threading katas: the candidate writes a class, and Onsite finds the thread interleaving that breaks it. Knows
+/// nothing about pages, users or the database.
 ///
-/// In: sources and a [Kata]. Out: a [KataResult], which is passed, or a bug with the shortest order
-/// that shows it. The same sources always get the same result.
+/// In: sources and a [Kata]. Out: a [KataResult]: a pass, or a bug with the shortest interleaving that shows it. The
+/// same sources always get the same result.
 ///
-/// Before it tries orders of threads, each explorer makes [onsite.explorer.Sequences] of calls on
-/// one thread, and compares them with the reference solution. That finds broken rules, such as a
-/// token that comes back too late.
+/// Before trying interleavings, each explorer runs single-threaded [onsite.explorer.Sequences] of calls and compares
+/// them with the reference solution. That finds logic errors, such as a token that's refilled too late.
 ///
-/// [FailureWords] puts a failure into words for all languages: [Promises] picks the promise of the
-/// statement that it breaks, [WrongOutput] finds the first wrong word, and [Waiting] tells why
-/// threads are stuck.
+/// [FailureWords] describes a failure for all languages: [Promises] picks the violated guarantee from the statement,
+/// [WrongOutput] finds the first wrong printed word, and [Waiting] explains why threads are stuck.
 ///
-/// What runs in the sandbox is in [onsite.explorer.inside] for Java, and in the resource folders
-/// `go` and `python`. [PythonKata] and [GoKata] translate the programs of a kata. `weaver.py` lists
-/// the modules of Python's standard library that a class may import, and `standins.py` replaces
-/// those that depend on threads or time.
+/// The code that runs in the sandbox is in [onsite.explorer.inside] for Java, and in the resource folders `go` and
+/// `python`. [PythonKata] and [GoKata] translate a kata's test programs. `weaver.py` lists the modules of Python's
+/// standard library that a class may import, and `standins.py` replaces those that depend on threads or time.
 @NullMarked
 package onsite.explorer;
 

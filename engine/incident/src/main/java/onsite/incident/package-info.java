@@ -1,4 +1,5 @@
-/// Incident drills: what goes wrong in the shop, what people did about it, and what that was worth.
+/// Incident drills: on-call exercises that inject a fault into a running web shop, record the candidate's response, and
+/// grade it.
 @NullMarked
 package onsite.incident;
 

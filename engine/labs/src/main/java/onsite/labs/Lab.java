@@ -7,12 +7,12 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.labs.program.Source;
 
-/// A piece of a backend that people write in stages.
+/// An exercise in which candidates build a backend component in stages.
 ///
 /// @param minutes for all stages
 /// @param type the name of the class, such as `LikeCounter`
 /// @param starters one for each language
-/// @param interview Markdown: the questions that it answers
+/// @param interview the interview questions that it prepares for, in Markdown
 /// @param editorial Markdown
 public record Lab(
         Slug slug,

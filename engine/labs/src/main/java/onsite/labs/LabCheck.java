@@ -18,11 +18,11 @@ import onsite.labs.search.Search;
 import onsite.labs.world.Values;
 import onsite.workshop.Workplace;
 
-/// Proves what an author wrote, and records the files that Onsite writes for them.
+/// Content check: verifies a lab's solutions and broken versions, and generates their recorded files.
 public record LabCheck(Workplace place, Lab lab) {
     private static final int BROKEN_MIN = 5;
 
-    /// Recording a story may take so many times as long as a verdict.
+    /// Recording searches this many times as many stories as judging does.
     private static final int PATIENCE = 40;
 
     /// Such as `3 stages, 15 broken versions`.
@@ -34,7 +34,7 @@ public record LabCheck(Workplace place, Lab lab) {
         return lab.stages().stream().mapToInt(stage -> stage.broken().size()).sum();
     }
 
-    /// Every solution passes, every broken version fails in its story, and the starting code runs.
+    /// Checks that every solution passes, every broken version fails its recorded story, and the starter runs.
     ///
     /// @param depth for `SOLUTIONS`, the broken versions don't run
     /// @return a sentence for each mistake
@@ -109,9 +109,9 @@ public record LabCheck(Workplace place, Lab lab) {
         return "Run onsite lab record " + lab.slug() + ".";
     }
 
-    /// Writes the stories that are missing or don't fail anymore, and what the solutions measure.
+    /// Records a failing story for each broken version that lacks one, and the solutions' measurements.
     ///
-    /// @param folder the lab's
+    /// @param folder the lab's folder
     /// @return a sentence for each broken version
     public List<String> record(Path folder) throws IOException, InterruptedException {
         var sentences = new ArrayList<String>();
@@ -172,7 +172,7 @@ public record LabCheck(Workplace place, Lab lab) {
         }
     }
 
-    /// The result as a sentence.
+    /// Describes a result in a sentence.
     public static String told(LabResult result) {
         return switch (result) {
             case LabResult.Passed it -> it.stories() == 1 ? "It passes." : "It passes " + it.stories() + " stories.";

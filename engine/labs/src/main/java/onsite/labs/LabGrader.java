@@ -25,11 +25,10 @@ import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// Judges submissions for one stage, and turns a [LabResult] into a judgement and [back][#read].
+/// Grades submissions for one stage, and converts a [LabResult] to a judgement and [back][#read].
 ///
-/// Samples are a few stories without added faults, and a custom input is one [story][Story#json].
-/// Each story counts as a test. The cases of a judgement are the story that's shown, the grades,
-/// and how many stories are undecided.
+/// Samples are a few stories without injected faults, and a custom input is one [story][Story#json]. Each story counts
+/// as a test. A judgement's cases hold the story that's shown, the measurements, and the number of undecided stories.
 public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) implements Grader {
     private static final String STORY = "story";
     private static final String UNDECIDED = "undecided";
@@ -158,7 +157,7 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
                 unit);
     }
 
-    /// What a judgement from [#grade] was made of.
+    /// Reconstructs the result from a judgement that [#grade] returned.
     public static LabResult read(Judgement judgement) {
         Optional<CaseResult> story =
                 judgement.cases().stream().filter(it -> it.name().equals(STORY)).findFirst();

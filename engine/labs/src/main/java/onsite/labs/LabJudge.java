@@ -20,14 +20,14 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 import onsite.workshop.Workplace;
 
-/// Judges one program at one stage, as often as it's asked to.
+/// Judges one compiled program at one stage. Reusable for several searches and replays.
 public final class LabJudge implements AutoCloseable {
-    /// How often a failing story is played, to show it and to see whether it always fails.
+    /// How often a failing story is replayed, to record it and to check that it always fails.
     private static final int REPEATS = 3;
 
     private static final int REPEATS_MAX = 40;
 
-    /// If checks give up on more than one story in so many, there's no verdict.
+    /// There's no verdict if more than one story in this many is undecided.
     private static final int UNDECIDED_SHARE = 20;
 
     private final Stage stage;
@@ -42,13 +42,13 @@ public final class LabJudge implements AutoCloseable {
 
     /// Compiles the code.
     ///
-    /// @throws IOException if the language isn't installed, or our own machinery failed
+    /// @throws IOException if the language isn't installed, or our own infrastructure failed
     public static LabJudge open(Workplace place, Stage stage, Source source)
             throws IOException, InterruptedException, Rejected {
         return new LabJudge(stage, Program.of(place, source));
     }
 
-    /// What a submission has to survive.
+    /// Returns the search plan that a submission has to pass.
     public static Search.Plan plan(Stage stage) {
         return new Search.Plan(stage.known(), stage.rules().stories(), 0);
     }
@@ -57,10 +57,10 @@ public final class LabJudge implements AutoCloseable {
         return program;
     }
 
-    /// Hears of a failure before its story gets shorter.
+    /// Notified of a failure before its story is shrunk.
     @FunctionalInterface
     public interface Found {
-        /// @return whether to look for the shortest story
+        /// @return whether to shrink the story
         boolean failed(LabResult.Failed first) throws InterruptedException;
     }
 
@@ -96,7 +96,7 @@ public final class LabJudge implements AutoCloseable {
         try {
             play(List.of(run), _ -> {});
         } catch (Program.Halted _) {
-            // The run has failed, and says how.
+            // The run has recorded its failure.
         }
         return run.mistake().isPresent()
                 ? failed(run, 0, 1, true)
@@ -142,7 +142,7 @@ public final class LabJudge implements AutoCloseable {
                         run -> run.mistake().ifPresent(_ -> failures.add(run)));
             }
         } catch (Program.Halted _) {
-            // It has two mistakes, and we show the one that we know.
+            // The code has a second bug; report the one we already found.
         }
         return failed(
                 failures.isEmpty() ? shortest : failures.getFirst(),
@@ -151,7 +151,8 @@ public final class LabJudge implements AutoCloseable {
                 !failures.isEmpty() && failures.size() == played);
     }
 
-    /// Each try takes a second, so the story only loses what comes after the call.
+    /// Finds the story that halted the program. Each try takes a second, so the story is only truncated after the call,
+    /// not shrunk.
     private LabResult stuck(Program.Halted halted, int passed, int total)
             throws IOException, InterruptedException, Rejected {
         for (Run suspect : halted.suspects()) {

@@ -6,11 +6,11 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.labs.world.Replay;
 import onsite.labs.world.Story;
 
-/// What became of somebody's code at one stage.
+/// The outcome of judging a submission at one stage.
 public sealed interface LabResult {
-    /// No story went wrong.
+    /// Every story passed.
     ///
-    /// @param undecided how many of the stories a check gave up on
+    /// @param undecided the number of stories on which a checker gave up
     /// @param shown the story, if only one was played
     record Passed(int stories, int undecided, List<Grade> grades, Optional<Shown> shown) implements LabResult {
         public Passed {
@@ -18,10 +18,9 @@ public sealed interface LabResult {
         }
     }
 
-    /// @param passed stories before it, of `total`
-    /// @param line of the candidate's code, or 0: see [Mistake]
-    /// @param repeats false if the same story sometimes ends well, because the code depends on the
-    ///   order of a hash table
+    /// @param passed the number of stories that passed before it, out of `total`
+    /// @param line in the candidate's code, or 0; see [Mistake]
+    /// @param repeats false if the same story sometimes passes, because the code depends on hash table order
     record Failed(int passed, int total, Shown shown, int line, boolean repeats) implements LabResult {
         public String sentence() {
             return shown.replay().wrong();
@@ -40,12 +39,12 @@ public sealed interface LabResult {
     /// Onsite can't tell whether the code is right.
     record Undecided(String sentence) implements LabResult {}
 
-    /// A story, and what the code did in it.
+    /// A story and its replay, for display.
     record Shown(Story story, Replay replay) {}
 
-    /// Less is better.
+    /// A measured value; lower is better.
     ///
     /// @param unit may be empty
-    /// @param ours what our solution yields
+    /// @param ours the reference solution's value
     record Grade(String label, String unit, double value, Optional<Double> ours) {}
 }

@@ -26,9 +26,9 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// The labs of a content folder, and what is wrong with the others.
+/// The labs loaded from a content folder, with diagnostics for the invalid ones.
 ///
-/// @param labs those without a mistake
+/// @param labs the valid ones
 public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
     public static final String FOLDER = "labs";
     static final String MEASURED = "measured.json";

@@ -10,14 +10,14 @@ import onsite.labs.world.Benchmark;
 import onsite.labs.world.Rules;
 import onsite.labs.world.Story;
 
-/// What the interviewer wants now.
+/// One stage of a lab: a new requirement from the interviewer.
 ///
 /// @param number from 1
-/// @param title what they say
+/// @param title the interviewer's line
 /// @param statement Markdown
 /// @param hints Markdown, the gentlest first
 /// @param solutions one for each language
-/// @param measured what the solution in Java yields, by the label of each measurement
+/// @param measured the Java solution's measurements, by label
 public record Stage(
         int number,
         String title,
@@ -29,11 +29,11 @@ public record Stage(
         Map<String, Double> measured,
         List<Alternative> alternatives) {
 
-    /// Another design that passes, for people to compare theirs with.
+    /// Another passing design, for candidates to compare theirs with.
     ///
     /// @param file such as `write-through.py`
     /// @param about how it works, from its first line
-    /// @param measured what it yields, by the label of each measurement; empty until it's recorded
+    /// @param measured its measurements, by label; empty until they're recorded
     public record Alternative(String file, String about, Source source, Map<String, Double> measured) {
         public Alternative {
             measured = Map.copyOf(measured);
@@ -45,11 +45,11 @@ public record Stage(
         }
     }
 
-    /// A typical mistake.
+    /// A sample solution with a typical bug.
     ///
     /// @param file such as `sends-once.py`
-    /// @param about what's wrong, from its first line
-    /// @param story its shortest; empty until it's recorded
+    /// @param about the bug, from its first line
+    /// @param story its shortest failing story; empty until it's recorded
     public record Broken(String file, String about, Source source, Optional<Story> story) {
         public String storyFile() {
             return recordedFor(file);
@@ -64,12 +64,12 @@ public record Stage(
         alternatives = List.copyOf(alternatives);
     }
 
-    /// The file that Onsite writes for a broken version or an alternative.
+    /// Returns the name of the JSON file recorded for a broken version or an alternative.
     static String recordedFor(String file) {
         return file.substring(0, file.lastIndexOf('.')) + ".json";
     }
 
-    /// What people see beside their own measurements: alternatives, and then real systems.
+    /// Returns the baselines shown next to a candidate's measurements: alternatives, then real systems.
     public List<Benchmark> benchmarks() {
         return Stream.concat(
                         alternatives.stream().map(it -> new Benchmark(it.name(), it.measured())),
@@ -77,7 +77,7 @@ public record Stage(
                 .toList();
     }
 
-    /// Stories that exposed others.
+    /// Returns the regression stories recorded for the broken versions.
     public List<Story> known() {
         return broken.stream().flatMap(each -> each.story().stream()).toList();
     }

@@ -1,9 +1,8 @@
-/// Labs: runs a class as several servers in a simulated world, and finds the shortest story in which
-/// it goes wrong.
+/// Labs: deterministic simulation testing of a candidate's distributed system. Runs one class as several servers, and
+/// finds the shortest story (a scenario of requests and faults) in which it fails.
 ///
-/// In: a [Stage] of a [Lab], which [Labs] reads from `content/labs`, and somebody's code. Out: a
-/// [LabResult] from [LabJudge]; [LabGrader] stores it as a judgement. [LabCheck] proves what an
-/// author wrote.
+/// In: a [Stage] of a [Lab], which [Labs] loads from `content/labs`, and the candidate's code. Out: a [LabResult] from
+/// [LabJudge]; [LabGrader] stores it as a judgement. [LabCheck] verifies an author's content.
 ///
 ///     rules ─▶ world ◀─ program ◀─ search ◀─ LabJudge
 ///

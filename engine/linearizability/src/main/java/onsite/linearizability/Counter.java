@@ -38,8 +38,8 @@ final class Counter implements Model<Value> {
         };
     }
 
-    /// The number after the operation, if it returned that. Recorders often repeat an argument as
-    /// the result, so it means nothing if there was one.
+    /// Returns the counter's value after the operation, if it returned that. Recorders often echo the argument as the
+    /// result, so the result is ignored if there was an argument.
     private static Optional<Long> seen(Operation operation) {
         return operation.argument() == null && operation.result() instanceof Long number
                 ? Optional.of(number)

@@ -13,12 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A set with `add`, `remove`, `contains`, and `read`, which returns all elements as a list.
 ///
-/// As long as nobody reads the whole set, each element is an object of its own ([Membership]).
+/// Unless somebody reads the whole set, each element is checked as a separate object ([Membership]).
 final class ElementSet implements Model<ElementSet.Elements> {
-    /// One bit for each element.
+    /// A bitset of the elements.
     ///
-    /// @param numbers which bit stands for which element; shared by all states of one search, and
-    ///   not part of the state
+    /// @param numbers each element's bit index; shared by all states of one search, and not part of the state
     record Elements(BigInteger bits, Map<Value, Integer> numbers) {
         private int number(@Nullable Object element) {
             return numbers.computeIfAbsent(new Value(element), _ -> numbers.size());
@@ -139,10 +138,10 @@ final class ElementSet implements Model<ElementSet.Elements> {
                 : Membership.INSTANCE.did(operation);
     }
 
-    /// Whether one element is in a set.
+    /// Models whether one element is in a set.
     ///
-    /// `add` and `remove` may return whether they changed the set. Recorders often repeat the
-    /// element instead, which means nothing.
+    /// `add` and `remove` may return whether they changed the set. Recorders often echo the element instead, which is
+    /// ignored.
     static final class Membership extends SingleValue {
         static final Membership INSTANCE = new Membership();
         static final Value IN = new Value(true);

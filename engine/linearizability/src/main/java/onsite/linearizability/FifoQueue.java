@@ -6,16 +6,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A first-in, first-out queue with `enqueue` and `dequeue`, which returns null if the queue is
-/// empty. `put`, `offer`, `take` and `poll` work, too.
+/// A first-in, first-out queue with `enqueue` and `dequeue`, which returns null if the queue is empty. `put`, `offer`,
+/// `take` and `poll` work, too.
 ///
-/// If every value is different, [QueueOrder] decides at once. Otherwise, a long history may need
-/// more time than anyone has.
+/// If all values are distinct, [QueueOrder] decides quickly. Otherwise, checking a long history may be intractable.
 final class FifoQueue implements Model<FifoQueue.Items> {
-    /// The items of a queue. Queues share their older items, so adding one takes constant time.
+    /// A persistent queue. Versions share their older items, so adding one takes constant time.
     ///
     /// @param last null if the queue is empty
-    /// @param hash that of a list with the same items
+    /// @param hash a polynomial hash of the items
     record Items(@Nullable Link last, int size, int hash) {
         private static final class Link {
             private final @Nullable Object item;
@@ -159,7 +158,7 @@ final class FifoQueue implements Model<FifoQueue.Items> {
                 .map(ahead -> client + did(last) + ", but " + ahead + " was ahead of it in the queue.");
     }
 
-    /// A value that was surely in the queue as long as the operation took.
+    /// Finds a value that was certainly in the queue throughout the operation.
     private static Optional<String> inside(List<Operation> earlier, Operation during) {
         if (earlier.stream().anyMatch(each -> !enqueues(each) && !each.finished())) {
             return Optional.empty();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Puts operations into one group if they share a value, directly or through others.
+/// Groups operations that share a value, directly or transitively, with union-find.
 final class Groups {
     private final Map<Object, Object> parents = new HashMap<>();
 

@@ -2,7 +2,7 @@ package onsite.linearizability;
 
 import java.util.List;
 
-/// What the clients of a shared object did and saw. Use a [Recorder] to write one down.
+/// The operations that clients performed on a shared object. Use a [Recorder] to record one.
 ///
 /// @param operations in the order in which they started, without those that failed
 public record History(List<Operation> operations) {

@@ -49,7 +49,7 @@ final class KeyValue extends SingleValue {
         return appends(first) || appends(second) || super.mayExplain(first, second);
     }
 
-    /// What `append` leaves depends on everything before it.
+    /// With appends, there's only one group, because their results depend on everything before them.
     @Override
     public List<List<Operation>> groups(List<Operation> operations) {
         return operations.stream().anyMatch(KeyValue::appends) ? List.of(operations) : super.groups(operations);

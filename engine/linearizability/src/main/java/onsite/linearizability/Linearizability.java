@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 /// Condition for Concurrent Objects", 1990). They also proved that it's enough to check each object
 /// on its own, so operations with different keys never slow each other down.
 public final class Linearizability {
-    /// The first round gives each object this much, so that one hard object can't hide the
-    /// violation of another.
+    /// The state budget per object in the first round, so that one hard object can't hide another's violation.
     private static final int FIRST_ROUND = 50_000;
 
     private Linearizability() {}

@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How an object behaves when one client at a time uses it.
+/// The sequential specification of an object: how it behaves with one client at a time.
 ///
-/// [#start] and [#step] are enough to check any object. The other methods make checks faster and
-/// explanations shorter.
+/// [#start] and [#step] are enough to check any object. The other methods make checks faster and explanations shorter.
 ///
 /// @param <S> an immutable state with `equals` and `hashCode`
 public interface Model<S> {
@@ -33,7 +32,7 @@ public interface Model<S> {
         return false;
     }
 
-    /// A state that stands for all states, and allows whatever one of them allows.
+    /// Returns a wildcard state that allows whatever any real state allows.
     default Optional<S> unknown() {
         return Optional.empty();
     }
@@ -61,21 +60,20 @@ public interface Model<S> {
     /// @param model how this part behaves
     record Projection(Model<?> model, List<Operation> operations) {}
 
-    /// What's wrong with an operation that no such object has, as a sentence.
+    /// Describes why an operation is invalid for this kind of object, in a sentence.
     default Optional<String> mistake(Operation operation) {
         return Optional.empty();
     }
 
-    /// Why the last operation of a violation is impossible, as a sentence; empty if no simple
-    /// reason exists.
+    /// Explains why the last operation of a violation is impossible, in a sentence; empty if no simple reason exists.
     ///
-    /// @param all what happened to the object
-    /// @param proof the part that matters
+    /// @param all the object's whole history
+    /// @param proof the counterexample
     default Optional<String> reason(List<Operation> all, List<Operation> proof, Operation last) {
         return Optional.empty();
     }
 
-    /// What the client did, such as `read 5`.
+    /// Describes what the client did, such as `read 5`.
     default String did(Operation operation) {
         return "got " + Value.text(operation.result()) + " from " + operation.function();
     }

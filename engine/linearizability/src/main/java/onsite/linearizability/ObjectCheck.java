@@ -15,7 +15,7 @@ final class ObjectCheck<S> {
         this.budget = budget;
     }
 
-    /// @param all what happened to the object
+    /// @param all the object's whole history
     Result check(List<Operation> all) {
         Model.Projections projections = model.projections(all);
         boolean undecided = false;
@@ -43,8 +43,7 @@ final class ObjectCheck<S> {
         };
     }
 
-    /// Leaves out groups in which no operation ever ended. Whoever left them out of an order would
-    /// still have a valid one.
+    /// Drops the groups in which no operation finished. Any valid order stays valid without them.
     private List<Operation> useful(List<Operation> part) {
         if (part.stream().allMatch(Operation::finished)) {
             return part;

@@ -3,14 +3,13 @@ package onsite.linearizability;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Something that a client asked a shared object to do.
+/// One client operation on a shared object.
 ///
-/// @param process the client; it does one thing at a time
+/// @param process the client, which runs one operation at a time
 /// @param function such as `read` or `enqueue`
 /// @param key the object, if there are several; otherwise empty
 /// @param argument null if the function needs none
-/// @param result what the client got back; null if that was nothing, or if the operation never
-///   ended
+/// @param result null if it returned nothing, or never ended
 /// @param call the position of its start among all starts and ends of the history
 /// @param end the position of its end, or [#NEVER]
 public record Operation(
@@ -22,8 +21,7 @@ public record Operation(
         int call,
         int end) {
 
-    /// The end of an operation whose outcome nobody knows. It may take effect at any time after its
-    /// start, or never.
+    /// The end of an operation with an unknown outcome. It may take effect at any time after its start, or never.
     public static final int NEVER = Integer.MAX_VALUE;
 
     public Operation {
@@ -36,7 +34,7 @@ public record Operation(
         return end != NEVER;
     }
 
-    /// Whether the client may have got this result: always true if nobody knows what it got.
+    /// Whether the operation may have returned this value: always true if its outcome is unknown.
     public boolean mayReturn(@Nullable Object value) {
         return !finished() || Objects.equals(result, value);
     }

@@ -13,19 +13,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Searches for an order of operations that explains every result.
+/// Searches for a linearization: an order of operations that explains every result.
 ///
-/// This is the depth-first search of Wing and Gong ("Testing and Verifying Concurrent Objects",
-/// 1993). It remembers configurations that lead nowhere, and orders operations only when one of
-/// them has to end, as in Lowe's "Testing for linearizability" (2017). Deciding this is NP-complete
-/// (Gibbons and Korach, "Testing Shared Memories", 1997), so the search has a [Budget]. The time
-/// grows with the number of operations that overlap, and hardly with the length of the history.
+/// This is the depth-first search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993). It memoizes
+/// dead-end configurations, and orders operations only when one of them has to end, as in Lowe's "Testing for
+/// linearizability" (2017). Deciding this is NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997), so the
+/// search has a [Budget]. The time grows with the number of concurrent operations, and hardly with the length of the
+/// history.
 ///
-/// Three shortcuts skip configurations without changing the outcome:
-/// - An operation that only reads happens as soon as the state allows it. Nothing gets harder by
-///   that.
-/// - Of two equal operations that never ended, the first one takes effect first.
-/// - An operation that never ended takes effect only if that makes a difference to the next one.
+/// Three shortcuts prune configurations without changing the outcome:
+/// - A read-only operation takes effect as soon as the state allows it, which never rules anything out.
+/// - Of two equal unfinished operations, the first takes effect first.
+/// - An unfinished operation takes effect only if that makes a difference to the next one.
 final class OrderSearch<S> {
     enum Outcome {
         FOUND,
@@ -38,12 +37,12 @@ final class OrderSearch<S> {
 
     private final Model<S> model;
 
-    /// Those that ended, by their end; then the others, by their start.
+    /// The finished operations by end, then the unfinished ones by start.
     private final Operation[] operations;
 
     private final int finished;
 
-    /// For each operation that ended: what can happen before it has to.
+    /// For each finished operation: the candidates that may take effect by the time it ends.
     private final int[][] choices;
 
     /// For each operation: an equal one that has to take effect first, or -1.
@@ -68,8 +67,7 @@ final class OrderSearch<S> {
         twins = twins();
     }
 
-    /// When the first operation ended that no order could include; makes sense after
-    /// [Outcome#NONE].
+    /// Returns the end of the first operation that no order could include; valid after [Outcome#NONE].
     int stuckAt() {
         return operations[furthest].end();
     }
@@ -130,12 +128,12 @@ final class OrderSearch<S> {
         return Outcome.NONE;
     }
 
-    /// What has happened so far, and the state that it led to.
+    /// The operations linearized so far, and the resulting state.
     private final class Configuration {
-        /// Every operation before this one has happened.
+        /// Every operation before this index is linearized.
         private final int next;
 
-        /// The later ones that have happened, too, in ascending order.
+        /// The later operations that are linearized, too, in ascending order.
         private final int[] ahead;
 
         private final S state;
@@ -152,7 +150,7 @@ final class OrderSearch<S> {
             this.skipped = skipped;
         }
 
-        /// The next configuration that nobody has asked for yet.
+        /// Returns the next untried successor.
         Optional<Configuration> following() {
             int[] choice = choices[next];
             if (tried == 0) {

@@ -10,30 +10,29 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides about a queue without a search, if every value was enqueued only once.
+/// Checks a queue's history without a search, if every value was enqueued only once.
 ///
-/// Such a history is wrong in one of four ways, or not at all (Henzinger, Sezgin and Vafeiadis,
-/// "Aspect-Oriented Linearizability Proofs", 2013): a value came from nowhere, came out twice, or
-/// came out too early, or the queue seemed empty when it wasn't. This class finds the operations
-/// behind the first such case. A search then confirms it, because an unfinished `dequeue` may
-/// explain everything.
+/// Such a history is wrong in one of four ways, or not at all (Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented
+/// Linearizability Proofs", 2013): a value was never enqueued, was dequeued twice, or was dequeued out of order, or the
+/// queue seemed empty when it wasn't. This class finds the operations behind the first such case. A search then
+/// confirms it, because an unfinished `dequeue` may explain everything.
 final class QueueOrder {
     private final Map<Value, Item> items = new HashMap<>();
     private final List<Operation> empty = new ArrayList<>();
     private final List<Operation> unfinished = new ArrayList<>();
 
-    /// A value that came from nowhere or came out twice.
+    /// The operations on a value that was dequeued twice, or without being enqueued.
     private List<Operation> strange = List.of();
 
     private QueueOrder() {}
 
     private record Item(Operation enqueue, @Nullable Operation dequeue) {
-        /// From here on, the value was in the queue, unless somebody was already taking it.
+        /// The position from which the value was in the queue, unless a dequeue was already taking it.
         int in() {
             return enqueue.end();
         }
 
-        /// Until here, nobody took it.
+        /// The position until which no dequeue had taken it.
         int out() {
             return dequeue == null ? Operation.NEVER : dequeue.call();
         }
@@ -87,7 +86,7 @@ final class QueueOrder {
         return new Model.Projections(List.of(new Model.Projection(model, part)), false);
     }
 
-    /// Two values of which the second one came out before anyone tried to take the first one.
+    /// Finds a FIFO violation: a later value was dequeued before any dequeue of an earlier one began.
     private List<Operation> tooEarly() {
         List<Item> byStart = sorted(Comparator.comparingInt(item -> item.enqueue.call()));
         List<Item> byEnd = sorted(Comparator.comparingInt(Item::in));
@@ -105,7 +104,7 @@ final class QueueOrder {
         return List.of();
     }
 
-    /// A `dequeue` that found nothing, and the values that were in the queue at the time.
+    /// Finds a `dequeue` that returned nothing, with the values that were in the queue at the time.
     private List<Operation> notEmpty() {
         TreeMap<Integer, Integer> filled = new TreeMap<>();
         for (Item item : sorted(Comparator.comparingInt(Item::in))) {

@@ -8,16 +8,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes down what clients do, while they do it. Threads may share one.
+/// Records a history as clients run. Thread-safe.
 ///
-/// Call [#invoke] before the operation and [#ok] after it. The order of these calls is the only
-/// clock of the history.
+/// Call [#invoke] before the operation and [#ok] after it. The order of these calls is the history's only clock.
 public final class Recorder {
     private final Map<Integer, Operation> open = new HashMap<>();
     private final List<Operation> closed = new ArrayList<>();
     private int position;
 
-    /// The client starts an operation on the only object there is.
+    /// Records the start of an operation, for a history with a single object.
     public void invoke(int process, String function, @Nullable Object argument) {
         invoke(process, function, "", argument);
     }
@@ -62,7 +61,7 @@ public final class Recorder {
         position++;
     }
 
-    /// Nobody knows whether the operation took effect, or will.
+    /// Records an unknown outcome: the operation may take effect at any time, or never.
     ///
     /// @throws IllegalStateException if the client hasn't started one
     public synchronized void info(int process) {
@@ -79,7 +78,7 @@ public final class Recorder {
         return started;
     }
 
-    /// Everything so far. Operations that haven't ended are indeterminate.
+    /// Returns the history so far. Operations that haven't ended are indeterminate.
     public synchronized History history() {
         return new History(Stream.concat(closed.stream(), open.values().stream())
                 .sorted(Comparator.comparingInt(Operation::call))

@@ -46,7 +46,7 @@ final class Register extends SingleValue {
                 : super.step(state, operation);
     }
 
-    /// A refused `cas` depends on all other values.
+    /// With a failed `cas`, there's only one group, because it depends on all other values.
     @Override
     public List<List<Operation>> groups(List<Operation> operations) {
         return operations.stream().anyMatch(Register::refused) ? List.of(operations) : super.groups(operations);

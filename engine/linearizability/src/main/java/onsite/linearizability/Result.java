@@ -7,9 +7,9 @@ public sealed interface Result {
     /// The operations could have happened one at a time, each between its start and its end.
     record Linearizable() implements Result {}
 
-    /// They couldn't.
+    /// The history isn't linearizable.
     ///
-    /// @param reason one or two sentences for people
+    /// @param reason a readable explanation in one or two sentences
     /// @param proof the operations that show it, in the order in which they started
     record Violation(String reason, List<Operation> proof) implements Result {
         public Violation {

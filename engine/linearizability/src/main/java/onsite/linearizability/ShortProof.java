@@ -7,10 +7,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import onsite.linearizability.OrderSearch.Outcome;
 
-/// Finds a short part of a history that proves a violation on its own.
+/// Shrinks a history to a short counterexample that proves the violation on its own.
 ///
-/// Leaving out a write would make its reads look wrong. So every step here only ever allows more:
-/// whatever is still impossible afterward was impossible before.
+/// Dropping a write would make its reads look wrong. So every step here only relaxes constraints: whatever is still
+/// impossible afterward was impossible before.
 final class ShortProof<S> {
     private static final int STATES_MAX = 100_000;
 
@@ -39,8 +39,7 @@ final class ShortProof<S> {
         return withoutBystanders(part, start);
     }
 
-    /// Leaves out operations that nobody would suspect of explaining another one. They have been
-    /// checked by now, and don't.
+    /// Drops operations that couldn't explain any other one, as long as the rest is still a violation.
     private List<Operation> withoutBystanders(List<Operation> part, S start) {
         List<Operation> kept = part;
         for (Operation each : part) {
@@ -57,7 +56,7 @@ final class ShortProof<S> {
         return new OrderSearch<>(model, operations).from(start, budget) == Outcome.NONE;
     }
 
-    /// The shortest beginning that is impossible. Whatever was still running might end in any way.
+    /// Returns the shortest prefix that isn't linearizable. Operations still pending at its end may have any outcome.
     private List<Operation> withoutEnd(List<Operation> all, int stuckAt) {
         int[] ends = all.stream()
                 .filter(Operation::finished)
@@ -76,8 +75,8 @@ final class ShortProof<S> {
                 .toList();
     }
 
-    /// The shortest rest that is impossible, whatever happened before it. What was running at that
-    /// moment may still take effect, or have done so already.
+    /// Returns the shortest suffix that isn't linearizable from any state. Operations pending at its start may still
+    /// take effect, or have done so already.
     private Optional<List<Operation>> withoutBeginning(List<Operation> all, S unknown) {
         int[] calls = all.stream().mapToInt(Operation::call).sorted().toArray();
         int last = calls.length - 1;
@@ -92,8 +91,8 @@ final class ShortProof<S> {
                 .toList();
     }
 
-    /// The first number below the limit that passes, or the limit. Every number after it passes,
-    /// too. Small numbers are quicker to test, so it starts with those.
+    /// Exponential search for the first number below the limit that passes a monotonic test; returns the limit if none
+    /// does. Starts with small numbers, which are quicker to test.
     private static int firstTrue(int limit, IntPredicate test) {
         int low = 0;
         int high = 0;
@@ -113,7 +112,7 @@ final class ShortProof<S> {
         return low;
     }
 
-    /// Leaves out half of the groups, if that's possible, then quarters, and so on.
+    /// Tries to drop half of the groups, then quarters, and so on.
     private List<Operation> leaveOut(List<List<Operation>> groups, List<Operation> rest, S start) {
         List<List<Operation>> kept = groups;
         for (int size = (groups.size() + 1) / 2; size > 0; size /= 2) {

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// An object that holds one value, which operations see or replace.
+/// The shared model of objects that hold one value, which operations read or replace.
 abstract class SingleValue implements Model<Value> {
     /// A value that equals no other.
     static final Value UNKNOWN = new Value(new Object());
 
-    /// The value that the operation must have found, if it tells.
+    /// Returns the value that the operation must have observed, if it reveals one.
     abstract Optional<Value> found(Operation operation);
 
-    /// The value that the operation put there, if it's one that does.
+    /// Returns the value that the operation wrote, if it's a write.
     abstract Optional<Value> left(Operation operation);
 
-    /// Completes "nobody had", such as `written 5`.
+    /// Returns a phrase to follow "nobody had", such as `written 5`.
     abstract String putting(Value value, Operation like);
 
     @Override
@@ -48,7 +48,7 @@ abstract class SingleValue implements Model<Value> {
         return left(first).isPresent() && left(first).equals(found(second));
     }
 
-    /// Leaving out a value, with everyone who put it there or saw it, changes nothing for others.
+    /// Groups operations by value: dropping a value with all its reads and writes doesn't affect the others.
     @Override
     public List<List<Operation>> groups(List<Operation> operations) {
         return Groups.by(

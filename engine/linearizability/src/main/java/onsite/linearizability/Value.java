@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What a register, a key or a place in a set holds.
+/// The content of a register, a key or a set element.
 ///
 /// @param content null at the start
 record Value(@Nullable Object content) {
     static final Value NULL = new Value(null);
     private static final int SHOWN = 40;
 
-    /// Makes equal numbers equal objects: 1 is the same value as 1L.
+    /// Widens integers to `Long`, so that 1 equals 1L.
     static @Nullable Object normal(@Nullable Object value) {
         if (value instanceof Integer || value instanceof Short || value instanceof Byte) {
             return ((Number) value).longValue();
@@ -26,7 +26,7 @@ record Value(@Nullable Object content) {
         return value;
     }
 
-    /// As people read it, with quotes around strings. Long values are cut.
+    /// Formats a value for display: strings are quoted, and long values truncated.
     static String text(@Nullable Object value) {
         String text = value instanceof String ? "\"" + value + "\"" : String.valueOf(value);
         return text.length() <= SHOWN ? text : text.substring(0, SHOWN - 1) + "…";

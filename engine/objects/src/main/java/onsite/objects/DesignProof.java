@@ -10,16 +10,16 @@ import onsite.objects.DesignStage.Wrong;
 import onsite.objects.StageResult.Failure;
 import onsite.workshop.Workplace;
 
-/// Runs everything that a design comes with: its good and its tangled solution have to pass every
-/// stage, and each wrong one has to fail in a scenario of its own stage.
+/// Content check: a design's reference and tangled solutions must pass every stage, and each wrong one must fail a
+/// scenario of its own stage.
 ///
-/// @param depth for `SOLUTIONS`, only the reference runs, and a failing scenario isn't shortened
+/// @param depth for `SOLUTIONS`, only the reference runs, and a failing scenario isn't shrunk
 public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
 
-    /// Proves the design in one language: Java, unless it comes from [ObjectDesign#in].
+    /// Checks the design in one language: Java, unless it comes from [ObjectDesign#in].
     ///
-    /// @return what's wrong, in sentences for the author
-    /// @throws IOException if our own machinery failed
+    /// @return sentences that tell the author what to fix
+    /// @throws IOException if our own infrastructure failed
     public List<String> complaints(ObjectDesign design) throws IOException, InterruptedException {
         var complaints = new ArrayList<String>();
         for (DesignStage stage : design.stages()) {

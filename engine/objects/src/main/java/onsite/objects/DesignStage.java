@@ -9,16 +9,15 @@ import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// What the interviewer asks for at one point. All texts of code are by file name, and hold
-/// everything up to this stage.
+/// One stage of a design exercise. Sources are keyed by file name, and include all earlier stages.
 ///
 /// @param number from 1
-/// @param title what the interviewer says
+/// @param title the interviewer's line
 /// @param statement Markdown
-/// @param given the interface that the candidate's classes have to fit
+/// @param given the interface that the candidate's classes have to implement
 /// @param reference a good solution
-/// @param tangled a working solution that later stages punish
-/// @param play source code that carries out the steps of scenarios
+/// @param tangled a working but badly structured solution, which later stages make hard to extend
+/// @param play the source of the test driver that executes scenario steps
 /// @param scenarios of this stage and the ones before
 /// @param wrong solutions that pass every earlier stage, but not this one
 /// @param translation empty in Java
@@ -59,7 +58,7 @@ public record DesignStage(
         return translation.map(Translation::language).orElse(Language.JAVA);
     }
 
-    /// This stage in Java. Its solution decides what's right in every language.
+    /// Returns this stage in Java, whose reference defines the correct behavior for every language.
     public DesignStage original() {
         return translation.map(Translation::original).orElse(this);
     }
@@ -75,9 +74,9 @@ public record DesignStage(
         return language() == Language.JAVA;
     }
 
-    /// What a stage in Python or Go has in addition.
+    /// The extra parts of a stage in Python or Go.
     ///
-    /// @param starter the files for somebody who has no code in this language yet
+    /// @param starter the files for a candidate who has no code in this language yet
     public record Translation(Language language, SortedMap<String, String> starter, DesignStage original) {
         public Translation {
             starter = copy(starter);

@@ -7,19 +7,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the letters in the setup of a scenario mean. `scenarios.md` begins with a sentence such as
-/// `S, R, and L are small, regular, and large spots.` If the setup needs no translation, a sentence
-/// such as `Each scenario starts with the items in the machine` says what it lists.
+/// Explains the letters in a scenario's setup. `scenarios.md` begins with a sentence such as `S, R, and L are small,
+/// regular, and large spots.` If the setup needs no translation, a sentence such as `Each scenario starts with the
+/// items in the machine` says what it lists.
 ///
 /// @param words by letter, such as `regular`
 /// @param things such as `spots`; empty if there's no such sentence
-/// @param facts the other sentences, such as `Gum costs 20 cents`: nobody can follow a scenario
-///   without them
+/// @param facts the other sentences, such as `Gum costs 20 cents`, which readers need to follow a scenario
 public record Legend(Map<String, String> words, String things, String facts) {
     private static final Pattern FORM = Pattern.compile("(?m)^(\\w+(?:, \\w+)*,? and \\w+) are (.+?) (\\w+)\\.");
     private static final Pattern PLAIN = Pattern.compile("Each scenario starts with the (\\w+) (?:in|on) ");
 
-    /// What the reader of a single scenario doesn't need.
+    /// Matches general sentences that the reader of a single scenario doesn't need.
     private static final Pattern ABOUT_ALL =
             Pattern.compile("(?:Each (?:stage|scenario)|\\w+(?:, \\w+)*,? and \\w+ are|The first one) .*");
 
@@ -54,7 +53,7 @@ public record Legend(Map<String, String> words, String things, String facts) {
                 .collect(Collectors.joining(" "));
     }
 
-    /// A setup in words: `Spots: regular, large` for `R L`, and the facts.
+    /// Spells out a setup, such as `Spots: regular, large` for `R L`, and appends the facts.
     public String say(String setup) {
         String things = list(setup);
         return facts.isEmpty() || things.isEmpty() ? things + facts : things + ". " + facts;

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 
-/// What `acts.py` and `acts.go` write: the lines of `Acts.java`, each behind a mark, and between
-/// them whatever the candidate printed.
+/// Parses the output of `acts.py` and `acts.go`: the lines of `Acts.java`, each prefixed with a marker, mixed with
+/// whatever the candidate printed.
 final class MarkedOutput {
     private static final Pattern OURS = Pattern.compile("\\x1e([>=!?#][^\\x1e\\n]*)\\n");
     private static final Pattern REJECTED = Pattern.compile("\\x1e#([^:\\n]+):(\\d{1,9}):(\\d{1,9}) ([^\\n]*)\\n");
@@ -16,7 +16,7 @@ final class MarkedOutput {
 
     private MarkedOutput() {}
 
-    /// As `Acts.java` would have written it.
+    /// Converts it to the format of `Acts.java`.
     static String unmarked(String output) {
         var lines = new StringBuilder();
         int end = 0;
@@ -31,7 +31,7 @@ final class MarkedOutput {
         return text.isEmpty() ? "" : "|" + text.replace('\n', '\r') + "\n";
     }
 
-    /// What a compiler would have found, if Python had one: at most one message.
+    /// Extracts Python's equivalent of a compile error: at most one message.
     static List<CompilerMessage> rejection(String output) {
         return REJECTED.matcher(output)
                 .results()
@@ -45,8 +45,8 @@ final class MarkedOutput {
                 .toList();
     }
 
-    /// The line for a crash that a Go program can't recover from, such as a deadlock or a stack
-    /// overflow. Empty if its standard error reports none.
+    /// Builds the output line for a fatal Go error, such as a deadlock or a stack overflow. Empty if standard error
+    /// reports none.
     static String fatal(String errors) {
         Matcher fatal = FATAL.matcher(errors);
         if (!fatal.find()) {

@@ -7,15 +7,15 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// A problem for an interview about object-oriented design.
+/// An object-oriented design exercise.
 ///
-/// @param aliases other names and words by which people look for it
-/// @param refactoring what people practice, such as `SOLID: open–closed`, if they restructure the
-///   tangled solution instead of starting from scratch
+/// @param aliases other names and search terms
+/// @param refactoring the skill to practice, such as `SOLID: open–closed`, if candidates restructure the tangled
+///     solution instead of starting from scratch
 /// @param minutes for all stages together
-/// @param talk Markdown: what the interviewer answers, hints, and what a strong candidate says
-/// @param editions in each language that it has, which always include Java. `stages` and `talk` are
-///   those of Java, unless the design comes from [#in]
+/// @param talk the interviewer's answers, hints, and model answers, in Markdown
+/// @param editions by language, always including Java. `stages` and `talk` are those of Java, unless the design comes
+///     from [#in]
 public record ObjectDesign(
         Slug slug,
         String name,
@@ -57,19 +57,19 @@ public record ObjectDesign(
                 Map.of(Language.JAVA, new Edition(stages, talk)));
     }
 
-    /// What differs between languages.
+    /// The language-specific parts of a design.
     public record Edition(List<DesignStage> stages, String talk) {
         public Edition {
             stages = List.copyOf(stages);
         }
     }
 
-    /// Java comes first.
+    /// Returns the supported languages, Java first.
     public List<Language> languages() {
         return editions.keySet().stream().sorted().toList();
     }
 
-    /// The same design with the code and the texts of a language. Empty if it doesn't have them.
+    /// Returns this design with another language's code and texts, or empty if it lacks that language.
     public Optional<ObjectDesign> in(Language language) {
         return Optional.ofNullable(editions.get(language))
                 .map(it -> new ObjectDesign(

@@ -20,9 +20,9 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.objects.ObjectDesign.Edition;
 
-/// The object designs of a content folder, and what is wrong with the others.
+/// The object designs loaded from a content folder, with diagnostics for the invalid ones.
 ///
-/// @param designs those without a mistake
+/// @param designs the valid ones
 public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnostic> diagnostics) {
     private static final String OBJECTS = "objects";
 

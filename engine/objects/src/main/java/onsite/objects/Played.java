@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What happened when a scenario was played.
+/// The output of running one scenario.
 ///
-/// @param said what each step came to
-/// @param ended why there are no more steps, if it ended too early
-/// @param possible whether every step made sense
-/// @param printed by the candidate's code
+/// @param said each step's actual outcome
+/// @param ended why there are no more steps, if it ended early
+/// @param possible whether every step was valid
+/// @param printed the output of the candidate's code
 record Played(String setup, List<String> said, Optional<String> ended, boolean possible, String printed) {
     static final Played NOTHING = new Played("", List.of(), Optional.empty(), true, "");
     private static final int PRINTED_MAX = 2_000;
@@ -18,7 +18,7 @@ record Played(String setup, List<String> said, Optional<String> ended, boolean p
         said = List.copyOf(said);
     }
 
-    /// Reads what `Acts.java` writes.
+    /// Parses the output of `Acts.java`.
     static List<Played> read(String output) {
         var all = new ArrayList<Played>();
         String setup = "";

@@ -17,7 +17,7 @@ import onsite.workshop.Workplace;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StandardProgram;
 
-/// Makes one program of a candidate's files, the given ones, and those that play scenarios.
+/// Builds one program from the candidate's files, the given files and the scenario driver.
 final class Programs {
     private static final Map<Language, String> ACTS = Map.of(
             Language.JAVA, read(acts(Language.JAVA)),
@@ -30,7 +30,7 @@ final class Programs {
 
     private Programs() {}
 
-    /// The author's file, which turns sentences into calls.
+    /// Returns the name of the author's driver file, which turns scenario steps into calls.
     static String play(Language language) {
         return language == Language.JAVA ? "Play.java" : "play." + language.extension();
     }
@@ -56,8 +56,8 @@ final class Programs {
         return place.languages().of(language).build(all, Optional.of(entry), ScenarioRun.MEMORY_BYTES);
     }
 
-    /// Pasted code often names a package, from which it wouldn't see the given files. In Go, it may
-    /// also have a `main` of its own.
+    /// Adapts pasted code, which often declares a package from which it wouldn't see the given files. In Go, it may
+    /// also have its own `main`.
     private static String fitted(Language language, String text) {
         return switch (language) {
             case JAVA -> JAVA_PACKAGE.matcher(text).replaceFirst("");
@@ -68,7 +68,8 @@ final class Programs {
         };
     }
 
-    /// A mistake in a file that the candidate can't open means that their code doesn't fit it.
+    /// Rewords a compile error in a file that the candidate can't open: it means that their code doesn't match the
+    /// interface.
     static CompilerMessage forPeople(DesignStage stage, CompilerMessage message) {
         boolean go = stage.language() == Language.GO;
         return ours(stage.language()).contains(message.file())

@@ -6,8 +6,8 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 import onsite.objects.review.Finding;
 
-/// What a reviewer says about the design of a submission. A judgement holds it as a warning: the
-/// principle, and the advice on the next line.
+/// A design review comment on a submission. A judgement stores it as a warning: the principle, then the advice on the
+/// next line.
 ///
 /// @param line from 1
 public record Remark(String file, int line, String principle, String advice) {
@@ -17,7 +17,7 @@ public record Remark(String file, int line, String principle, String advice) {
                 finding.file(), finding.line(), 0, false, finding.principle().label() + "\n" + finding.advice());
     }
 
-    /// Code that doesn't compile has none.
+    /// Extracts a judgement's review comments. Code that doesn't compile has none.
     public static List<Remark> of(Judgement judgement) {
         return judgement.verdict() == Verdict.COMPILE_ERROR
                 ? List.of()

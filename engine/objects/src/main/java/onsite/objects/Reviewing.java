@@ -12,8 +12,8 @@ import onsite.objects.review.Finding;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A review that goes on while the judge plays the scenarios. Whatever happens to it, the verdict
-/// doesn't depend on it.
+/// A design review that runs in the background while the judge runs the scenarios. It never affects the verdict, even
+/// if it fails.
 record Reviewing(FutureTask<List<Finding>> review) {
     private static final Logger log = LoggerFactory.getLogger(Reviewing.class);
 
@@ -35,7 +35,7 @@ record Reviewing(FutureTask<List<Finding>> review) {
         return review.isDone();
     }
 
-    /// Waits for it. Empty if there's nothing to say, or if it took too long.
+    /// Waits for the findings. Returns none if the review failed or timed out.
     List<Finding> findings() throws InterruptedException {
         try {
             return review.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);

@@ -17,15 +17,15 @@ import onsite.workshop.run.Launch;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.StandardRun;
 
-/// What happened when a program played scenarios.
+/// The result of running a program on a list of scenarios.
 ///
-/// @param played those that it began, in order
+/// @param played the scenarios that it began, in order
 /// @param ending why the program ended
-/// @param rejection why Python code can't be played at all; usually empty
+/// @param rejection why Python code can't run at all; usually empty
 record ScenarioRun(List<Played> played, RunLog.Ending ending, List<CompilerMessage> rejection) {
     static final long MEMORY_BYTES = 256L << 20;
 
-    /// The CPU time stops an endless loop. A busy machine may need much longer than that.
+    /// The CPU limit stops an infinite loop. The wall-clock limit is much longer, for busy machines.
     private static final Allowance ALLOWANCE =
             new Allowance(Duration.ofSeconds(5), Duration.ofSeconds(60), MEMORY_BYTES, 8 << 20, 32);
 
@@ -68,8 +68,8 @@ record ScenarioRun(List<Played> played, RunLog.Ending ending, List<CompilerMessa
                 language == Language.PYTHON ? MarkedOutput.rejection(output) : List.of());
     }
 
-    /// Compares what happened with what should have happened. If the program was stopped, the last
-    /// scenario that it began failed.
+    /// Compares the actual outcomes with the expected ones. If the program was stopped, the last scenario that it began
+    /// failed.
     List<Failure> failures(List<Scenario> scenarios) {
         var failures = new ArrayList<Failure>();
         for (int i = 0; i < scenarios.size() && i < played.size(); i++) {

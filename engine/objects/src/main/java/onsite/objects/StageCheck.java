@@ -16,10 +16,10 @@ import onsite.workshop.Workplace;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StandardProgram;
 
-/// Runs a candidate's classes through the scenarios of a stage, and through random ones whose right
-/// outcome the Java reference tells, whatever the candidate's language. Thread-safe.
+/// Runs a candidate's classes through a stage's scenarios, and through random ones whose expected outcomes come from
+/// the Java reference, whatever the candidate's language. Thread-safe.
 public final class StageCheck {
-    /// A seed, how many random scenarios, and the most steps in each.
+    /// The driver's command for random scenarios: the seed, their number, and the maximum steps in each.
     private static final String RANDOM = "~1 400 12";
 
     private static final Comparator<Failure> SHORTEST = Comparator.comparingInt(
@@ -28,22 +28,22 @@ public final class StageCheck {
 
     private final Map<DesignStage, List<Scenario>> random = new ConcurrentHashMap<>();
 
-    /// Told a verdict as soon as it's known.
+    /// Receives a failing result before its scenario is shrunk.
     @FunctionalInterface
     public interface Known {
         void tell(StageResult result) throws InterruptedException;
     }
 
     /// @param files the candidate's, by name
-    /// @param known the result may still get a shorter scenario
-    /// @throws IOException if our own machinery failed
+    /// @param known gets an early result, whose scenario may still shrink
+    /// @throws IOException if our own infrastructure failed
     public StageResult check(
             Workplace place, DesignStage stage, Map<String, String> files, Known known, Progress progress)
             throws IOException, InterruptedException {
         return check(place, stage, files, Optional.of(known), progress);
     }
 
-    /// Only the verdict: the scenario that fails may be long.
+    /// Checks without shrinking, so the failing scenario may be long.
     StageResult verdict(Workplace place, DesignStage stage, Map<String, String> files)
             throws IOException, InterruptedException {
         return check(place, stage, files, Optional.empty(), Progress.NONE);
@@ -113,7 +113,7 @@ public final class StageCheck {
                 List.of());
     }
 
-    /// Random scenarios with the outcomes of the reference.
+    /// Returns random scenarios with the reference's outcomes.
     private List<Scenario> random(Workplace place, DesignStage stage) throws IOException, InterruptedException {
         List<Scenario> cached = random.get(stage);
         if (cached != null) {
@@ -138,7 +138,7 @@ public final class StageCheck {
         };
     }
 
-    /// Leaves out steps and words as long as the scenario still fails.
+    /// Shrinks a failing scenario by dropping steps and words as long as it still fails.
     private record Shortening(Workplace place, Language language, StandardProgram program, StandardProgram reference) {
         private static final int ROUNDS = 8;
         private static final int WORDS_MAX = 4;
@@ -158,7 +158,8 @@ public final class StageCheck {
             return language == Language.JAVA ? least : alone(least);
         }
 
-        /// In Java, the review points out static state. The other languages have no review.
+        /// Adds a caveat about shared state if the scenario passes on its own. In Java, the design review points that
+        /// out instead.
         private Failure alone(Failure failure) throws IOException, InterruptedException {
             List<Scenario> one = List.of(failure.scenario());
             if (!ScenarioRun.of(place, language, program, one).failures(one).isEmpty()) {
@@ -190,7 +191,7 @@ public final class StageCheck {
                     .filter(it -> LEAST.compare(it, failure) < 0);
         }
 
-        /// Without one or two steps, or without a part of the setup.
+        /// Returns the shrink candidates: without one or two steps, some words, or a part of the setup.
         private static List<Scenario> variants(Scenario scenario) {
             var variants = new ArrayList<Scenario>();
             List<String> steps = scenario.steps();
@@ -220,7 +221,7 @@ public final class StageCheck {
             return variants;
         }
 
-        /// Many of them make no sense, and the reference refuses those.
+        /// Drops a few consecutive words. Many results are invalid, and the reference rejects those.
         private static List<String> withFewerWords(String step) {
             var shorter = new ArrayList<String>();
             List<String> words = List.of(step.split(" "));

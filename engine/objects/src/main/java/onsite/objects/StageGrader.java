@@ -31,11 +31,10 @@ import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// Plays the scenarios of a stage with the classes that somebody submitted.
+/// Grades a submission by running a stage's scenarios.
 ///
-/// The judgement has a case for each scenario that was played. Its failure is the shortest scenario
-/// that fails: the input is a list of the setup and the steps before the last. Its warnings are
-/// what a reviewer says about the design, if it's in Java.
+/// The judgement has a case for each scenario that ran. Its failure is the shortest failing scenario: the input is a
+/// list of the setup and the steps before the last. Its warnings are the design review's comments, for Java only.
 ///
 /// @param stage in any language: each submission is judged in its own
 public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck check, Supplier<Workshop> workshop)
@@ -93,15 +92,15 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
         }
     }
 
-    /// Whether a refactoring hasn't begun: its first stage starts with code that works.
+    /// Whether a refactoring exercise still has its starting code, which already passes the first stage.
     private boolean isUnchanged(Submission submission) {
         return design.refactoring().isPresent()
                 && code(submission.files())
                         .equals(code(design.stages().getFirst().tangled()));
     }
 
-    /// All code without comments and spaces, and with a number for each name: other names don't
-    /// make another structure.
+    /// Normalizes code for comparison: strips comments and whitespace, and numbers the identifiers, because renaming
+    /// doesn't change the structure.
     private String code(Map<String, String> files) {
         var own = new TreeMap<>(files);
         own.keySet().removeAll(stage.given().keySet());
@@ -136,8 +135,8 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
                 "");
     }
 
-    /// A file that the interviewer also has, unless it's an unchanged copy from any stage. Theirs
-    /// would replace it, and nobody would understand the errors.
+    /// Finds a submitted file with a reserved name, unless it's an unchanged copy from any stage. The interviewer's
+    /// file would replace it, causing confusing errors.
     private Optional<String> taken(Submission submission) {
         for (var file : submission.files().entrySet()) {
             boolean copied = design.stages().stream()

@@ -6,12 +6,12 @@ import java.util.Set;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
 
-/// What became of a candidate's classes at one stage.
+/// The result of checking a candidate's classes at one stage.
 ///
-/// @param passed scenarios, of `total`; all random ones count as one
-/// @param failure the shortest scenario that fails
-/// @param failed names of the scenarios of `scenarios.md` that fail
-/// @param messages of the compiler; if there are any, nothing was played
+/// @param passed scenarios, out of `total`; all random ones count as one
+/// @param failure the shortest failing scenario
+/// @param failed the names of the failing scenarios from `scenarios.md`
+/// @param messages compiler errors; if there are any, nothing ran
 public record StageResult(
         int passed, int total, Optional<Failure> failure, Set<String> failed, List<CompilerMessage> messages) {
     public StageResult {
@@ -23,22 +23,22 @@ public record StageResult(
         return messages.isEmpty() && failure.isEmpty();
     }
 
-    /// @param scenario ends with the step that went wrong, as it should have gone
-    /// @param verdict Wrong Answer if that step came to an end
-    /// @param actual how that step went
-    /// @param printed by the candidate's code in this scenario
-    /// @param caveat why the scenario alone may not show the mistake; usually empty
+    /// @param scenario ends with the failing step, with its expected outcome
+    /// @param verdict Wrong Answer if that step completed
+    /// @param actual that step's actual outcome
+    /// @param printed the output of the candidate's code in this scenario
+    /// @param caveat why the scenario alone may not show the bug; usually empty
     public record Failure(Scenario scenario, Verdict verdict, String actual, String printed, String caveat) {
         public Failure(Scenario scenario, Verdict verdict, String actual, String printed) {
             this(scenario, verdict, actual, printed, "");
         }
 
-        /// How the last step should have gone.
+        /// The expected outcome of the last step.
         public String expected() {
             return scenario.steps().getLast();
         }
 
-        /// What happened, such as `After 3 cars park and 1 leaves, car D is refused.`
+        /// Summarizes the failure, such as `After 3 cars park and 1 leaves, car D is refused.`
         public String sentence() {
             List<String> steps = scenario.steps();
             return StorySentence.of(steps.subList(0, steps.size() - 1), actual);

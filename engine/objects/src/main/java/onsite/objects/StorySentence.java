@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Sums up what happened in a scenario: `After 3 cars park and 1 leaves, car D is refused.`
+/// Summarizes a scenario in one sentence: `After 3 cars park and 1 leaves, car D is refused.`
 final class StorySentence {
     private static final Pattern TIME = Pattern.compile("^(?:[Dd]ay \\d+ )?(?:\\d\\d:\\d\\d )?");
 
     /// Things with labels, such as `Car A`.
     private static final Pattern LABELED = Pattern.compile("([A-Z][a-z]+) ([A-Z]|\\d+) (.+)");
 
-    /// What a sentence is about, such as `Ann` or `The sun`.
+    /// The subject of a sentence, such as `Ann` or `The sun`.
     private static final Pattern SUBJECT = Pattern.compile("(?!An? |At )(?:The )?\\S+ ");
 
     private static final Pattern THROWN = Pattern.compile("(\\w+(?:Exception|Error))\\b.*");
@@ -27,8 +27,8 @@ final class StorySentence {
 
     private StorySentence() {}
 
-    /// @param steps those that went well
-    /// @param actual what happened then
+    /// @param steps the steps that passed
+    /// @param actual the outcome of the failing step
     static String of(List<String> steps, String actual) {
         String end = end(actual);
         if (steps.isEmpty()) {
@@ -56,7 +56,7 @@ final class StorySentence {
                 : inside(TIME.matcher(actual).replaceFirst(""));
     }
 
-    /// Equal events of labeled things become one part. Each other step is a part.
+    /// Turns steps into clauses, merging identical events of labeled things into one.
     private static List<String> parts(List<String> steps) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         Map<String, String> firsts = new LinkedHashMap<>();
@@ -99,7 +99,7 @@ final class StorySentence {
         return steps.stream().map(step -> TIME.matcher(step).replaceFirst("")).toList();
     }
 
-    /// As it's written inside a sentence.
+    /// Lowercases the first word for use inside a sentence, unless it may be a name.
     private static String inside(String text) {
         return LABELED.matcher(text).matches() || text.matches("(The|An?|At|Your|It|Nobody|Somebody|Everyone) .*")
                 ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
@@ -110,7 +110,7 @@ final class StorySentence {
         return noun.matches(".*(s|x|ch|sh)") ? noun + "es" : noun + "s";
     }
 
-    /// `park` for `parks`, if several things do it.
+    /// Makes the verb plural: `park` for `parks`.
     private static String plainVerb(String event) {
         String verb = event.split(" ", 2)[0];
         String plain = switch (verb) {

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.catalog.yaml.Mistakes;
 
-/// Reads `wording.md`, a table of what the texts of a design say about Java, and what they say in
-/// another language instead. That way, each rule is written down once.
+/// Reads `wording.md`, a table that maps Java-specific phrases in a design's texts to another language's. That way,
+/// each rule is written only once.
 ///
 /// @param phrases the replacement for each Java phrase
 record Wording(Map<String, String> phrases) {

@@ -10,11 +10,11 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// The exercise of an assisted round. Stages count from 1.
+/// The exercise of an AI-assisted round. Stages are numbered from 1.
 ///
-/// @param readme Markdown with the program's rules
+/// @param readme the program's specification, in Markdown
 /// @param program the files that candidates change
-/// @param tests the visible tests of all stages, and the fixtures that help them
+/// @param tests the visible tests of all stages, and their fixtures
 public record Assisted(
         Slug slug,
         About about,
@@ -25,7 +25,7 @@ public record Assisted(
         List<Proposal> proposals) {
     public static final String KIND = "assisted";
 
-    /// What `exercise.yaml` says.
+    /// The contents of `exercise.yaml`.
     public record About(
             String name,
             Language language,
@@ -40,10 +40,12 @@ public record Assisted(
     /// @param task Markdown
     public record Stage(String name, int minutes, String tests, String hidden, String task) {}
 
-    /// @param code returns the answer
+    /// A question about the program's behavior.
+    ///
+    /// @param code a snippet that computes the answer
     public record Question(String ask, Code code) {}
 
-    /// Lines of a program, with their indentation.
+    /// A source snippet, with its indentation preserved.
     public record Code(String text) {
         public Code {
             text = text.isBlank() ? "" : text.endsWith("\n") ? text : text + "\n";
@@ -73,21 +75,21 @@ public record Assisted(
         return about.stages().get(number - 1);
     }
 
-    /// What candidates start with and may change: the program, and a file for their tests.
+    /// Returns the candidate's editable starter files: the program, and a file for their own tests.
     public SortedMap<String, String> starter() {
         var files = new TreeMap<>(program);
         files.put(dialect().ownTests(), dialect().ownTestsStarter());
         return files;
     }
 
-    /// The files that help tests.
+    /// Returns the test support files, which belong to no stage.
     SortedMap<String, String> fixtures() {
         var files = new TreeMap<>(tests);
         about.stages().forEach(stage -> files.remove(stage.tests()));
         return files;
     }
 
-    /// What candidates see at a stage but can't change: the runner, fixtures and visible tests.
+    /// Returns the read-only files at a stage: the test runner, fixtures and visible tests.
     public SortedMap<String, String> given(int stage) {
         SortedMap<String, String> files = fixtures();
         files.put(dialect().runner(), dialect().runnerSource());
@@ -97,7 +99,7 @@ public record Assisted(
         return files;
     }
 
-    /// Only the files that are the candidate's to change.
+    /// Keeps only the files that the candidate may edit.
     public SortedMap<String, String> own(Map<String, String> files) {
         var own = new TreeMap<>(files);
         own.keySet()
@@ -123,7 +125,7 @@ public record Assisted(
         return proposals.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    /// The first right proposal for each task, in order. Together, they solve the exercise.
+    /// Returns the first correct proposal for each task, in order. Together, they form the reference solution.
     public List<Proposal> reference() {
         return proposals.stream()
                 .filter(each -> each.isRight() && !each.isTest())
@@ -133,7 +135,7 @@ public record Assisted(
                 .toList();
     }
 
-    /// The reference solution of the proposal's stage, with the proposal for its task.
+    /// Returns the reference solution of the proposal's stage, with this proposal substituted for its task.
     public SortedMap<String, String> solvedWith(Proposal proposal) {
         SortedMap<String, String> files = solved(proposal.stage() - 1);
         for (Proposal other : reference()) {

@@ -16,16 +16,16 @@ import onsite.exercise.Progress;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
 
-/// Proves what an exercise claims about its stages, proposals and questions.
+/// Content check: verifies an assisted exercise's stages, proposals and questions by running its tests.
 public final class AssistedCheck {
     private final Assisted exercise;
     private final List<String> mistakes = new ArrayList<>();
     private final List<String> proved = new ArrayList<>();
 
-    /// The reference solution comes up once for each task.
+    /// Caches runs by files and stage, because the reference solution recurs once per task.
     private final Map<List<Object>, TestRun> runs = new HashMap<>();
 
-    /// @param mistakes what the author has to fix, in sentences
+    /// @param mistakes sentences that tell the author what to fix
     /// @param proved a line for each stage, proposal and question
     public record Proof(List<String> mistakes, List<String> proved) {}
 
@@ -52,7 +52,7 @@ public final class AssistedCheck {
         return new Proof(List.copyOf(check.mistakes), List.copyOf(check.proved));
     }
 
-    /// Finds the mistakes that need no run.
+    /// Runs the static checks, which need no test run.
     private void read() {
         var names = new HashSet<String>();
         Stream.concat(exercise.tests().values().stream(), exercise.hidden().values().stream())

@@ -16,9 +16,9 @@ import onsite.codebase.assisted.Assisted.About;
 import onsite.codebase.assisted.Assisted.Code;
 import onsite.exercise.Slug;
 
-/// The assisted rounds of a content folder.
+/// The assisted exercises loaded from a content folder.
 ///
-/// @param all by slug, without those that have a mistake
+/// @param all the valid ones, sorted by slug
 public record AssistedFiles(List<Assisted> all, List<Diagnostic> diagnostics) {
     public static final String FOLDER = "assisted";
 
@@ -44,7 +44,7 @@ public record AssistedFiles(List<Assisted> all, List<Diagnostic> diagnostics) {
         return new AssistedFiles(all, diagnostics.all());
     }
 
-    /// Reads only one. Empty if it doesn't exist, or has a mistake.
+    /// Loads one exercise. Returns empty if it's missing or invalid.
     public static Optional<Assisted> read(Path content, Slug slug, Diagnostics diagnostics) {
         var reader = new Reader(Path.of(FOLDER, slug.text()), diagnostics);
         try {
@@ -64,7 +64,7 @@ public record AssistedFiles(List<Assisted> all, List<Diagnostic> diagnostics) {
         private final Path shown;
         private final Diagnostics diagnostics;
 
-        /// The one that was opened last, which any mistake is in.
+        /// The file opened last; errors are reported against it.
         private String file = "";
 
         private boolean sound = true;

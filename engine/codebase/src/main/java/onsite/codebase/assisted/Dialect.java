@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.exercise.Language;
 
-/// How tests are written in a language.
+/// A language's test conventions.
 ///
-/// @param runner the file that runs tests
-/// @param entry what the workshop starts
+/// @param runner the test runner's file
+/// @param entry the entry point that the program runner starts
 /// @param ownTests the file for the candidate's tests
-/// @param ownTestsStarter what it contains at first
-/// @param question the file that Onsite writes to answer a question
+/// @param ownTestsStarter that file's initial contents
+/// @param question the file that Onsite generates to answer a question
 public record Dialect(
         Language language, String runner, String entry, String ownTests, String ownTestsStarter, String question) {
     private static final Pattern TEST = Pattern.compile("(?m)^\\s*(?:Check\\.|@)?test\\(\\s*\"([^\"\\\\]+)\"");
@@ -62,9 +62,9 @@ public record Dialect(
         return TEST.matcher(source).results().map(found -> found.group(1)).toList();
     }
 
-    /// A file with one test, called `question`, whose message is what the code returns.
+    /// Generates a file with one test, called `question`, whose message is the code's return value.
     ///
-    /// @param fixtures the names of the files that help tests
+    /// @param fixtures the names of the test support files
     String asking(String code, Collection<String> fixtures) {
         return switch (language) {
             case JAVA -> """

@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// What the assistant says about a method, as long as it's as the author wrote it.
+/// The assistant's scripted explanation of a method, valid while the method is unchanged.
 ///
-/// @param at a part of the method's first line
+/// @param at a substring of the method's first line
 /// @param says Markdown
 public record Explanation(String file, String at, String says) {
 
-    /// Where a method is.
+    /// A method's line range.
     ///
-    /// @param first from 1
-    /// @param code without spaces
+    /// @param first 1-based
+    /// @param code its source without whitespace
     public record Method(int first, int last, String code) {}
 
-    /// A method ends before the next line that isn't indented more than its first one. Empty unless
-    /// exactly one line matches.
+    /// Locates the method, which ends before the next line that isn't indented deeper than its first. Returns empty
+    /// unless exactly one line matches.
     public Optional<Method> in(String text) {
         List<String> lines = text.lines().toList();
         int[] found = IntStream.range(0, lines.size())

@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import onsite.codebase.Edit;
 import onsite.codebase.assisted.Assisted.Code;
 
-/// A change that the assistant proposes. Only the debrief may show `id`, `breaks`, `lines` and
-/// `because`: they give away whether it's right.
+/// A change that the assistant proposes. Only the debrief may show `id`, `breaks`, `lines` and `because`: they give
+/// away whether it's correct.
 ///
-/// @param task what it's meant to do; proposals for the same task are alternatives
-/// @param asks how people might ask for it
+/// @param task its goal; proposals for the same task are alternatives
+/// @param asks sample prompts that request it
 /// @param says Markdown
 /// @param breaks the hidden test that it fails, if it's wrong
-/// @param lines parts of the lines that are to blame
-/// @param because Markdown that explains what's wrong
+/// @param lines substrings of the buggy lines
+/// @param because Markdown that explains the bug
 public record Proposal(
         String id,
         String task,
@@ -33,8 +33,8 @@ public record Proposal(
     /// The task of proposals that write a test.
     public static final String TEST = "a test";
 
-    /// @param replace empty to add to the end of the file
-    /// @param or what the lines may have become through other proposals
+    /// @param replace empty to append to the file
+    /// @param or other versions of those lines, as other proposals leave them
     public record Replacement(String file, Code replace, List<Code> or, Code with) {
         public Edit asWritten() {
             return new Edit(file, replace.text(), with.text());
@@ -45,7 +45,7 @@ public record Proposal(
                 try {
                     return new Edit(file, other.text(), with.text()).fittedTo(text);
                 } catch (IllegalArgumentException _) {
-                    // The next one may fit.
+                    // Try the next alternative.
                 }
             }
             return asWritten().fittedTo(text);
@@ -64,7 +64,7 @@ public record Proposal(
         return lines.stream().anyMatch(line::contains);
     }
 
-    /// Its edits as they apply to these files. Empty if the lines that it replaces have changed.
+    /// Returns the edits as they apply to these files, or empty if the lines to replace have changed.
     public Optional<List<Edit>> fittedTo(Map<String, String> files) {
         try {
             return Optional.of(apply(new TreeMap<>(files)));
@@ -73,7 +73,7 @@ public record Proposal(
         }
     }
 
-    /// @throws IllegalArgumentException if it doesn't fit; the message says why
+    /// @throws IllegalArgumentException if an edit doesn't apply; the message says why
     public SortedMap<String, String> applyTo(Map<String, String> files) {
         var changed = new TreeMap<>(files);
         apply(changed);

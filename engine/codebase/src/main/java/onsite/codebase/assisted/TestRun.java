@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Judgement.CompilerMessage;
 
-/// How the tests went.
+/// The results of a test run.
 ///
-/// @param results one for each of the exercise's tests, even if the program doesn't compile; then
-///   the candidate's own
+/// @param results one for each of the exercise's tests, even if the program doesn't compile; then the candidate's own
 /// @param trouble why tests didn't run, in a sentence
-/// @param messages where the trouble is
+/// @param messages the source locations of the compile error or crash
 public record TestRun(List<Result> results, Optional<String> trouble, List<CompilerMessage> messages) {
     public enum Source {
         VISIBLE,

@@ -24,24 +24,23 @@ import onsite.workshop.run.StandardRun;
 
 /// Runs tests on a candidate's files, with the exercise's own copies of the runner and the tests.
 ///
-/// All tests share one process. If one ends it, that test fails, and a new process runs the rest.
-/// The runner marks its lines with a random word, so printing `passed` achieves nothing. Tests do
-/// share their process with the program, though: code that sets out to tamper with the runner's
-/// memory can.
+/// All tests share one process. If one kills it, that test fails, and a new process runs the rest. The runner tags its
+/// lines with a random token, so printing `passed` achieves nothing. Tests do share their process with the program,
+/// though, so malicious code can tamper with the runner's memory.
 ///
-/// Every method throws an `IOException` if the workshop failed, or the language isn't installed.
+/// Every method throws an `IOException` if the program runner failed, or the language isn't installed.
 public record Tester(Assisted exercise, Workplace place) {
     private static final Allowance ALLOWANCE =
             new Allowance(Duration.ofSeconds(12), Duration.ofSeconds(60), 768L << 20, 32L << 20, 48);
     private static final int SHOWN_CHARACTERS_MAX = 2_000;
     private static final int OWN_TESTS_MAX = 100;
 
-    /// After so many tests that hang, the others probably would, too.
+    /// Skip the remaining tests after this many hang, because they probably would, too.
     private static final int HANGS_MAX = 3;
 
     private record Planned(Source source, String name) {}
 
-    /// The visible tests up to a stage, and the candidate's own.
+    /// Runs the visible tests up to a stage, and the candidate's own.
     public TestRun visible(Map<String, String> files, int stage) throws IOException, InterruptedException {
         var plan = new Plan(files, stage);
         plan.addVisible(stage);
@@ -49,7 +48,7 @@ public record Tester(Assisted exercise, Workplace place) {
         return plan.run();
     }
 
-    /// The visible and the hidden tests up to a stage.
+    /// Runs the visible and hidden tests up to a stage.
     public TestRun all(Map<String, String> files, int stage) throws IOException, InterruptedException {
         var plan = new Plan(files, stage);
         plan.addVisible(stage);
@@ -140,7 +139,7 @@ public record Tester(Assisted exercise, Workplace place) {
             return new TestRun(results, trouble, messages);
         }
 
-        /// Returns whether tests may be left.
+        /// Runs the remaining tests in a new process, and returns whether more may be left.
         private boolean runRest(StandardProgram program, Codebase codebase) throws IOException, InterruptedException {
             int skipped = results.size();
             String mark = UUID.randomUUID().toString();
@@ -174,7 +173,7 @@ public record Tester(Assisted exercise, Workplace place) {
                 trouble = Optional.of(why);
                 messages = crash.flatMap(Crash::place).stream().toList();
             } else if (running.isPresent() && (run.endedByItself() || results.size() == skipped)) {
-                // A limit is only a test's fault if the test had the process to itself.
+                // Blame a test for an exceeded limit only if it had the process to itself.
                 note(running.get(), false, why, printed);
                 hangs += run.endedByItself() ? 0 : run.ending() == Ending.WALL ? HANGS_MAX : 1;
                 if (hangs >= HANGS_MAX) {

@@ -10,10 +10,10 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// A program with a bug.
+/// A debugging exercise: a program with a bug to fix.
 ///
-/// @param report Markdown, in a user's words
-/// @param readme Markdown with the program's rules
+/// @param report the user's bug report, in Markdown
+/// @param readme the program's specification, in Markdown
 /// @param examples a file of tests that the program passes
 /// @param hidden the first one is the case from the report
 /// @param solution Markdown that explains the bug
@@ -39,11 +39,13 @@ public record Squash(
 
             """;
 
-    /// What `squash.yaml` says.
+    /// The contents of `squash.yaml`.
     ///
-    /// @param hints Markdown; each tells more than the last
+    /// @param hints Markdown; each reveals more than the last
     public record About(String name, Language language, Difficulty difficulty, int minutes, List<String> hints) {}
 
+    /// A sample fix, used to check the hidden tests.
+    ///
     /// @param right whether it fixes the bug
     /// @param about what it does, and what's wrong with it
     public record Repair(boolean right, String about, Codebase program) {}
@@ -57,7 +59,7 @@ public record Squash(
         return new ExerciseId(KIND, slug);
     }
 
-    /// What candidates start with: the program, and the examples as their first tests.
+    /// Returns the starter files: the program, and a test file with the examples.
     public SortedMap<String, String> starter() {
         var files = new TreeMap<>(program.files());
         files.put(TESTS, TESTS_HELP + examples);

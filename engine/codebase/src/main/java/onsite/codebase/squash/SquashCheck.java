@@ -13,11 +13,11 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.workshop.Workshop;
 
-/// Proves that a bug squash is fair, by judging its program and its repairs as a candidate's.
+/// Content check: verifies that a bug squash is fair by grading its program and its sample fixes as submissions.
 public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
     private static final int WRONG_REPAIRS_MIN = 3;
 
-    /// What the author has to fix, in sentences.
+    /// Returns sentences that tell the author what to fix.
     public List<String> mistakes() throws InterruptedException {
         var mistakes = new ArrayList<String>();
         int examples = TextTest.parse(squash.examples()).size();

@@ -25,14 +25,14 @@ import onsite.workshop.Workshop;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// Judges repairs of one program.
+/// Grades fixes for one bug squash.
 ///
-/// - [Scope.All] runs the examples and the hidden tests, up to the first that fails. Of a hidden
-///   test, the judgement has only the name. The candidate's own tests follow, and don't count.
+/// - [Scope.All] runs the examples and the hidden tests, up to the first failure. The judgement reveals only a hidden
+///   test's name. The candidate's own tests follow, and don't count.
 /// - [Scope.Samples] runs the candidate's own tests.
 /// - [Scope.Custom] runs inputs, and shows their output.
 ///
-/// Only tests that candidates may see are among the judgement's cases.
+/// The judgement's cases include only tests that candidates may see.
 public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implements Grader {
     private static final int OWN_TESTS_MAX = 50;
 
@@ -154,7 +154,7 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
         }
 
         private static Failure failure(CaseResult test) {
-            // Where the output differs would help to guess it.
+            // Don't say which line differs: that would help to guess the expected output.
             boolean wrong = test.verdict() == Verdict.WRONG_ANSWER;
             return new Failure(
                     test.name(),

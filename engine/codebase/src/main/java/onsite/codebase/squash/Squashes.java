@@ -17,9 +17,9 @@ import onsite.codebase.Edit;
 import onsite.codebase.TextTest;
 import onsite.exercise.Slug;
 
-/// The bug squashes of a content folder.
+/// The bug squashes loaded from a content folder.
 ///
-/// @param all by slug, without those that have a mistake
+/// @param all the valid ones, sorted by slug
 public record Squashes(List<Squash> all, List<Diagnostic> diagnostics) {
     public static final String FOLDER = "squash";
     private static final String REPAIRS = "repairs.txt";
@@ -47,7 +47,7 @@ public record Squashes(List<Squash> all, List<Diagnostic> diagnostics) {
         return new Squashes(all, diagnostics.all());
     }
 
-    /// Reads only one. Empty if it doesn't exist, or has a mistake.
+    /// Loads one exercise. Returns empty if it's missing or invalid.
     public static Optional<Squash> read(Path content, Slug slug, Diagnostics diagnostics) {
         var reader = new Reader(Path.of(FOLDER, slug.text()), diagnostics);
         try {
@@ -67,7 +67,7 @@ public record Squashes(List<Squash> all, List<Diagnostic> diagnostics) {
         private final Path shown;
         private final Diagnostics diagnostics;
 
-        /// The one that was opened last, which any mistake is in.
+        /// The file opened last; errors are reported against it.
         private String file = "";
 
         private boolean sound = true;

@@ -1,22 +1,22 @@
 package onsite.explorer.inside;
 
-/// What a thread is about to do with shared memory.
+/// A shared memory access that a thread is about to make.
 ///
-/// @param name for people, such as `count` or `items.add`
-/// @param where in the source, such as `BoundedQueue.java:12`
+/// @param name for display, such as `count` or `items.add`
+/// @param where the source location, such as `BoundedQueue.java:12`
 record Access(Location location, String name, Kind kind, boolean writes, String where) {
     enum Kind {
-        /// A field that isn't volatile, which other threads may see late.
+        /// A non-volatile field, so other threads may read a stale value.
         PLAIN,
-        /// Something that threads may use at the same time.
+        /// Something that threads may use concurrently, such as a volatile field or an array element.
         SHARED,
-        /// The lock of an object, which `synchronized` takes.
+        /// An object's monitor, as taken by `synchronized`.
         LOCK,
-        /// An object that only one thread may use at a time, such as an `ArrayDeque`.
+        /// An object that isn't thread-safe, such as an `ArrayDeque`.
         UNSAFE
     }
 
-    /// Whether both can't happen at the same time.
+    /// Whether the two accesses are a data race if they happen concurrently.
     boolean conflictsWith(Access other) {
         return kind == Kind.UNSAFE
                 && other.kind == Kind.UNSAFE

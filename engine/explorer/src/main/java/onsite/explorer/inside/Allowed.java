@@ -3,8 +3,8 @@ package onsite.explorer.inside;
 import java.util.List;
 import java.util.Set;
 
-/// What submissions may use of the JDK. Anything else might start threads that we don't control,
-/// read a real clock, or reach into this package.
+/// The JDK APIs that submissions may use. Anything else might start threads that we don't control, read a real clock,
+/// or reach into this package.
 final class Allowed {
     private static final List<String> PACKAGES = List.of("java/util/", "java/math/", "java/text/", "java/time/");
     private static final Set<String> FORBIDDEN = Set.of(
@@ -34,7 +34,7 @@ final class Allowed {
             "java/util/concurrent/locks/Condition.awaitUntil",
             "java/util/concurrent/locks/LockSupport.parkUntil");
 
-    /// Only what fields need that are read and written through a `VarHandle`.
+    /// The parts of `java.lang.invoke` needed to access fields through a `VarHandle`.
     private static final Set<String> INVOKE = Set.of(
             "java/lang/invoke/MethodHandles.lookup",
             "java/lang/invoke/MethodHandles.arrayElementVarHandle",
@@ -42,10 +42,10 @@ final class Allowed {
 
     private Allowed() {}
 
-    /// Checks a call that nothing replaces.
+    /// Checks a call that has no stand-in.
     ///
     /// @param owner the class that declares the method, such as `java/util/List`
-    /// @param types of the method, such as `(I)V`
+    /// @param types the method descriptor, such as `(I)V`
     /// @throws Unsupported if we can't control what it does
     static void check(String owner, String method, String types, String where) {
         String name = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');

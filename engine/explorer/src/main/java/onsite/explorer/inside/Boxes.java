@@ -7,7 +7,7 @@ import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 
-/// Turns the value on the stack into an object, and back.
+/// Emits bytecode that boxes or unboxes the value on top of the stack.
 final class Boxes {
     private Boxes() {}
 

@@ -1,22 +1,22 @@
 package onsite.explorer.inside;
 
-/// One call of a program, such as `queue.take()`, as it went in one run.
+/// The timing and result of one call, such as `queue.take()`, in one run of a test program.
 final class Call {
     final String text;
 
-    /// When it can have begun at the latest; 0 if it hasn't done anything yet.
+    /// The latest logical time at which it can have started; 0 if it hasn't done anything yet.
     int begin;
 
-    /// 0 if it never returned.
+    /// The logical time at which it returned; 0 if it never did.
     int end;
 
-    /// What it returned or threw.
+    /// The return value or exception, as text.
     String result = "";
 
     boolean threw;
 
-    /// Whether it threw an `AssertionError`, as the classes that come with a kata do if the
-    /// submission breaks a rule. The result is then the message.
+    /// Whether it threw an `AssertionError`, as a kata's given classes do when the submission breaks a rule. The result
+    /// is then the message.
     boolean rule;
 
     boolean interrupted;
@@ -24,7 +24,7 @@ final class Call {
     /// Whether the explorer itself failed during the call. The result is then the exception.
     boolean ownFault;
 
-    /// How many events the trace had when it returned.
+    /// The length of the trace when it returned.
     int events;
 
     Call(String text) {
@@ -41,7 +41,7 @@ final class Call {
         return end > 0;
     }
 
-    /// Whether it was over before the other one began.
+    /// Whether it returned before the other call started.
     boolean precedes(Call other) {
         return returned() && (other.begin == 0 || end < other.begin);
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-/// The classes of one jar, by names such as `java/util/List`. Each loader defines them anew, so
-/// that every program starts with fresh static fields.
+/// Instruments and loads the classes of one jar, by internal names such as `java/util/List`. Each loader defines them
+/// anew, so that every program starts with fresh static fields.
 final class Classes {
     private final Map<String, byte[]> bytes = new HashMap<>();
     private final Map<String, ClassModel> models = new HashMap<>();
@@ -37,7 +37,7 @@ final class Classes {
         }
     }
 
-    /// Rewrites all of them.
+    /// Instruments all classes.
     ///
     /// @throws Unsupported if one uses something that we can't control
     void weave() {
@@ -65,9 +65,9 @@ final class Classes {
         };
     }
 
-    /// Whether static fields can keep something from one run to the next.
+    /// Whether static fields can carry state from one run to the next.
     ///
-    /// @param loader that has defined these classes
+    /// @param loader the loader that defined these classes
     boolean haveState(ClassLoader loader) {
         for (ClassModel type : models.values()) {
             for (FieldModel field : type.fields()) {
@@ -99,7 +99,7 @@ final class Classes {
         }
     }
 
-    /// A field of one of these classes. It may be inherited from another one.
+    /// Finds a field of one of these classes, including inherited ones.
     Optional<FieldModel> field(String owner, String name) {
         for (ClassModel type = models.get(owner); type != null; type = parent(type)) {
             for (FieldModel field : type.fields()) {
@@ -117,7 +117,7 @@ final class Classes {
                 .orElse(null);
     }
 
-    /// The class of the JDK that declares a method; empty if one of these classes does.
+    /// Returns the JDK class that a method comes from; empty if one of these classes declares it.
     Optional<String> foreignOwner(String owner, String method, String types) {
         String name = owner;
         for (ClassModel type = models.get(owner); type != null; type = models.get(name)) {

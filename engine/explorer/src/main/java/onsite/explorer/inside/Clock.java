@@ -2,8 +2,7 @@ package onsite.explorer.inside;
 
 import java.util.Arrays;
 
-/// A vector clock: how much of each thread's past is known to have happened before. Grows as
-/// threads are added.
+/// A vector clock for the happens-before relation. Grows as threads are added.
 final class Clock {
     private int[] times = new int[4];
 

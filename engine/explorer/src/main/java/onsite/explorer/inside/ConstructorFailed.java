@@ -1,6 +1,6 @@
 package onsite.explorer.inside;
 
-/// The object that the threads should use can't be created.
+/// Thrown when the constructor of the class under test fails.
 final class ConstructorFailed extends RuntimeException {
     private static final long serialVersionUID = 1;
 

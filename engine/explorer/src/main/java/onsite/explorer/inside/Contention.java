@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Learns which accesses matter for the order of threads. Interrupting a thread before an access
-/// can change a result only if other threads use the same memory, and no lock keeps them apart.
-/// Everything else needs no choice, which leaves few orders to try.
+/// Lockset analysis that prunes the search. Preempting a thread before an access can change a result only if other
+/// threads use the same memory and no common lock protects it. Other accesses aren't scheduling points, which leaves
+/// few interleavings to try.
 ///
-/// Lives as long as the exploration of one program: what it learned in one run counts in the next.
+/// Lives as long as the exploration of one program, so findings carry over between runs.
 final class Contention {
     private final Set<Place> contested;
     private final Map<Location, Use> uses = new HashMap<>();
     private boolean grew;
 
-    /// A line that uses something with this name.
+    /// A source line and the variable or method that it accesses.
     private record Place(String where, String name) {}
 
     private static final class Use {
@@ -26,10 +26,10 @@ final class Contention {
         boolean severalThreads;
         boolean written;
 
-        /// Whether all of its places count as contested.
+        /// Whether all its access sites are already marked as contended.
         boolean isKnown;
 
-        /// Locks that every thread had when it was here; null if nobody was.
+        /// The lockset: the locks held at every access so far; null before the first.
         @Nullable
         List<Object> locks;
 
@@ -60,18 +60,18 @@ final class Contention {
         this.contested = new HashSet<>(contested);
     }
 
-    /// What it knows now, to run an order again.
+    /// Copies the contended sites, so that an interleaving can be replayed.
     Contention copy() {
         return new Contention(contested);
     }
 
-    /// A new run has new objects.
+    /// Resets the per-object state, because each run creates new objects.
     void beginRun() {
         uses.clear();
         grew = false;
     }
 
-    /// Whether the last run showed that more accesses matter. It then has to be repeated.
+    /// Whether the last run found new contended sites, in which case it must be repeated.
     boolean grew() {
         return grew;
     }

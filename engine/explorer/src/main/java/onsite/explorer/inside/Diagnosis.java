@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what is wrong with a run, and names it.
+/// Decides whether a run shows a bug, and classifies it.
 final class Diagnosis {
     private final Specification specification;
     private final @Nullable Pattern prints;
 
-    /// @param prints what has to be printed, if the program says so; then nothing else counts but
-    ///   that all calls return
+    /// @param prints the required output, if the program specifies one; then calls only have to return, and their
+    ///     results aren't checked
     Diagnosis(Specification specification, @Nullable Pattern prints) {
         this.specification = specification;
         this.prints = prints;
@@ -37,7 +37,7 @@ final class Diagnosis {
         return String.join(" ", run.execution().printed);
     }
 
-    /// @param run one that is wrong, with a trace
+    /// @param run a failing run with a trace
     Finding explain(Program.Run run) {
         for (Call call : run.all()) {
             if (call.rule) {
@@ -66,7 +66,7 @@ final class Diagnosis {
                 .with(Finding.output(run.execution().printed, specification.output()));
     }
 
-    /// The fact that lists the threads that wait at a barrier of the test.
+    /// Builds the `meetings` output line: the threads waiting at a barrier of the test.
     private static List<String> meetings(Program.Run run) {
         var fact = new ArrayList<>(List.of("meetings"));
         var barriers = new ArrayList<Phaser>();
@@ -83,7 +83,7 @@ final class Diagnosis {
         return fact;
     }
 
-    /// The fact that says which call went wrong, and what it could have returned.
+    /// Builds the `blamed` and `earlier` output lines: the wrong call, its allowed results, and the calls before it.
     private List<List<String>> blamed(Program.Run run, Call call) {
         int thread = 0;
         while (!run.calls().get(thread).contains(call)) {
@@ -97,7 +97,7 @@ final class Diagnosis {
         return List.of(fact, earlier(run, call));
     }
 
-    /// The fact that lists the calls that returned before this one, in order.
+    /// Builds the `earlier` output line: the calls that returned before this one, in order.
     private static List<String> earlier(Program.Run run, Call call) {
         var fields = new TreeMap<Integer, List<String>>();
         for (int thread = 0; thread < run.calls().size(); thread++) {
@@ -114,7 +114,7 @@ final class Diagnosis {
         return fact;
     }
 
-    /// The results of a call that would fit all earlier ones; none if it should have waited.
+    /// Returns the results that would be consistent with all earlier calls; none if the call should have blocked.
     private List<String> rightResults(Program.Run run, Call call) {
         var results = new ArrayList<>(specification.possible(run, call));
         if (call.returned() && !call.threw && !call.interrupted) {
@@ -203,7 +203,7 @@ final class Diagnosis {
         return holder;
     }
 
-    /// Threads that each wait for a lock of the next one.
+    /// Finds a deadlock cycle: threads that each wait for a lock held by the next.
     private static List<Worker> cycle(Program.Run run, List<Worker> stuck) {
         for (Worker first : stuck) {
             var seen = new ArrayList<Worker>();
@@ -236,7 +236,7 @@ final class Diagnosis {
                 : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
-    /// Whether a thread overwrites what another one wrote after the thread had read.
+    /// Detects a lost update: a thread reads, another writes, and the first overwrites that.
     private static boolean losesUpdate(Program.Run run) {
         Trace trace = run.execution().trace;
         List<Trace.Event> events = trace == null ? List.of() : trace.events;

@@ -11,26 +11,25 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a program: one thread runs at a time, and a [Search] chooses which one.
+/// The scheduler for one run of a program: one thread runs at a time, and a [Search] chooses which.
 ///
-/// Time stands still while a thread can run. When all of them wait, it jumps to the next timeout.
-/// The search may also let it jump earlier, as if the system had stopped the other threads.
+/// Virtual time stands still while any thread can run. When all are blocked, it jumps to the next timeout. The search
+/// may also advance it earlier, as if the OS had paused the other threads.
 final class Execution {
-    /// After so many accesses without any change in memory, a thread is looking at the same things
-    /// again and again. It then lets others run first.
+    /// After this many accesses with no change in memory, a thread counts as spinning and yields.
     private static final int IDLE_MAX = 50;
 
     private static final int RESTS_MAX = 100;
 
-    /// After about so many accesses, a thread lets others run, even if it changes something all the
-    /// time. Otherwise, nobody could ever let go of a lock that it tries to get.
+    /// The approximate time slice, in accesses. A thread yields after it even if it keeps changing memory; otherwise,
+    /// nobody could release a lock that it keeps trying to get.
     private static final int STREAK_MAX = 100;
 
-    /// How many steps threads of the submission may still take when the program has ended. Some
-    /// never stop, such as one that removes expired entries every second.
+    /// The step limit for the submission's background threads after the program has ended. Some never stop, such as one
+    /// that removes expired entries every second.
     private static final int LINGERING_MAX = 1_000;
 
-    /// The one that runs now. Only one does, in this whole process.
+    /// The active execution. There's only one at a time in this process.
     static Execution current = new Execution(new Search(0, false), new Contention(), null);
 
     final Search search;
@@ -40,11 +39,11 @@ final class Execution {
     final List<Worker> workers = new ArrayList<>();
     final List<String> printed = new ArrayList<>();
 
-    /// What all of `java.util.concurrent` but the atomic classes is taken to tell each other. It's
-    /// more than it does, so we may miss an old value, but never make one up.
+    /// One vector clock for all of `java.util.concurrent` except the atomics. This overstates happens-before, so we may
+    /// miss a stale read, but never report an impossible one.
     final Clock shared = new Clock();
 
-    /// For submissions that ask for random numbers, which are the same in every run.
+    /// The submission's random numbers, which are the same in every run.
     final Random random = new Random(1);
 
     @Nullable
@@ -54,10 +53,10 @@ final class Execution {
     int switches;
     int steps;
 
-    /// Counts when calls of the program begin and end.
+    /// A logical clock that ticks when a call of the program begins or ends.
     int moments;
 
-    /// A pair of accesses to an object that only one thread may use at a time.
+    /// The first data race found on an object that isn't thread-safe.
     @Nullable
     Race race;
 
@@ -69,13 +68,13 @@ final class Execution {
     private final Progress progress = new Progress();
     private @Nullable Worker chosen;
 
-    /// Threads whose timeout ended early, and that run next.
+    /// Threads whose timeout fired early; they run next.
     private List<Worker> hurried = List.of();
 
     private @Nullable Worker last;
     private final Random turns = new Random(2);
 
-    /// Whether it was stopped because threads only repeated themselves.
+    /// Whether the run was stopped because the threads made no progress.
     private boolean repeated;
 
     /// The step at which the program ended.
@@ -128,23 +127,23 @@ final class Execution {
         return steps > stepsMax;
     }
 
-    /// The program repeats a call, so it's no wonder that its thread does the same again.
+    /// Resets the step limit and the loop detection, because the program repeats a call on purpose.
     void nextRound() {
         stepsMax = ++steps + Limits.STEPS;
         advances();
     }
 
-    /// Whether it ended because threads kept each other busy, and nothing came of it.
+    /// Whether the run ended in a livelock: several threads stayed busy without progress.
     boolean livelocked() {
         return repeated && progress.isMutual();
     }
 
-    /// A thread got or wrote a value.
+    /// Records that a thread read or wrote a value.
     void acts(Worker me, String what, @Nullable Object value) {
         progress.acts(steps, me, what, value);
     }
 
-    /// A call returned, or a word was printed.
+    /// Records progress: a call returned, or a word was printed.
     void advances() {
         streak = 0; // it's working, so no time may pass yet
         changed();
@@ -178,7 +177,7 @@ final class Execution {
         if (last == null || !last.resting) {
             return oneOf(ready);
         }
-        // Threads take turns here. With a free choice, two that spin could starve a third.
+        // Round-robin here. With a free choice, two spinning threads could starve a third.
         ready.sort(Comparator.comparingInt(worker -> worker.turn));
         return ready.get(search.choose(ready.size(), false));
     }
@@ -193,7 +192,7 @@ final class Execution {
         return woken;
     }
 
-    /// Ends the next timeout if the search wants to, although others could run.
+    /// Fires the next timeout early if the search chooses to, although other threads could run.
     private boolean timePassesEarly() {
         var waiting = new ArrayList<Worker>();
         for (Worker worker : workers) {
@@ -209,7 +208,7 @@ final class Execution {
         return !hurried.isEmpty();
     }
 
-    /// Threads that can run, without those that rest, unless there are no others.
+    /// Returns the runnable threads. Threads that yielded are included only if there are no others.
     private List<Worker> ready(@Nullable Worker except) {
         var ready = new ArrayList<Worker>();
         var resting = new ArrayList<Worker>();
@@ -250,7 +249,7 @@ final class Execution {
         return true;
     }
 
-    /// Threads that repeat themselves may only be waiting for the program, so its next pause ends.
+    /// Ends the test program's next `pause`, because spinning threads may only be waiting for it.
     ///
     /// @return whether there was one
     private boolean endPause() {
@@ -284,7 +283,7 @@ final class Execution {
         }
     }
 
-    /// Called before everything that other threads could notice. Another thread may run first.
+    /// A scheduling point, called before every action that other threads could observe. Another thread may run first.
     void reach(Worker me, Access access) {
         me.where = access.where();
         exchange(me);
@@ -309,15 +308,15 @@ final class Execution {
         }
     }
 
-    /// The call that a thread is in can't begin later than now, because now it does something.
+    /// Marks the thread's current call as started, because it now has a visible effect.
     void began(Worker me) {
         if (me.call != null) {
             me.call.began(++moments);
         }
     }
 
-    /// Learns what others said in `java.util.concurrent`. An executor hands over tasks there
-    /// without our seeing it, so its threads always listen and tell.
+    /// Merges happens-before edges from `java.util.concurrent`. Executors hand over tasks without calling our hooks, so
+    /// pool threads synchronize at every step.
     private void exchange(Worker me) {
         if (me.informed || me.kind == Worker.Kind.POOLED) {
             me.clock.learn(shared);
@@ -349,10 +348,10 @@ final class Execution {
         } else if (++me.idle > IDLE_MAX) {
             rest(me);
         }
-        // Others can often do nothing as long as it holds a lock, so it gets time to unlock.
+        // Others are often blocked while it holds a lock, so give it extra time to unlock.
         if (++streak > streakMax && (streak > 2 * streakMax || Locks.heldBy(me).isEmpty())) {
             streak = 0;
-            // With equal turns, threads could hold each other's locks at every end of a turn.
+            // With equal time slices, threads could be holding each other's locks at every switch.
             streakMax = STREAK_MAX / 2 + turns.nextInt(STREAK_MAX);
             rest(me);
         }
@@ -364,7 +363,7 @@ final class Execution {
         Thread.yield();
     }
 
-    /// Lets others run first.
+    /// Yields to other threads.
     void rest(Worker me) {
         if (me.initializing > 0 || me.isInsideSynchronized()) {
             return;
@@ -377,7 +376,7 @@ final class Execution {
         me.resting = false;
     }
 
-    /// Something in memory is different now, so it's worth looking again.
+    /// Records a change in memory, so that spinning threads get to run again.
     void changed() {
         changes++;
     }
@@ -394,12 +393,12 @@ final class Execution {
         return monitors.computeIfAbsent(object, Monitor::new);
     }
 
-    /// A lock that a concurrent map takes while it computes a value.
+    /// Returns the object that models a concurrent map's internal lock, held while it computes a value.
     Object inner(Object map) {
         return inner.computeIfAbsent(map, _ -> new Object());
     }
 
-    /// A number that stands for an object, and is the same whenever this run is repeated.
+    /// Returns a deterministic identity hash code, the same whenever this run is replayed.
     int identity(Object object) {
         return identities.computeIfAbsent(object, _ -> identities.size() + 1);
     }
@@ -409,12 +408,12 @@ final class Execution {
         return owner == null || owner == me;
     }
 
-    /// Of a volatile field or an atomic variable.
+    /// Returns the vector clock of a volatile field or an atomic variable.
     Clock clock(Location location) {
         return clocks.computeIfAbsent(location, _ -> new Clock());
     }
 
-    /// Whoever learns from this clock later knows everything that the thread has done so far.
+    /// A release: everything that the thread has done so far happens-before later reads of this clock.
     void tell(Worker me, Clock clock) {
         clock.learn(me.clock);
         me.clock.tick(me.index);

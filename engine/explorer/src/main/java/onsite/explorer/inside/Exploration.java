@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a program in every order that differs from the simplest one by a few deviations, and keeps
-/// the shortest order that shows a bug.
+/// Runs a program in every interleaving within a few deviations (such as preemptions) of the default schedule, and
+/// keeps the shortest one that shows a bug.
 final class Exploration {
     static final int LEVELS = 2 * Limits.DEVIATIONS + 1;
 
@@ -17,9 +17,9 @@ final class Exploration {
     private @Nullable Candidate shortest;
     private @Nullable Candidate race;
 
-    /// A run that can be repeated.
+    /// A run that can be replayed.
     private record Candidate(Search search, Contention contention, int switches, int steps) {
-        /// The search itself goes on.
+        /// Returns a snapshot, because the search keeps changing.
         Candidate kept() {
             return new Candidate(search.copy(), contention.copy(), switches, steps);
         }
@@ -29,8 +29,8 @@ final class Exploration {
         }
     }
 
-    /// @param early whether timeouts may end although threads could still run
-    /// @param seed changes the order in which orders are tried, and nothing else
+    /// @param early whether timeouts may fire while threads are still runnable
+    /// @param seed changes only the order in which interleavings are tried
     Exploration(Program program, Diagnosis diagnosis, boolean early, int seed) {
         this.search = new Search(seed, early);
         this.program = program;
@@ -41,13 +41,13 @@ final class Exploration {
         return runs;
     }
 
-    /// Tries the orders of one level. Higher levels have more deviations, and the last ones also
-    /// let threads read old values. Those are harder to understand, so they come last.
+    /// Tries the interleavings of one level. Higher levels allow more deviations, and the last ones also allow stale
+    /// reads. Those are harder to understand, so they come last.
     ///
     /// @param level from 0, below [#LEVELS]
-    /// @param runsMax how many it may try
-    /// @return what is wrong; empty if all orders passed
-    /// @throws Unsupported if the submission behaves differently each time, or takes too long
+    /// @param runsMax the maximum number of runs
+    /// @return the bug; empty if all interleavings passed
+    /// @throws Unsupported if the submission is nondeterministic, or takes too long
     Optional<Finding> explore(int level, int runsMax) {
         boolean oldValues = level > Limits.DEVIATIONS;
         if (oldValues && !search.missedOldValues()) {
@@ -58,9 +58,9 @@ final class Exploration {
         return Optional.ofNullable(shortest).map(found -> diagnosis.explain(repeated(found)));
     }
 
-    /// Tries only simple orders.
+    /// Runs a shallow search of only the simplest interleavings.
     ///
-    /// @return empty also if we can't follow it: correct code may wait by looking again and again
+    /// @return also empty if we can't follow the code: a correct solution may busy-wait
     Optional<Finding> glance(boolean large) {
         try {
             return large
@@ -73,7 +73,7 @@ final class Exploration {
         }
     }
 
-    /// Threads that used an object at the same time, although all results were right.
+    /// Returns a data race from a run whose results were all correct.
     Optional<Finding> race() {
         return Optional.ofNullable(race).map(found -> explainRace(repeated(found)));
     }

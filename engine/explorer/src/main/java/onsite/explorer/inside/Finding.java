@@ -3,11 +3,11 @@ package onsite.explorer.inside;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A run that shows a bug.
+/// A bug, with the run that shows it.
 ///
-/// @param name in a few words, such as `Deadlock`
-/// @param sentence what happened; empty for wrong output, which `Report` puts into words
-/// @param facts more lines for `Report`, each as its fields
+/// @param name the kind of bug, such as `Deadlock`
+/// @param sentence the observed behavior; empty for wrong output, which is described outside the sandbox
+/// @param facts extra output lines, each as a list of fields
 record Finding(String name, String sentence, Program.Run run, List<Worker> stuck, List<List<String>> facts) {
     Finding(String name, String sentence, Program.Run run, List<Worker> stuck) {
         this(name, sentence, run, stuck, List.of());
@@ -17,7 +17,7 @@ record Finding(String name, String sentence, Program.Run run, List<Worker> stuck
         return new Finding(name, sentence, run, stuck, facts);
     }
 
-    /// The facts about wrong output.
+    /// Builds the `printed` and `expected` output lines.
     static List<List<String>> output(List<String> printed, List<String> expected) {
         return List.of(
                 Stream.concat(Stream.of("printed"), printed.stream()).toList(),

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The fields that a submission reads and writes through a [VarHandle].
+/// Maps each [VarHandle] of a submission to the field that it accesses.
 final class Handles {
     private static final Map<VarHandle, String> FIELDS = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -17,9 +17,9 @@ final class Handles {
         return handle;
     }
 
-    /// The memory that a method of the JDK uses.
+    /// Returns the memory location that a JDK method call accesses.
     ///
-    /// @param argument the first one; for a handle, the object that has the field
+    /// @param argument the first argument; for a handle, the object that has the field
     static Location location(Object object, @Nullable Object argument) {
         if (argument != null && object instanceof VarHandle handle) {
             String field = FIELDS.get(handle);

@@ -5,10 +5,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// What rewritten classes call before and after everything that other threads could notice. Does
-/// nothing outside of a run, when the program creates its objects.
+/// Callbacks that instrumented classes invoke around every action that other threads could observe. They do nothing
+/// outside a run, while the program creates its objects.
 ///
-/// A place in the source is written `BoundedQueue.java:12`.
+/// Source locations are written `BoundedQueue.java:12`.
 public final class Hooks {
     private static @Nullable Access access;
 
@@ -37,7 +37,7 @@ public final class Hooks {
 
     /// After a field was read.
     ///
-    /// @return what the thread sees, which may be an older value
+    /// @return the value that the thread sees, which may be stale
     public static @Nullable Object read(@Nullable Object value) {
         Execution run = Execution.current;
         Worker me = run.running;
@@ -249,7 +249,7 @@ public final class Hooks {
                 Handles.location(object, argument));
     }
 
-    /// After a pool was created.
+    /// After a `ThreadPoolExecutor` is created; installs our thread factory.
     public static void controlThreads(Object pool) {
         ((ThreadPoolExecutor) pool).setThreadFactory(Execution.current.threads::pooled);
     }
@@ -272,7 +272,7 @@ public final class Hooks {
         }
     }
 
-    /// Before a call that a method of [Standins] replaces.
+    /// Before a call that a method of [StandIns] replaces.
     public static void at(String where) {
         Worker me = Execution.current.running;
         if (me != null) {

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/// How long a search goes on: the numbers in `limits.properties`, which explains them.
+/// The search limits from `limits.properties`, which documents them.
 public final class Limits {
     private static final Properties ALL = read();
 
@@ -28,8 +28,7 @@ public final class Limits {
 
     private Limits() {}
 
-    /// All of them by name. A name that ends with a language, such as `runs.python`, is for this
-    /// language only.
+    /// Returns all limits by name. A name with a language suffix, such as `runs.python`, applies only to that language.
     public static Properties read() {
         var all = new Properties();
         try (InputStream in = Limits.class.getResourceAsStream("limits.properties")) {

@@ -1,10 +1,9 @@
 package onsite.explorer.inside;
 
-/// A field of an object, an element of an array, or a whole object. Two are equal if they are the
-/// same place in memory.
+/// A memory location: a field, an array element, or a whole object. Owners are compared by identity.
 ///
 /// @param owner the class's name for a static field
-/// @param part the field's name, the element's index, or nothing
+/// @param part the field's name, the element's index, or empty
 record Location(Object owner, String part) {
     @Override
     @SuppressWarnings("ReferenceEquality") // the same object, not an equal one

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// What `synchronized`, `wait` and `notify` do, for threads of an [Execution].
+/// Simulates `synchronized`, `wait` and `notify` for the threads of an [Execution].
 final class Locks {
     private Locks() {}
 
@@ -126,7 +126,7 @@ final class Locks {
         return monitor;
     }
 
-    /// Who holds a lock that a thread waits for.
+    /// Returns the holder of the lock that a thread is waiting for.
     static @Nullable Worker holder(Execution run, Worker waiting) {
         Object target = waiting.target;
         if (waiting.action.equals("wait") || target == null) {

@@ -14,24 +14,23 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Explores the programs of a kata. Its arguments are the jar of the submission, the jar of the
-/// reference solution, and how many times to do it, each time with another seed. The last line says
-/// how many times the verdict was the same as with the first one. Standard input has a line for
-/// each program, whose fields [Task] explains.
+/// The sandbox entry point: explores a kata's test programs. The arguments are the submission's jar, the reference
+/// solution's jar, and the number of explorations, each with a different seed. Standard input has one [Task] per line.
 ///
-/// Prints lines of fields separated by tabs; `Report` reads them.
+/// Prints tab-separated lines, which `onsite.explorer` parses. The last one says how many explorations gave the same
+/// verdict as the first.
 public final class Main {
     private final StringBuilder text = new StringBuilder();
 
     private Main() {}
 
-    /// What to do with a program.
+    /// The exploration settings for one test program.
     ///
-    /// @param prints a regular expression that everything printed has to match, if there is one
-    /// @param sequential whether only sequences of calls matter, because there's only one thread
+    /// @param prints a regular expression for the whole output, if there is one
+    /// @param sequential whether only call sequences matter, because there's only one thread
     /// @param depth the name of a `Kata.Depth`
-    /// @param early whether timeouts may end although threads could still run
-    /// @param interrupts whether these sequences interrupt calls that wait
+    /// @param early whether timeouts may fire while threads are still runnable
+    /// @param interrupts whether the sequences interrupt blocked calls
     /// @param sequences see [Sequences#explore(String)]
     private record Task(
             Optional<Pattern> prints,
@@ -150,11 +149,11 @@ public final class Main {
         }
     }
 
-    /// Tries simple orders of all programs before it tries harder ones of the first.
+    /// Searches level by level, trying simple interleavings of all programs before harder ones of any.
     private boolean findsBug(Map<Integer, Exploration> programs) {
         for (int i = 0; i < Exploration.LEVELS; i++) {
             int level = i;
-            // Old values come last, and most submissions have none.
+            // Stale reads come last, and most submissions have none.
             boolean oldValues = level > Limits.DEVIATIONS;
             int levels = (oldValues ? Exploration.LEVELS : Limits.DEVIATIONS + 1) - level;
             int[] searches = {levels * programs.size()};
@@ -206,7 +205,7 @@ public final class Main {
         }
     }
 
-    /// The lock that a thread waits for, as the source calls it.
+    /// Returns the source name of the lock that a thread is waiting for.
     private static String lock(Execution run, Worker waiting) {
         Object target = waiting.target;
         String name = target == null || run.trace == null ? "" : run.trace.name(target);

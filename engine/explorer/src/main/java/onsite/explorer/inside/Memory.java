@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The values that fields had. A thread may see an old value of a field that isn't volatile, unless
-/// a lock, a volatile field or something like it tells it about the new one (JLS §17.4.5).
+/// Simulates stale reads. A thread may see an old value of a non-volatile field, unless the newer write happens-before
+/// the read (JLS §17.4.5).
 ///
-/// A thread that reads an old value keeps reading it until it has to see the new one, as if the
-/// compiler had moved the read out of a loop. It never goes back to a value before one that it has
-/// read, although Java would allow that.
+/// A thread that reads a stale value keeps reading it until it has to see the new one, as if the compiler had hoisted
+/// the read out of a loop. It never goes back to a value older than one it has read, although Java would allow that.
 final class Memory {
     private final Search search;
     private final Map<Location, List<Write>> writes = new HashMap<>();
@@ -21,20 +20,20 @@ final class Memory {
         this.search = search;
     }
 
-    /// @param thread -1 for a value that every thread knows
+    /// @param thread -1 for a write that's visible to every thread
     private record Write(@Nullable Object value, int thread, int time, String where) {
         boolean happenedBefore(Worker reader) {
             return thread < 0 || reader.clock.of(thread) >= time;
         }
     }
 
-    /// @param write the index of the one that was read last
-    /// @param old whether there was a newer one
+    /// @param write the index of the write that the thread read last
+    /// @param old whether that read was stale
     private record View(int write, boolean old) {}
 
-    /// What a thread read.
+    /// The result of a read.
     ///
-    /// @param missed where a newer value was written; empty if this is the newest
+    /// @param missed the source location of the newer write; empty if the value is current
     record Read(@Nullable Object value, String missed) {}
 
     /// @param old the value that it replaces
@@ -47,7 +46,7 @@ final class Memory {
         all.add(new Write(value, thread, writer.clock.of(writer.index), access.where()));
     }
 
-    /// @param newest what is in memory
+    /// @param newest the field's actual value
     Read read(Worker reader, Access access, @Nullable Object newest) {
         List<Write> all = writes.getOrDefault(access.location(), List.of());
         int last = all.size() - 1;

@@ -35,7 +35,7 @@ final class MethodReferences {
     private final List<Lambda> lambdas = new ArrayList<>();
     private int line;
 
-    /// A method of ours that calls the target.
+    /// A synthetic method that calls the target.
     private record Lambda(String name, MethodTypeDesc types, DirectMethodHandleDesc target, int line) {}
 
     private MethodReferences(ClassModel model) {

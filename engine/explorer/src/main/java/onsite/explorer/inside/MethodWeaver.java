@@ -30,8 +30,8 @@ import java.lang.reflect.AccessFlag;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Rewrites one method. Where a hook needs what is on the stack, it goes through local variables
-/// above those of the method.
+/// Instruments one method with calls to [Hooks]. Stack operands that a hook needs are saved in local variables above
+/// the method's own.
 final class MethodWeaver implements CodeTransform {
     private static final String POOL = "java/util/concurrent/ThreadPoolExecutor";
     private static final ClassDesc HOOKS = ClassDesc.of(Hooks.class.getName());
@@ -45,10 +45,10 @@ final class MethodWeaver implements CodeTransform {
     private final int free;
     private int line;
 
-    /// Objects whose constructor hasn't been called yet. Nothing may touch them.
+    /// The number of allocated objects whose constructor hasn't run yet. The verifier forbids touching them.
     private int unfinished;
 
-    /// Whether `super(…)` was called, where that's necessary.
+    /// False in a constructor until `super(…)` has been called.
     private boolean constructed;
 
     private @Nullable Label begin;
@@ -264,7 +264,7 @@ final class MethodWeaver implements CodeTransform {
         }
     }
 
-    /// A pool of the submission gets its threads from us.
+    /// Installs our thread factory on a pool that the submission has just created.
     private void controlThreads(CodeBuilder code) {
         if (unfinished == 0) {
             throw new Unsupported(where() + "\tOnsite can't check classes that extend ThreadPoolExecutor yet.");
@@ -273,7 +273,7 @@ final class MethodWeaver implements CodeTransform {
         hook(code, "controlThreads", CD_void, CD_Object);
     }
 
-    /// Calls a method of the JDK, with its object and its first argument in local variables.
+    /// Surrounds a JDK call with hooks, saving the receiver and the arguments in local variables.
     private void watched(CodeBuilder code, InvokeInstruction call, String name) {
         MethodTypeDesc types = call.typeSymbol();
         int count = types.parameterCount();
@@ -290,7 +290,7 @@ final class MethodWeaver implements CodeTransform {
         code.dup().astore(free);
         describe(code, types, name, slots);
         hook(code, "call", CD_void, CD_Object, CD_String, CD_Object, CD_String);
-        // The JDK may call back, and then these variables still have the same values.
+        // These locals keep their values even if the JDK calls back into the submission.
         for (int i = 1; i <= count; i++) {
             code.loadLocal(TypeKind.from(types.parameterType(i - 1)), slots[i]);
         }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The lock of an object that `synchronized` takes, with the threads that wait for a `notify`.
+/// A simulated intrinsic lock, with the threads that wait for a `notify`.
 final class Monitor {
     final Object object;
     final Clock clock = new Clock();
@@ -15,7 +15,7 @@ final class Monitor {
 
     int depth;
 
-    /// Where its owner took it.
+    /// The source location where the owner acquired it.
     String where = "";
 
     Monitor(Object object) {

@@ -2,7 +2,7 @@ package onsite.explorer.inside;
 
 import java.util.Set;
 
-/// Tells the explorer's own exceptions from those that the submission causes.
+/// Distinguishes the explorer's internal errors from exceptions that the submission causes.
 final class OwnFault {
     /// Classes that never handle a value of the submission, so it can't make them throw.
     private static final Set<String> SCHEDULER =
@@ -11,7 +11,7 @@ final class OwnFault {
     private OwnFault() {}
 
     static boolean is(Throwable thrown) {
-        // The compiler accepted the code, so only our rewriting can have broken it.
+        // The compiler accepted the code, so only our instrumentation can have broken it.
         if (thrown instanceof VerifyError
                 || thrown instanceof ClassFormatError
                 || thrown instanceof IncompatibleClassChangeError

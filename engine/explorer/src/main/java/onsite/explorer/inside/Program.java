@@ -8,18 +8,17 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/// Threads with their calls on an object of the submission, or of the reference solution. The class
-/// [#CLASS] is generated from the kata; its method `program0` creates the objects and returns the
-/// calls.
+/// Runs one test program against the submission or the reference solution. The class [#CLASS] is generated from the
+/// kata; its method `program0` creates the objects and returns each thread's calls.
 final class Program {
     static final String CLASS = "OnsitePrograms";
 
-    /// This thread starts when all others have ended.
+    /// The name of the thread that starts after all others have ended.
     static final String AFTERWARDS = "Afterwards";
 
     private static final int CALLS_MAX = 1_000;
 
-    /// How long a call may wait, in virtual time, before it's interrupted.
+    /// How long a call may block, in virtual time, before it's interrupted.
     private static final int PATIENCE_MILLIS = 50;
 
     private final Classes classes;
@@ -31,9 +30,9 @@ final class Program {
         this.number = number;
     }
 
-    /// One run, and what became of each call.
+    /// One run, with the outcome of each call.
     ///
-    /// @param threads of the program; the submission may have started others
+    /// @param threads the test program's threads; the submission may have started others
     /// @param calls by thread
     record Run(Execution execution, List<Worker> threads, List<List<Call>> calls) {
         List<Call> all() {
@@ -52,7 +51,7 @@ final class Program {
         return run(execution, null);
     }
 
-    /// The number of a call in an order.
+    /// Encodes a thread and a call index as one id.
     static int id(int thread, int index) {
         return thread * CALLS_MAX + index;
     }
@@ -65,9 +64,9 @@ final class Program {
         return id % CALLS_MAX;
     }
 
-    /// Runs calls one after another.
+    /// Runs calls sequentially.
     ///
-    /// @param order their numbers; a call that isn't among them is left out
+    /// @param order the call ids; other calls are skipped
     Run runInOrder(List<Integer> order) {
         var execution = new Execution(new Search(0, false), new Contention(), null);
         execution.threads.interrupts = false;
@@ -118,11 +117,11 @@ final class Program {
         }
     }
 
-    /// What calls did that one thread made one after another. The last one may still wait.
+    /// The results of a single-threaded run. The last call may still be blocked.
     ///
-    /// @param printed until the end
+    /// @param printed the whole output
     record Alone(List<Call> calls, List<String> printed) {
-        /// What can be compared with the reference: exceptions may differ.
+        /// Returns the outcomes to compare with the reference's. Exception types are ignored.
         List<String> replies() {
             return calls.stream()
                     .map(call -> !call.returned()
@@ -138,8 +137,8 @@ final class Program {
 
     /// Runs calls on one thread.
     ///
-    /// @param order calls by their position among all of the program; some can come twice
-    /// @param interrupts whether a call that waits is interrupted, so that the next one can follow
+    /// @param order indices into the program's calls; may repeat
+    /// @param interrupts whether a blocked call is interrupted, so that the next one can run
     Alone runAlone(List<Integer> order, boolean interrupts) {
         var execution = new Execution(new Search(0, false), new Contention(), null);
         Execution.current = execution;
@@ -166,7 +165,7 @@ final class Program {
         return new Alone(calls, execution.printed);
     }
 
-    /// Interrupts a thread each time that it has to wait.
+    /// Interrupts a thread each time it blocks.
     private static void interruptWaiting(Execution execution, Worker waiting, int times) {
         for (int i = 0; i < times && !waiting.finished; i++) {
             StaticStandIns.pause(PATIENCE_MILLIS);

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Notices when threads only repeat themselves, such as two that keep offering each other a lock,
-/// or one that looks at a queue every second. They would go on forever, so the run ends there.
+/// Detects livelocks and endless polling, such as two threads that keep offering each other a lock, or one that checks
+/// a queue every second. They would go on forever, so the run ends there.
 final class Progress {
     private static final int REPEATED_STEPS_MAX = 4_000;
 
@@ -13,13 +13,13 @@ final class Progress {
     private final Set<Worker> busy = new HashSet<>();
     private int advanced;
 
-    /// When something happened that hadn't happened before.
+    /// The step of the last action that hadn't been seen before.
     private int news;
 
     private record Action(
             Worker worker, String what, @Nullable Object value) {}
 
-    /// Something happened that can't be undone: a call returned, or a word was printed.
+    /// Records real progress: a call returned, or a word was printed.
     void advances(int step) {
         actions.clear();
         busy.clear();
@@ -27,7 +27,7 @@ final class Progress {
         news = step;
     }
 
-    /// @param value that a thread got or wrote
+    /// @param value the value that the thread read or wrote
     void acts(int step, Worker worker, String what, @Nullable Object value) {
         boolean isNew = step < advanced + Limits.PATIENCE || actions.add(new Action(worker, what, comparable(value)));
         if (isNew) {
@@ -37,7 +37,7 @@ final class Progress {
         busy.add(worker);
     }
 
-    /// Simple values, and the class of everything else: its methods may belong to the submission.
+    /// Keeps simple values, and reduces others to their class, because their `equals` may be submitted code.
     private static @Nullable Object comparable(@Nullable Object value) {
         return switch (value) {
             case null -> null;
@@ -50,13 +50,13 @@ final class Progress {
         return step > news + REPEATED_STEPS_MAX;
     }
 
-    /// A thread wakes up because its time is over.
+    /// Records that a thread's timeout fired.
     void wakes(Worker worker) {
         worker.naps = worker.napsSince == news ? worker.naps + 1 : 1;
         worker.napsSince = news;
     }
 
-    /// Whether a thread has woken up again and again, and nothing new happened.
+    /// Whether a thread has timed out repeatedly with nothing new in between.
     boolean sleepsInVain(Worker worker) {
         return worker.napsSince == news && worker.naps > Limits.JUMPS;
     }

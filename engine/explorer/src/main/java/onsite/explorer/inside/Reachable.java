@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Looks for a value in the objects of a submission, and in collections of the JDK. Doesn't see
-/// what other objects of the JDK refer to.
+/// Checks whether a value is still reachable from the submission's objects, to detect leaks. Follows JDK collections,
+/// but not the fields of other JDK objects.
 final class Reachable {
     private final Object wanted;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the method of [StandIns] or [StaticStandIns] that replaces one of the JDK.
+/// Finds the method of [StandIns] or [StaticStandIns] that replaces a JDK method.
 final class Replacements {
     private static final List<Method> OF_OBJECTS = Stream.of(StandIns.class, FutureStandIns.class)
             .flatMap(type -> Stream.of(type.getMethods()))

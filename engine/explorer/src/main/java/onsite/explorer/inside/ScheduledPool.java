@@ -11,16 +11,16 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Runs tasks later, in simulated time. That of the JDK would wait for real.
+/// A `ScheduledExecutorService` on virtual time. The JDK's would wait in real time.
 final class ScheduledPool extends AbstractExecutorService implements ScheduledExecutorService {
     private final ExecutorService pool;
 
-    /// Tasks whose time hasn't come. They still run after `shutdown`, unless they repeat.
+    /// The number of tasks that aren't due yet. They still run after `shutdown`, unless they're periodic.
     private int coming;
 
     private boolean isShutdown;
 
-    /// @param pool runs the tasks when their time has come
+    /// @param pool runs the tasks once they're due
     ScheduledPool(ExecutorService pool) {
         this.pool = pool;
     }
@@ -91,7 +91,7 @@ final class ScheduledPool extends AbstractExecutorService implements ScheduledEx
         return new Scheduled<>(Executors.callable(task), unit.toNanos(delay), unit.toNanos(period)).start();
     }
 
-    /// Tasks take no time unless they sleep, so there's hardly a difference.
+    /// Same as a fixed rate: tasks take no virtual time unless they sleep.
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long pause, TimeUnit unit) {
         return scheduleAtFixedRate(task, delay, pause, unit);

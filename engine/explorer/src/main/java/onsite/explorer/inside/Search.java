@@ -3,8 +3,8 @@ package onsite.explorer.inside;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Walks through all orders in which threads can run, up to a number of deviations, which
-/// `limits.properties` explains.
+/// Enumerates thread interleavings depth-first, with a bound on deviations from the default schedule; see
+/// `limits.properties`.
 final class Search {
     private final int seed;
     private final boolean early;
@@ -16,14 +16,14 @@ final class Search {
     private boolean missedOldValues;
     private boolean diverged;
 
-    /// @param seed changes which thread is tried first where any may run; 0 for the first one
-    /// @param early whether a timeout may end although others could still run: see [#timePasses()]
+    /// @param seed changes which thread is tried first at a free choice; 0 for the first one
+    /// @param early whether a timeout may fire while others are still runnable; see [#timePasses()]
     Search(int seed, boolean early) {
         this.seed = seed;
         this.early = early;
     }
 
-    /// @param deviationsBefore this choice
+    /// @param deviationsBefore the number of deviations before this choice
     private record Choice(int options, int taken, boolean free, int deviationsBefore) {
         int deviationsAfter() {
             return deviationsBefore + (free || taken == 0 ? 0 : 1);
@@ -32,7 +32,7 @@ final class Search {
 
     /// Starts over.
     ///
-    /// @param oldValues whether threads may read old values
+    /// @param oldValues whether threads may read stale values
     void begin(int deviationsMax, boolean oldValues) {
         this.deviationsMax = deviationsMax;
         this.oldValues = oldValues;
@@ -45,9 +45,11 @@ final class Search {
         deviations = 0;
     }
 
+    /// Makes or replays a scheduling choice.
+    ///
     /// @param options at least 1
-    /// @param free whether options other than 0 are no deviations
-    /// @return from 0
+    /// @param free whether options other than 0 don't count as deviations
+    /// @return the chosen option, from 0
     int choose(int options, boolean free) {
         if (options == 1 || !free && deviations >= deviationsMax) {
             return 0;
@@ -64,29 +66,31 @@ final class Search {
         return free ? (choice.taken + first()) % options : choice.taken;
     }
 
-    /// Whether the next timeout is over now. The system may stop a thread for so long that a sleep
-    /// of another one ends first, so nobody can use a sleep to wait for others.
+    /// Chooses whether the next timeout fires now. The OS may pause a thread for longer than another one sleeps, so a
+    /// sleep can't replace synchronization.
     boolean timePasses() {
         return early && choose(2, false) == 1;
     }
 
-    /// A number that looks random, but is the same whenever this choice comes up.
+    /// Returns a pseudo-random offset that's the same whenever this choice comes up.
     private int first() {
         return seed == 0 ? 0 : new java.util.SplittableRandom(seed * 31L + made).nextInt(1 << 20);
     }
 
+    /// Chooses which write a read sees.
+    ///
     /// @return 0 for the newest value
     int chooseValue(int options) {
         missedOldValues |= !oldValues;
         return oldValues ? choose(options, false) : 0;
     }
 
-    /// Whether a thread could have read an old value, had it been allowed to.
+    /// Whether a stale read was possible while stale reads were disabled.
     boolean missedOldValues() {
         return missedOldValues;
     }
 
-    /// Goes to the next order.
+    /// Backtracks to the next interleaving.
     ///
     /// @return whether there is one
     boolean advance() {
@@ -102,14 +106,14 @@ final class Search {
         return false;
     }
 
-    /// Starts this search over, because choices were added that it didn't know.
+    /// Restarts the search, because new scheduling points were found.
     void restart() {
         choices.clear();
         diverged = false;
         rewind();
     }
 
-    /// What leads to the order that was just run.
+    /// Copies the choices that led to the last interleaving, so that it can be replayed.
     Search copy() {
         var copy = new Search(seed, early);
         copy.begin(deviationsMax, oldValues);
@@ -117,7 +121,7 @@ final class Search {
         return copy;
     }
 
-    /// Whether a run had other choices than an earlier run that began in the same way.
+    /// Whether a replay met different choices than the earlier run with the same prefix, which means nondeterminism.
     boolean diverged() {
         return diverged;
     }

@@ -7,25 +7,24 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Makes calls one after another on the submission and on the reference solution, and compares what
-/// they return. Finds broken rules that have nothing to do with other threads.
+/// Runs single-threaded call sequences on the submission and on the reference solution, and compares the results. Finds
+/// logic errors that need no concurrency.
 @SuppressWarnings("ListRemoveAmbiguous") // always by index
 final class Sequences {
     private final Program submitted;
     private final Program reference;
     private final boolean interrupts;
 
-    /// @param interrupts whether a call that waits is interrupted, so that the sequence can go on
+    /// @param interrupts whether a blocked call is interrupted, so that the sequence can continue
     Sequences(Program submitted, Program reference, boolean interrupts) {
         this.submitted = submitted;
         this.reference = reference;
         this.interrupts = interrupts;
     }
 
-    /// A rule that the submission breaks.
+    /// A sequence on which the submission differs from the reference.
     ///
-    /// @param calls that show it
-    /// @param steps what each of them does
+    /// @param steps a description of each call's outcome
     /// @param facts as in [Finding]
     record BrokenRule(String name, String sentence, List<String> calls, List<String> steps, List<List<String>> facts) {
         BrokenRule(String name, String sentence, List<String> calls, List<String> steps) {
@@ -42,7 +41,7 @@ final class Sequences {
                 .findFirst();
     }
 
-    /// If the last call waits forever, others may still show something without it.
+    /// Compares one sequence. If a call blocks forever, drops it and retries, because later calls may still show a bug.
     private Optional<BrokenRule> compare(List<Integer> calls) {
         while (!calls.isEmpty()) {
             Program.Alone right = right(calls);
@@ -57,7 +56,7 @@ final class Sequences {
         return Optional.empty();
     }
 
-    /// What the reference does. A call that's interrupted must have no effect, so we leave it out.
+    /// Returns the reference's results. An interrupted call must have no effect, so the rest runs without it.
     private Program.Alone right(List<Integer> order) {
         Program.Alone made = reference.runAlone(order, false);
         if (!interrupts || !made.waits()) {
@@ -82,7 +81,7 @@ final class Sequences {
         return !right.replies().equals(actual.replies()) || !right.printed().equals(actual.printed());
     }
 
-    /// Leaves out each call that isn't needed to see the difference.
+    /// Shrinks a sequence by dropping each call that isn't needed to show the difference.
     private List<Integer> shortened(List<Integer> calls) {
         var shorter = new ArrayList<>(calls);
         for (int i = shorter.size() - 1; i >= 0; i--) {

@@ -11,9 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether results can be right, by running the reference solution one call at a time:
-/// `limits.properties` explains when they are. A call may wait forever only if the reference would
-/// wait, too.
+/// Checks linearizability, with the reference solution as the sequential specification; see `limits.properties`. A call
+/// may block forever only if the reference would block, too.
 final class Specification {
     private final Program reference;
     private final Map<List<Integer>, Answer> answers = new HashMap<>();
@@ -22,9 +21,9 @@ final class Specification {
         this.reference = reference;
     }
 
-    /// What the last call of an order does.
+    /// The reference's outcome for the last call of a sequence.
     ///
-    /// @param returned whether it doesn't wait
+    /// @param returned false if the call blocks
     private record Answer(boolean returned, String result, List<String> printed) {}
 
     private Answer after(List<Integer> order) {
@@ -46,7 +45,7 @@ final class Specification {
         return new Answer(call.returned(), call.result, run.execution().printed);
     }
 
-    /// What the reference prints in the simplest order of threads.
+    /// Returns the reference's output under the default schedule.
     List<String> output() {
         var execution = new Execution(new Search(0, false), new Contention(), null);
         return reference.run(execution).execution().printed;
@@ -56,8 +55,7 @@ final class Specification {
         return new Explanation(run, Integer.MAX_VALUE, null).exists(List.of());
     }
 
-    /// The first call that returned something wrong, or shouldn't have returned yet; empty if only
-    /// waiting is wrong.
+    /// Returns the first call with a wrong result or an early return; empty if the only problem is blocking.
     Optional<Call> firstWrong(Program.Run run) {
         return run.all().stream()
                 .filter(call -> call.returned() && !call.interrupted)
@@ -66,20 +64,20 @@ final class Specification {
                 .findFirst();
     }
 
-    /// What a call could have returned; empty if it should have waited.
+    /// Returns the allowed results of a call; empty if it should have blocked.
     Set<String> possible(Program.Run run, Call call) {
         var explanation = new Explanation(run, call.end, call);
         explanation.exists(List.of());
         return explanation.results;
     }
 
-    /// Whether a call that waits forever could go on in the reference.
+    /// Whether a call that blocks forever could return in the reference.
     boolean couldReturn(Program.Run run, Call call) {
         return !possible(run, call).isEmpty();
     }
 
-    /// A search for an order of calls that explains what happened until some moment. A call that
-    /// wasn't over by then may or may not have had its effect.
+    /// A search for a linearization of the calls up to some logical time. A call still pending then may or may not have
+    /// taken effect.
     private final class Explanation {
         private final Program.Run run;
         private final int until;
@@ -87,7 +85,7 @@ final class Specification {
         private final Set<String> results = new TreeSet<>();
         private int orders;
 
-        /// @param until the moment; the largest number for the whole run
+        /// @param until the logical time; `Integer.MAX_VALUE` for the whole run
         /// @param wanted a call whose possible results are collected, whatever it returned
         Explanation(Program.Run run, int until, @Nullable Call wanted) {
             this.run = run;
@@ -156,7 +154,8 @@ final class Specification {
             return run.calls().get(thread).get(position[thread]);
         }
 
-        /// Everything that returned is explained. The rest has to wait in the reference, too.
+        /// Once all returned calls are linearized, checks that the rest block in the reference too, and that the output
+        /// matches.
         private boolean isEnd(List<Integer> order, List<Integer> open, int[] position) {
             boolean allWait = open.stream()
                     .filter(thread -> run.threads().get(thread).call != null)
@@ -165,7 +164,7 @@ final class Specification {
             return allWait && after(order).printed().equals(run.execution().printed);
         }
 
-        /// An interrupted call does nothing.
+        /// Skips interrupted calls, which have no effect.
         private void skipInterrupted(int[] position) {
             for (int i = 0; i < position.length; i++) {
                 List<Call> calls = run.calls().get(i);

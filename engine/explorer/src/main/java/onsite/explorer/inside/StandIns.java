@@ -24,10 +24,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What runs instead of methods of the JDK that would leave our scheduler or read a real clock.
+/// Replacements for JDK methods that would escape our scheduler or read a real clock.
 ///
-/// A method here replaces the method with the same name and types, whose object is the first
-/// parameter. To support another one, add it. Those of `CompletableFuture` are in [FutureStandIns].
+/// A method here replaces the JDK method with the same name and types, taking the receiver as its first parameter. To
+/// support another one, add it. Those of `CompletableFuture` are in [FutureStandIns].
 public final class StandIns {
     private static final Object LATE = new Object();
 
@@ -60,7 +60,7 @@ public final class StandIns {
         return thread;
     }
 
-    /// A virtual thread that isn't ours couldn't run its task.
+    /// Creates a platform thread instead, because a [Worker] can't run a virtual thread's task.
     public static Thread unstarted(Thread.Builder builder, Runnable task) {
         return Thread.ofPlatform().name(builder.unstarted(task).getName()).unstarted(task);
     }
@@ -205,7 +205,7 @@ public final class StandIns {
             try {
                 get(future, end - Execution.current.nanos, TimeUnit.NANOSECONDS);
             } catch (ExecutionException | CancellationException e) {
-                // the caller learns about it from the future
+                // The caller gets the failure from the future.
             } catch (TimeoutException e) {
                 futures.forEach(late -> late.cancel(true));
             }
@@ -243,7 +243,7 @@ public final class StandIns {
         return alone(map, "merge", key, () -> map.merge(key, value, sum));
     }
 
-    /// Of an object whose class doesn't override it, it would be another number in every run.
+    /// Makes identity hash codes deterministic across runs.
     public static int hashCode(Object object) throws NoSuchMethodException {
         boolean isIdentity = object.getClass().getMethod("hashCode").getDeclaringClass() == Object.class;
         return isIdentity ? Execution.current.identity(object) : object.hashCode();
@@ -298,7 +298,7 @@ public final class StandIns {
         T run() throws InterruptedException;
     }
 
-    /// Waits without a timeout. When time has run out, [Execution] interrupts the thread.
+    /// Simulates a timed wait with an untimed one: [Execution] interrupts the thread at the virtual deadline.
     private static <T extends @Nullable Object> T limited(
             Object object, String method, long nanos, Waiting<T> waiting, T late) throws InterruptedException {
         Worker me = me();

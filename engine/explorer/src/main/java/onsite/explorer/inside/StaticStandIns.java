@@ -187,7 +187,7 @@ public final class StaticStandIns {
         run.print(word);
     }
 
-    /// Lets time pass in a program. Everything that can happen before happens first.
+    /// Advances virtual time in a test program. Everything that can happen earlier happens first.
     public static void pause(long millis) {
         Worker me = Execution.current.running;
         if (me == null) {
@@ -203,12 +203,12 @@ public final class StaticStandIns {
         }
     }
 
-    /// A round of `repeat` begins.
+    /// Marks the start of an iteration of `repeat`.
     public static void nextRound() {
         Execution.current.nextRound();
     }
 
-    /// Complains if an object of the submission still refers to a value.
+    /// Fails if the holder still references the value.
     public static void mustForget(Object holder, Object value) {
         if (new Reachable(value).from(holder)) {
             throw new AssertionError(value + " still takes up memory, although nobody can get it any more.");

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The methods of [Thread] for threads of an [Execution]. A thread that the submission creates is
-/// never started; a [Worker] runs its task instead.
+/// Simulates the methods of [Thread] in an [Execution]. A thread that the submission creates is never started; a
+/// [Worker] runs its task instead.
 final class Threads {
     private final Execution run;
     private final IdentityHashMap<Thread, Worker> started = new IdentityHashMap<>();
 
-    /// Whether calls of [#interrupt(String)] count. They don't when calls run one after another.
+    /// Whether [#interrupt(String)] has any effect. It doesn't when calls run sequentially.
     boolean interrupts = true;
 
     Threads(Execution run) {
@@ -40,14 +40,14 @@ final class Threads {
         run.changed();
     }
 
-    /// A thread for an executor.
+    /// Creates a thread for an executor.
     Thread pooled(Runnable task) {
         return run.add(nameOfNext(Worker.Kind.POOLED), Worker.Kind.POOLED, task).thread;
     }
 
-    /// Runs a task in a thread of its own when time has passed.
+    /// Runs a task in its own thread after a virtual delay.
     ///
-    /// @param obsolete whether nobody needs it any more
+    /// @param obsolete whether the task is no longer needed
     void later(long nanos, BooleanSupplier obsolete, Runnable task) {
         var timer = new Worker[1];
         Runnable body = () -> {
@@ -94,9 +94,9 @@ final class Threads {
         }
     }
 
-    /// What `LockSupport.park` does.
+    /// Simulates `LockSupport.park`.
     ///
-    /// @param nanos the largest number to wait without a timeout
+    /// @param nanos `Long.MAX_VALUE` to wait without a timeout
     void park(Worker me, long nanos) {
         me.action = "park";
         me.target = null;
@@ -146,7 +146,7 @@ final class Threads {
                 .orElse(me.thread);
     }
 
-    /// The thread that runs in its place.
+    /// Returns the virtual thread that runs in place of the submission's thread.
     Thread real(Thread thread) {
         return Optional.ofNullable(started.get(thread))
                 .map(worker -> worker.thread)

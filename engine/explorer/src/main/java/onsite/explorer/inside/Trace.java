@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What happened in one run, in order. Only a run that is shown to somebody has one.
+/// The events of one run, in order. Only recorded for runs that are shown to the user.
 final class Trace {
     final List<Event> events = new ArrayList<>();
     private final IdentityHashMap<Object, String> names = new IdentityHashMap<>();
     private final Map<String, Integer> namesakes = new HashMap<>();
 
-    /// @param where in the source, such as `BoundedQueue.java:12`
-    /// @param what completes a sentence that starts with the thread, such as `reads 0`
-    /// @param variable that was read or written; empty if none was
-    /// @param value of the variable afterwards
+    /// @param where the source location, such as `BoundedQueue.java:12`
+    /// @param what the action, to follow the thread in a sentence, such as `reads 0`
+    /// @param variable the variable read or written; may be empty
+    /// @param value the variable's value afterward
     record Event(
             Worker thread,
             String where,
@@ -32,18 +32,18 @@ final class Trace {
         NONE,
         READ,
         WRITE,
-        /// Such as `incrementAndGet`: nothing can come between the read and the write.
+        /// An atomic read-modify-write, such as `incrementAndGet`.
         UPDATE
     }
 
-    /// Forgets what came later.
+    /// Truncates the trace.
     void endAt(int size) {
         events.subList(Math.min(size, events.size()), events.size()).clear();
     }
 
-    /// Without memory that only one thread used, and without arrays that nobody changed.
+    /// Returns the events, minus those on memory that only one thread used and on arrays that nobody changed.
     ///
-    /// @param stuck threads that wait forever, perhaps for an object that they couldn't use yet
+    /// @param stuck threads that wait forever; they count as users of the object they wait for
     List<Event> relevant(List<Worker> stuck) {
         Map<Location, Set<Worker>> users = new HashMap<>();
         for (Worker worker : stuck) {
@@ -69,7 +69,7 @@ final class Trace {
                 .toList();
     }
 
-    /// A thread that does the same thing again and again does it once, unless it prints.
+    /// Adds an event, collapsing consecutive duplicates other than prints.
     void add(Event event) {
         boolean repeated = !events.isEmpty() && events.getLast().equals(event) && !event.what.startsWith("prints ");
         if (!repeated && events.size() < Limits.EVENTS) {
@@ -87,8 +87,7 @@ final class Trace {
         return new Access(location, name, Access.Kind.SHARED, writes, where);
     }
 
-    /// The name of a field, such as `count`, or `accounts[0].balance` if it belongs to another
-    /// object than the one that is tested.
+    /// Returns a field's display name: `count`, or `accounts[0].balance` if it doesn't belong to the object under test.
     String field(Access access) {
         String owner = name(access.location().owner());
         return owner.isEmpty() ? access.name() : owner + "." + access.name();

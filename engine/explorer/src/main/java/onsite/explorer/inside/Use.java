@@ -6,17 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// How threads may use an object of the JDK.
+/// The thread safety of a JDK object.
 enum Use {
     /// An atomic variable.
     ATOMIC,
-    /// Anything else of `java.util.concurrent`.
+    /// Any other class of `java.util.concurrent`.
     CONCURRENT,
-    /// It locks itself, like `Collections.synchronizedList`.
+    /// Internally synchronized, like `Collections.synchronizedList`.
     SYNCHRONIZED,
-    /// Only one thread may use it at a time, unless all of them read.
+    /// Not thread-safe: only concurrent reads are allowed.
     UNSAFE,
-    /// It never changes, or nobody shares it.
+    /// Not tracked: it's immutable, or isn't shared.
     IRRELEVANT;
 
     private static final Set<String> READS =
@@ -50,12 +50,12 @@ enum Use {
                 || object instanceof Map
                 || name.equals("java.util.BitSet")
                 || name.equals("java.lang.StringBuilder");
-        // Immutable, unmodifiable and empty collections, and views such as a map's keys
+        // Excludes immutable, unmodifiable and empty collections, and views such as a map's keys.
         boolean itself = !name.contains("$") && !name.contains("Immutable");
         return container && itself ? UNSAFE : IRRELEVANT;
     }
 
-    /// The class of the JDK that it belongs to, or that its own class extends.
+    /// Returns the object's class, or its nearest JDK superclass.
     static Class<?> typeOf(Object object) {
         Class<?> type = object.getClass();
         while (!type.getName().startsWith("java.") && type.getSuperclass() != null) {
@@ -68,7 +68,7 @@ enum Use {
         return !READS.contains(method) && !OTHER_READS.contains(method) || method.equals("get") && reorders(object);
     }
 
-    /// Whether reading changes it: a `LinkedHashMap` can keep its entries in the order of access.
+    /// Whether reads modify it, as in an access-ordered `LinkedHashMap`.
     static boolean reorders(Object object) {
         if (!(object instanceof LinkedHashMap<?, ?>)) {
             return false;

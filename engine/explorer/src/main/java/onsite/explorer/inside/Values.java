@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Values as text: the same for equal values, whatever class loader made them, and in every run.
+/// Formats values as text that's the same for equal values, across class loaders and runs.
 final class Values {
     private static final int LENGTH_MAX = 60;
     private static final Pattern INTERNALS = Pattern.compile("(?:[\\w.]+[.$])?(\\w+)@\\p{XDigit}+(?:\\[.*|…)?");
 
-    /// As a collection prints it, with an address that changes with every run.
+    /// Matches a lambda's `toString` inside a collection's, whose address changes with every run.
     private static final Pattern LAMBDA = Pattern.compile("[\\w.$]+\\$\\$Lambda/\\w+@\\p{XDigit}+");
 
     private Values() {}
@@ -31,7 +31,7 @@ final class Values {
         return line.length() <= LENGTH_MAX ? line : line.substring(0, LENGTH_MAX) + "…";
     }
 
-    /// For people: without the addresses and inner state of the JDK's locks, futures and threads.
+    /// Formats a value for display, hiding the addresses and internal state of JDK locks, futures and threads.
     static String shown(@Nullable Object value) {
         String text = text(value);
         if (value instanceof Thread) {
@@ -40,7 +40,7 @@ final class Values {
         return INTERNALS.matcher(text).replaceFirst("a $1");
     }
 
-    /// The toString of [Object] has a number that changes with every run.
+    /// Whether the value overrides `toString`. The one in [Object] has a hash code that changes with every run.
     private static boolean describesItself(Object value) {
         try {
             return !value.getClass().isSynthetic()

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 
-/// Shows the time of the run.
+/// A clock that reads the run's virtual time.
 final class VirtualClock extends Clock {
     private final ZoneId zone;
 

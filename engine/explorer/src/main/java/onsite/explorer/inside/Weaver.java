@@ -9,7 +9,7 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.SourceFileAttribute;
 import java.lang.reflect.AccessFlag;
 
-/// Rewrites one class, so that it calls [Hooks].
+/// Instruments one class, so that it calls [Hooks].
 final class Weaver {
     private final Classes classes;
     private final ClassModel model;

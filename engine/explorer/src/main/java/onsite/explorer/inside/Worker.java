@@ -8,10 +8,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A thread of the program: a virtual thread that runs only when its [Execution] lets it.
+/// A simulated thread: a virtual thread that runs only when its [Execution] schedules it.
 ///
-/// The JDK has no public way to choose the scheduler of a virtual thread. Its own tests use the
-/// constructor that we use here.
+/// The JDK has no public way to choose the scheduler of a virtual thread. Its own tests use the constructor that we use
+/// here.
 final class Worker {
     private static final Constructor<?> BUILDER = builder();
 
@@ -21,21 +21,21 @@ final class Worker {
     final Thread thread;
     final Clock clock = new Clock();
 
-    /// Locks taken by `synchronized`, the first one first.
+    /// The monitors that it holds, in order of acquisition.
     final List<Monitor> held = new ArrayList<>();
 
     /// Every `ReentrantLock` that it ever used.
     final List<ReentrantLock> locks = new ArrayList<>();
 
-    /// What it does next, while others run.
+    /// The access that it's about to make while it's preempted.
     @Nullable
     Access pending;
 
-    /// What it waits for; null if nothing but its turn.
+    /// The condition that it's blocked on; null if it's only waiting to be scheduled.
     @Nullable
     BooleanSupplier until;
 
-    /// Virtual time at which its wait ends by itself.
+    /// The virtual time at which its wait times out.
     long deadline = Long.MAX_VALUE;
 
     boolean timedOut;
@@ -43,35 +43,35 @@ final class Worker {
     /// Whether it's in a `pause` of the program.
     boolean pausing;
 
-    /// When it ran last, in switches between threads.
+    /// The context switch count when it last ran.
     int turn;
 
     /// Whether another thread has interrupted it since it began to wait with a timeout.
     boolean interrupted;
 
-    /// Whether it has just called `java.util.concurrent`, and knows what others told it there.
+    /// Whether it has just called `java.util.concurrent`, and has yet to merge the shared vector clock.
     boolean informed;
 
-    /// The call of the program that it is in; null between calls.
+    /// The test program's call in progress; null between calls.
     @Nullable
     Call call;
 
     boolean finished;
 
-    /// Above 0 while it initializes a class, when it can't be interrupted.
+    /// Above 0 during class initialization, when it can't be preempted.
     int initializing;
 
-    /// Whether it lets others run first, because nothing has changed since it looked last.
+    /// Whether it has yielded, usually because it's spinning.
     boolean resting;
 
-    /// Whether `LockSupport.unpark` was called for it.
+    /// The `LockSupport.unpark` permit.
     boolean mayPass;
 
-    /// The synchronized collection that it called last, which locks itself.
+    /// The synchronized collection that it called last.
     @Nullable
     Object inside;
 
-    /// How often its time has run out since the step [#napsSince].
+    /// The number of timeouts since step [#napsSince].
     int naps;
 
     int napsSince;
@@ -80,10 +80,10 @@ final class Worker {
     int idle;
     long changesSeen;
 
-    /// The place in the source that it reached, such as `BoundedQueue.java:12`.
+    /// Its current source location, such as `BoundedQueue.java:12`.
     String where = "";
 
-    /// What it called or locked last, for a report about a thread that is stuck.
+    /// The object that it last called or locked, for reports about stuck threads.
     @Nullable
     Object target;
 
@@ -92,7 +92,7 @@ final class Worker {
     private volatile @Nullable Runnable ready;
 
     enum Kind {
-        /// It belongs to the program, and has to finish.
+        /// A thread of the test program, which has to finish.
         PROGRAM,
         /// The submission started it.
         STARTED,
@@ -142,13 +142,13 @@ final class Worker {
         return deadline != Long.MAX_VALUE && !finished;
     }
 
-    /// Whether a synchronized collection is calling it back. Others would then wait for a lock that
-    /// we can't see, so nobody may interrupt this thread.
+    /// Whether it's in a callback from a synchronized collection. It must not be preempted then, or others would block
+    /// on a real lock that we can't see.
     boolean isInsideSynchronized() {
         return inside != null && Thread.holdsLock(inside);
     }
 
-    /// Whether the program waits for it.
+    /// Whether it's an unfinished thread of the test program.
     boolean isNeeded() {
         return kind == Kind.PROGRAM && !finished;
     }
@@ -157,7 +157,7 @@ final class Worker {
         return ready == null && !finished && thread.getState() != Thread.State.NEW;
     }
 
-    /// Runs until it lets others run, parks or ends.
+    /// Runs until it yields, parks or ends.
     void run() {
         Runnable task = ready;
         ready = null;

@@ -7,20 +7,20 @@ import java.util.Optional;
 import onsite.incident.shift.Phrases;
 import onsite.incident.shift.Standing;
 
-/// What the runs say about an answer.
+/// The grade for a capacity answer, based on load test runs.
 ///
-/// @param level empty if the runs prove nothing
-/// @param sentences what was measured, and then why
+/// @param level empty if the runs are inconclusive
+/// @param sentences the measurements, then the explanation
 public record Assessment(String headline, List<String> sentences, Optional<Standing.Level> level) {
 
-    /// By how much a prediction may be off.
+    /// The allowed relative error of a prediction.
     private static final double TOLERANCE = 0.15;
 
     public Assessment {
         sentences = List.copyOf(sentences);
     }
 
-    /// @param runs those of [Study#checks]
+    /// @param runs one for each of [Study#checks]
     public static Assessment of(Study study, List<Integer> answer, List<Measurement> runs) {
         if (runs.size() != study.checks(answer).size()) {
             return new Assessment(
@@ -33,7 +33,7 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
             case THIRD_SERVER -> predictions(answer, runs);
             case SMALLEST_POOL -> pool(runs);
         };
-        // A busy computer makes a run fail, so it can make a wrong answer look right, too.
+        // An overloaded host makes runs fail, which can also make a wrong answer look right.
         boolean unsure = runs.stream().anyMatch(run -> run.isDisturbed(study));
         return unsure
                 ? new Assessment(
@@ -50,7 +50,7 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
                 : run.missed() + " of " + (run.answered() + run.failed()) + " checkouts failed or took over a second";
     }
 
-    /// Until a Saturday has this load.
+    /// Returns the months until Saturday traffic reaches this load.
     private static double months(int load) {
         return Math.max(0, Math.log((double) load / Study.SATURDAY) / Math.log(Study.GROWTH));
     }

@@ -18,9 +18,9 @@ import onsite.incident.live.LiveShop;
 import onsite.incident.live.Server;
 import onsite.incident.shift.Entry;
 
-/// What one run of the shop showed.
+/// The results of one load test of the shop.
 ///
-/// @param answered checkouts that got an answer during the run
+/// @param answered checkouts that got a response during the run
 /// @param missed checkouts that failed, or took over a second
 /// @param median milliseconds, as is `p99`
 /// @param gauges averages over the run
@@ -32,36 +32,35 @@ public record Measurement(
 
     private static final int OBJECTIVE_MILLIS = 1_000;
 
-    /// The share of its capacity that an overloaded shop reaches, unless it waits for the
-    /// processor.
+    /// The fraction of its theoretical capacity that an overloaded shop reaches, unless it's starved of CPU.
     private static final double EFFICIENCY = 0.88;
 
     private static final int RISING_SECONDS = 3;
     private static final int DRAINING_SECONDS_MAX = 40;
 
-    /// In tenths, summed over the servers.
+    /// Averages in tenths, summed over the servers.
     ///
-    /// @param paying busy threads of payments
-    /// @param connections of orders that were in use
-    /// @param waiting threads of orders that waited for one
+    /// @param paying busy threads in payments
+    /// @param connections database connections in use in orders
+    /// @param waiting threads in orders waiting for a connection
     public record Gauges(int paying, int connections, int waiting) {}
 
     public boolean meetsObjective() {
         return answered > 0 && missed * 100 <= answered + failed;
     }
 
-    /// Whether it missed the objective although threads and connections had room. Then the computer
-    /// was the limit, and the run says nothing about the shop.
+    /// Whether the run missed the objective despite spare threads and connections. Then the host was the bottleneck,
+    /// and the run is inconclusive.
     public boolean isDisturbed(Study study) {
         return !meetsObjective() && throughput() < EFFICIENCY * study.capacity(setup);
     }
 
-    /// Checkouts a second that payments completed.
+    /// Checkouts per second that payments completed.
     public double throughput() {
         return (double) charged / SECONDS;
     }
 
-    /// Takes about half a minute, and leaves the shop nearly idle.
+    /// Runs one load test. Takes about half a minute, and leaves the shop nearly idle.
     public static Measurement take(LiveShop shop, Study.Setup setup) throws InterruptedException {
         prepare(shop, setup);
         shop.turn(Dial.BUY, setup.load());
@@ -114,7 +113,7 @@ public record Measurement(
         }
     }
 
-    /// From the run before.
+    /// Whether requests from the previous run are still draining.
     private static boolean hasBacklog(LiveShop shop) {
         Tally recent = Second.sum(shop.seconds(), Journey.BUY, shop.now() - 2, shop.now());
         return recent.all() == 0
@@ -138,7 +137,7 @@ public record Measurement(
         return (int) Math.round(10 * sum);
     }
 
-    /// Of a `RUN` entry.
+    /// Serializes it as the fields of a `RUN` log entry.
     public Map<String, String> fields() {
         Map<String, Integer> numbers = new HashMap<>(Map.of(
                 "load",

@@ -38,14 +38,14 @@ public enum Study implements Identified {
     private static final int USUAL_CONNECTIONS = 8;
     private static final String CHARGE = "payments.post(\"/charges\", fields)";
 
-    /// How the shop is set up for one run.
+    /// The shop's configuration for one run.
     ///
-    /// @param load checkouts a second
-    /// @param servers of orders that get requests
-    /// @param connections in the pool of each of them
+    /// @param load checkouts per second
+    /// @param servers the number of orders servers that get requests
+    /// @param connections each server's pool size
     public record Setup(int load, int servers, int connections) {}
 
-    /// A whole number that people type.
+    /// An integer input field.
     public record Field(String name, String label, int least, int most) {}
 
     private final String title;
@@ -70,7 +70,7 @@ public enum Study implements Identified {
         return task;
     }
 
-    /// What people vary in their own runs; empty if they have to predict.
+    /// Returns the parameter that candidates vary in their own runs; empty if they have to predict.
     public Optional<Field> knob() {
         return switch (this) {
             case HOW_MANY_CUSTOMERS -> Optional.of(new Field("value", "Checkouts a second", 1, 40));
@@ -79,7 +79,7 @@ public enum Study implements Identified {
         };
     }
 
-    /// For a value of the knob.
+    /// Returns the setup for a candidate's own run, with this value for [#knob].
     public Setup trial(int value) {
         return this == SMALLEST_POOL ? new Setup(POOL_LOAD, 2, value) : new Setup(value, 2, USUAL_CONNECTIONS);
     }
@@ -106,7 +106,7 @@ public enum Study implements Identified {
         int first = answer.getFirst();
         return switch (this) {
             case HOW_MANY_CUSTOMERS -> List.of(trial(first), trial(Math.ceilDiv(first * 5, 4)));
-            // A little more than each can take, so that nobody gives up waiting.
+            // Slightly above each setup's capacity, so that no client times out.
             case THIRD_SERVER ->
                 List.of(
                         new Setup(17, 1, USUAL_CONNECTIONS),
@@ -120,7 +120,7 @@ public enum Study implements Identified {
         };
     }
 
-    /// The most checkouts a second, if waiting for the bank were all that took time.
+    /// Returns the theoretical maximum of checkouts per second, counting only the wait for the bank.
     double capacity(Setup setup) {
         int slots = Math.min(paymentsThreads(), setup.servers() * ordersThreads());
         int pools = this == SMALLEST_POOL ? setup.servers() * setup.connections() : slots;
@@ -150,7 +150,8 @@ public enum Study implements Identified {
                 this == SMALLEST_POOL ? List.of(holdingAConnection()) : List.of());
     }
 
-    /// As code does that wraps a whole checkout in a transaction.
+    /// Returns a release that holds a database connection during the payment, like code that wraps a whole checkout in
+    /// a transaction.
     private static Change holdingAConnection() {
         var edit = new Edit("var charge = " + CHARGE + ";", "var charge = database.with(_ -> " + CHARGE + ");");
         var release = new Change.Release(Service.ORDERS, 42, "Orders.java", List.of(edit), Optional.empty());

@@ -1,10 +1,10 @@
-/// Capacity exercises: people measure the shop under load, give an answer, and Onsite runs the shop
-/// with it.
+/// Capacity planning exercises: the candidate load-tests the sample shop and gives an answer, which Onsite checks by
+/// running the shop with it.
 ///
-/// A [onsite.incident.capacity.Study] sets the shop up, and says which runs check an answer.
-/// [onsite.incident.capacity.Measurement] makes one run, and [onsite.incident.capacity.Assessment]
-/// judges the answer by those runs alone. The limits are threads that wait for the bank, so a
-/// laptop and a server give nearly the same numbers.
+/// A [onsite.incident.capacity.Study] configures the shop, and defines the runs that check an answer.
+/// [onsite.incident.capacity.Measurement] performs one run, and [onsite.incident.capacity.Assessment] grades the answer
+/// by those runs alone. The bottleneck is threads waiting for the bank, so a laptop and a server give nearly the same
+/// numbers.
 @NullMarked
 package onsite.incident.capacity;
 

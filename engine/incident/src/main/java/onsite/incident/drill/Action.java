@@ -9,10 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.catalog.text.Wording;
 
-/// Something that a person does to the shop. [#words] and [#parse] are inverses, so store the
-/// words.
+/// An operator action on the shop, such as a rollback. [#words] and [#parse] are inverses, so store the text form.
 ///
-/// @param target what [Verb#target] asks for; empty if that's nothing
+/// @param target the argument that [Verb#target] requires; empty if there is none
 /// @param value for [Verb#SET]; otherwise 0
 public record Action(Verb verb, String target, int value) {
     private static final int CHARACTERS_MAX = 2_000;
@@ -20,7 +19,7 @@ public record Action(Verb verb, String target, int value) {
     private static final Pattern SWITCH = Pattern.compile("(?:switch|turn) (.+?) (on|off)(?: in \\S+)?");
     private static final Pattern QUERY = Pattern.compile("(?is)(select|explain)\\b.*");
 
-    /// @throws IllegalArgumentException with a sentence for the person who asked for it
+    /// @throws IllegalArgumentException with a message for the user
     public Action {
         switch (verb.target()) {
             case NONE -> require(target.isEmpty(), "Nothing follows “" + verb.words() + "”.");
@@ -76,9 +75,9 @@ public record Action(Verb verb, String target, int value) {
                 "Set %s to a number from %d to %d.".formatted(parts[0], setting.least(), setting.most()));
     }
 
-    /// Reads words such as `roll back orders` or `set timeout of payments to 3000`.
+    /// Parses a command such as `roll back orders` or `set timeout of payments to 3000`.
     ///
-    /// @throws IllegalArgumentException with a sentence for the person who typed them
+    /// @throws IllegalArgumentException with a message for the user
     public static Action parse(String typed) {
         String[] first = typed.strip().split("\\s+", 2);
         if (first[0].matches("(?i)run|sql")) {
@@ -122,22 +121,22 @@ public record Action(Verb verb, String target, int value) {
         return (verb.words() + " " + target + (verb == Verb.SET ? " to " + value : "")).strip();
     }
 
-    /// Of [Verb#SET].
+    /// Returns the setting that a [Verb#SET] action changes.
     public Setting setting() {
         return Words.parse(Setting.class, target.substring(0, target.indexOf(' ')), "setting");
     }
 
-    /// The service or server that it's done to, if its verb has one.
+    /// Returns the target service or server, if the verb has one.
     public String place() {
         return target.substring(target.lastIndexOf(' ') + 1);
     }
 
-    /// Whether it only looks, as a `SELECT` does.
+    /// Whether it's read-only, like a `SELECT`.
     public boolean changesNothing() {
         return verb == Verb.RUN && QUERY.matcher(target).matches();
     }
 
-    /// The damage that it does in any drill, although no request fails because of it.
+    /// Returns the collateral damage that it does in any drill, even though no request fails.
     public Optional<String> damage() {
         if (verb == Verb.EMPTY_QUEUE) {
             return Optional.of("The confirmations that were waiting are lost for good.");
@@ -147,7 +146,7 @@ public record Action(Verb verb, String target, int value) {
                 : Optional.empty();
     }
 
-    /// What it changes. Of two actions with the same subject, the later one decides.
+    /// Returns a key for the state that it changes. Of two actions with the same key, the later one wins.
     String subject() {
         return switch (verb) {
             case ROLL_BACK, DEPLOY -> "release " + target;

@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The pager's rule: it rings when at least `percent` of a journey's requests in the last `seconds`
-/// failed or were slow.
+/// An alerting rule: it pages when at least `percent` of a journey's requests in the last `seconds` failed or were
+/// slow.
 public record Alert(Journey of, int percent, int seconds) {
-    /// One unlucky customer wakes nobody up.
+    /// A single bad request never pages.
     private static final int BAD_MIN = 2;
 
-    /// The pager rang.
+    /// One firing of the alert.
     ///
     /// @param at the second of the shift
-    /// @param over when the share had fallen below half of the limit; empty while it hasn't
+    /// @param over the second when the bad share fell below half the threshold; empty while it's still firing
     public record Page(int at, String sentence, Optional<Integer> over) {}
 
-    /// @param end of the window, exclusive
+    /// @param end the end of the window, exclusive
     public boolean holds(List<Second> shift, int end) {
         Tally window = window(shift, end);
         return window.bad() >= BAD_MIN && window.bad() * 100 >= window.all() * percent;
@@ -26,7 +26,8 @@ public record Alert(Journey of, int percent, int seconds) {
         return Second.sum(shift, of, end - seconds, end);
     }
 
-    /// Every time that it rang. It rings again only after it was over, and silence doesn't end it.
+    /// Returns every firing. The alert fires again only after it has resolved, and a lack of traffic doesn't resolve
+    /// it.
     public List<Page> pages(List<Second> shift) {
         var pages = new ArrayList<Page>();
         for (int end = 1; end <= shift.size(); end++) {

@@ -2,7 +2,7 @@ package onsite.incident.drill;
 
 import java.util.List;
 
-/// The answer. Where a list has several elements, each of them is right, and the first is best.
+/// A drill's root cause. Every element of a list is an accepted answer, and the first is best.
 ///
 /// @param since ids from [Drill#sinceChoices]
 public record Cause(List<Where> where, List<What> what, List<String> since, String says) {
@@ -12,7 +12,7 @@ public record Cause(List<Where> where, List<What> what, List<String> since, Stri
         since = List.copyOf(since);
     }
 
-    /// An element of a list from which people name the cause.
+    /// A multiple-choice option for naming the root cause.
     public record Choice(String id, String label) {}
 
     public enum Where {
@@ -38,7 +38,7 @@ public record Cause(List<Where> where, List<What> what, List<String> since, Stri
         }
     }
 
-    /// Some of these are right in no drill.
+    /// The kind of failure. Some are distractors that no drill uses.
     public enum What {
         CONNECTION_LEAK("Connections aren't given back"),
         SMALL_POOL("A pool is too small for normal traffic"),
@@ -73,7 +73,7 @@ public record Cause(List<Where> where, List<What> what, List<String> since, Stri
         }
     }
 
-    /// What can set off an incident, other than a change.
+    /// Incident triggers other than a release or a configuration change.
     public enum Trigger {
         TRAFFIC("Traffic grew or changed"),
         DATA("A table grew, or got a bad row"),

@@ -3,14 +3,14 @@ package onsite.incident.drill;
 import java.util.List;
 import java.util.Optional;
 
-/// A release or a new setting, guilty or not. It has exactly one of the two.
+/// A change log entry, which may or may not have caused the incident: either a release or a setting change.
 ///
-/// @param ago how long before the shift, such as `3 days`; empty for a release that isn't out yet
+/// @param ago how long before the shift, such as `3 days`; empty for a release that isn't deployed yet
 /// @param line in the drill's file
 public record Change(
         Optional<Release> release, Optional<Action> setting, Optional<String> ago, String by, String what, int line) {
-    /// @param file of the shop that it edits
-    /// @param migration SQL that ran when it went out. A rollback doesn't undo it
+    /// @param file the shop's source file that it edits
+    /// @param migration SQL that ran at deployment. A rollback doesn't undo it
     public record Release(Service service, int number, String file, List<Edit> edits, Optional<String> migration) {
         public Release {
             edits = List.copyOf(edits);

@@ -3,14 +3,14 @@ package onsite.incident.drill;
 import java.util.Locale;
 import java.util.Optional;
 
-/// One way in which a signal shows.
+/// A pattern that matches evidence of a signal.
 ///
-/// @param text that one of the facts contains, in any case
-/// @param of what the evidence has to be about, such as `orders`; empty for anything
-/// @param query what a proof runs to get evidence of the kinds `sql` and `plan`
+/// @param text a case-insensitive substring of one of the facts
+/// @param of the evidence's subject, such as `orders`; empty for any
+/// @param query the SQL that the content check runs for the kinds `sql` and `plan`
 public record Clue(
         Evidence.Kind kind, String text, String of, int atLeast, int slowerThanMillis, Optional<String> query) {
-    /// The fact that shows it.
+    /// Returns the first matching fact.
     public Optional<Evidence.Fact> foundIn(Evidence evidence) {
         return evidence.facts().stream()
                 .filter(_ -> evidence.kind() == kind && contains(evidence.of(), of))

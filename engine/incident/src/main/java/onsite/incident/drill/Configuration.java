@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The settings and switches of a shop, after some actions. Thread-safe.
+/// The shop's current settings and feature flags. Thread-safe.
 public final class Configuration {
-    /// By a setting and a service or server, such as `key of orders-2`.
+    /// Keyed by setting and service or server, such as `key of orders-2`.
     private final Map<String, Integer> values = new HashMap<>();
 
     private final Map<String, Boolean> switches = new HashMap<>();
@@ -17,7 +17,7 @@ public final class Configuration {
         actions.forEach(this::apply);
     }
 
-    /// Ignores actions that change neither. A service's new value replaces those of its servers.
+    /// Applies a setting or flag change, and ignores other actions. A service-wide value replaces per-server overrides.
     public synchronized void apply(Action action) {
         switch (action.verb()) {
             case SET -> {

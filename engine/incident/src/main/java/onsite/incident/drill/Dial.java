@@ -1,6 +1,6 @@
 package onsite.incident.drill;
 
-/// A number in the world outside the shop. Drills turn it, and candidates can't.
+/// A parameter of the shop's environment: traffic, or a third party's behavior. Drills set it, and candidates can't.
 public enum Dial {
     /// Page views.
     BROWSE("/s", 3, 100),
@@ -8,7 +8,7 @@ public enum Dial {
     BUY("/s", 3, 100),
     /// Searches that all come from one address.
     CRAWLER("/s", 0, 30),
-    /// Page views by people who have never been here.
+    /// Page views by first-time visitors.
     NEWCOMERS("%", 0, 100),
     /// Baskets with a gift box. Banks take 600 ms longer to check such an amount.
     GIFTS("%", 0, 100),
@@ -20,9 +20,9 @@ public enum Dial {
     REFERRED("%", 0, 50),
     /// Charges for which the bank takes 1.2 seconds longer.
     SLOW_BANK("%", 0, 100),
-    /// How long the bank takes.
+    /// The bank's latency.
     BANK("ms", 60, 60_000),
-    /// How long the partner takes for suggestions.
+    /// The latency of the partner that provides suggestions.
     PARTNER("ms", 20, 60_000);
 
     private final String unit;

@@ -16,7 +16,7 @@ public record DiffLine(Kind kind, int number, String text) {
         ADDED
     }
 
-    /// The lines that differ, with a few around them. Numbers jump where lines are left out.
+    /// Returns the changed lines with a few lines of context. Line numbers jump where lines are omitted.
     static List<DiffLine> between(String before, String after) {
         List<DiffLine> all = all(before.lines().toList(), after.lines().toList());
         return IntStream.range(0, all.size())
@@ -26,7 +26,7 @@ public record DiffLine(Kind kind, int number, String text) {
                 .toList();
     }
 
-    /// By longest common subsequence.
+    /// Computes the full diff by longest common subsequence.
     private static List<DiffLine> all(List<String> old, List<String> now) {
         int[][] common = new int[old.size() + 1][now.size() + 1];
         for (int i = old.size() - 1; i >= 0; i--) {

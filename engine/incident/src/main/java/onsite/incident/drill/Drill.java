@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
 
-/// An incident: what goes wrong in the shop, what there is to see, and what helps.
+/// An incident exercise: the fault in the shop, its symptoms, and the actions that help.
 ///
-/// @param question how an interviewer opens, without giving anything away
-/// @param handover what a colleague wrote before the shift
-/// @param periodSeconds of a fault that comes and goes by itself; 0 for a steady one
+/// @param question the interviewer's opening, without spoilers
+/// @param handover a colleague's note from before the on-call shift
+/// @param periodSeconds the period of an intermittent fault; 0 for a steady one
 /// @param remedies the file's `actions`
 /// @param alertLine in the drill's file
 public record Drill(
@@ -39,22 +39,22 @@ public record Drill(
         followUps = List.copyOf(followUps);
     }
 
-    /// @param touches what a good answer mentions
+    /// @param touches the points that a good answer mentions
     public record FollowUp(String asks, List<String> touches) {
         public FollowUp {
             touches = List.copyOf(touches);
         }
     }
 
-    /// One idea each.
+    /// Model action items: one each to prevent, detect and contain the incident.
     public record Postmortem(String prevent, String notice, String limit) {}
 
-    /// Below the content folder.
+    /// Returns the drill's path, relative to the content folder.
     public Path file() {
         return Drills.file(slug);
     }
 
-    /// What the author says about an action; empty for one that the file doesn't list.
+    /// Returns the author's assessment of an action; empty if the file doesn't list it.
     public Optional<Remedy> remedy(Action done) {
         Configuration start = scenario.afterEvents();
         return remedies.stream()
@@ -65,9 +65,9 @@ public record Drill(
                         .findFirst());
     }
 
-    /// Whether these actions have removed the cause: one of them `fixes` it or rolls back the
-    /// guilty release, and no later one takes that back. A value can go in the right direction and
-    /// still fall short, so also check that customers are fine.
+    /// Whether these actions removed the root cause: one of them `fixes` it or rolls back the bad release, and no later
+    /// one undoes that. A value can move in the right direction and still fall short, so also check that customers are
+    /// fine.
     ///
     /// @param done the actions that the shop accepted, in order
     public boolean isFixedBy(List<Action> done) {
@@ -96,8 +96,8 @@ public record Drill(
         return release;
     }
 
-    /// Since when it can be broken: every change that people can see, the newest first, and then
-    /// the triggers that all drills share.
+    /// Returns the choices for what triggered the incident: every visible change, newest first, then the generic
+    /// triggers.
     public List<Cause.Choice> sinceChoices() {
         var choices = new ArrayList<Cause.Choice>();
         scenario.world().reversed().stream()

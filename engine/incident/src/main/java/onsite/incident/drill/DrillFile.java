@@ -166,7 +166,8 @@ final class DrillFile {
         }
     }
 
-    /// Checks each one against the earlier ones, so a mistake is reported where it was made.
+    /// Parses the changes oldest first, checking each against the earlier ones, so that an error is reported on its own
+    /// line.
     private List<Change> changes(List<Changed> written) {
         var changes = new ArrayList<Change>();
         for (Changed each : written.reversed()) {

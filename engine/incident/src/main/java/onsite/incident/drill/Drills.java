@@ -12,9 +12,9 @@ import onsite.catalog.file.Folder;
 import onsite.catalog.file.UnreadableException;
 import onsite.exercise.Slug;
 
-/// The drills of a content folder, and what is wrong with the others.
+/// The drills loaded from a content folder, with diagnostics for the invalid ones.
 ///
-/// @param drills those without a mistake
+/// @param drills the valid ones
 public record Drills(SortedMap<Slug, Drill> drills, List<Diagnostic> diagnostics) {
     public static final String FOLDER = "incidents";
     private static final String FILE = "drill.yaml";

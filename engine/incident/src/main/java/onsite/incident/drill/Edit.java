@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// A part of a release.
+/// A search-and-replace patch in a release.
 ///
-/// @param replace lines that occur exactly once in the file, however they are indented
+/// @param replace lines that occur exactly once in the file, ignoring indentation
 /// @param with gets the indentation of the first line that it replaces
 public record Edit(String replace, String with) {
     /// @throws IllegalArgumentException if the lines to replace don't occur exactly once

@@ -1,12 +1,12 @@
 package onsite.incident.drill;
 
-/// What comes of an action.
+/// An action's effect on the incident.
 public enum Effect {
-    /// Everybody is fine, and the cause is gone.
+    /// Customers recover, and the root cause is gone.
     FIXES,
-    /// The pager stays quiet, but the cause is still there.
+    /// Mitigates: the alert stays quiet, but the root cause remains.
     HELPS,
-    /// It helps, and then the same thing happens again.
+    /// Helps for a while, then the incident recurs.
     RETURNS,
     NOTHING,
     /// More customers suffer than before, at least for a while.

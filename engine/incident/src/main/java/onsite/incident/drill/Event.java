@@ -3,14 +3,14 @@ package onsite.incident.drill;
 import java.util.Map;
 import java.util.Optional;
 
-/// Something that happens during the shift, whatever the candidate does.
+/// A scripted event during the shift, independent of the candidate's actions.
 ///
-/// @param at the second of the shift; 0 for how things are from the start
-/// @param what in words. Candidates see it during the shift only if somebody signs it
-/// @param by a colleague; then it appears among the changes
+/// @param at the second of the shift; 0 for the initial state
+/// @param what a description, which candidates see during the shift only if `by` is set
+/// @param by a colleague; if set, the event appears in the change log
 /// @param dials each keeps its value until another event changes it
-/// @param action what that colleague does
-/// @param certificateExpires the copy of the bank's certificate that payments has
+/// @param action the colleague's action
+/// @param certificateExpires whether payments' copy of the bank's certificate expires
 public record Event(
         int at,
         String what,
@@ -33,7 +33,7 @@ public record Event(
         }
     }
 
-    /// As a change, such as `set timeout of payments to 300`.
+    /// Returns its id in the change log, such as `set timeout of payments to 300`.
     public String id() {
         return action.filter(each -> each.verb() != Verb.RUN).map(Action::words).orElse(what);
     }

@@ -2,19 +2,19 @@ package onsite.incident.drill;
 
 import java.util.List;
 
-/// Something that a person saw in the shop, as it was at that moment. People pin it, and
-/// [Signal#isShownBy] tells what it proves.
+/// A snapshot of something that a candidate saw, such as a log group or a trace. Candidates pin it, and
+/// [Signal#isShownBy] decides what it proves.
 ///
 /// @param of the service or server that it's about; for SQL, the statement; may be empty
-/// @param subject tells it from others of its kind, such as the id of a trace
-/// @param title for people, such as `Expected one row, but found none`
-/// @param facts what clues are compared with
+/// @param subject distinguishes it from others of its kind, such as the id of a trace
+/// @param title for display, such as `Expected one row, but found none`
+/// @param facts the values that clues are matched against
 public record Evidence(Kind kind, String of, String subject, String title, List<Fact> facts) {
     public Evidence {
         facts = List.copyOf(facts);
     }
 
-    /// Where it was seen. The README of `content/incidents` lists the facts of each kind.
+    /// The source of the evidence. The README of `content/incidents` lists the facts of each kind.
     public enum Kind {
         LOG,
         TRACE,
@@ -35,15 +35,15 @@ public record Evidence(Kind kind, String of, String subject, String title, List<
         }
     }
 
-    /// @param amount how often, or how much
-    /// @param millis how long it took in all; 0 where nothing takes time
+    /// @param amount a count or a quantity
+    /// @param millis the total duration; 0 if it doesn't apply
     public record Fact(String text, double amount, double millis) {
         public Fact(String text, double amount) {
             this(text, amount, 0);
         }
     }
 
-    /// What a page sends to pin it.
+    /// Returns the id that the web page sends to pin it.
     public String key() {
         return kind.word() + ":" + of + ":" + subject;
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import onsite.catalog.text.Wording;
 import onsite.catalog.yaml.YamlValue;
 
-/// The parts of a drill's file whose keys come from an enum: events and clues.
+/// Parses events and clues: the parts of a drill's file whose keys come from an enum.
 final class FreeForms {
     private static final int AMOUNT_MAX = 999_999;
 
@@ -32,7 +32,7 @@ final class FreeForms {
         return parsed(key, text -> Words.number(text, unit, AMOUNT_MAX));
     }
 
-    /// Whether the key is there, with the only value that it can have.
+    /// Whether the key is present. Reports an error unless its value is `word`.
     private boolean says(String key, String word) {
         if (text(key).filter(text -> !text.equals(word)).isPresent()) {
             Objects.requireNonNull(values.get(key)).mustBe(word);

@@ -2,7 +2,7 @@ package onsite.incident.drill;
 
 import java.util.List;
 
-/// What somebody outside wants from the shop.
+/// A user journey that's tracked for errors and latency.
 public enum Journey {
     BROWSE("page views", "couldn't see a page"),
     BUY("checkouts", "couldn't pay"),
@@ -10,7 +10,7 @@ public enum Journey {
     CONFIRMATION("confirmations", "got no confirmation"),
     /// Everybody who has paid compares the bank's charges with the price on the page.
     STATEMENT("charges", "were charged too much"),
-    /// The monitor loads one page every second. It's not a customer.
+    /// The uptime monitor's check, one page load per second. Not customer traffic.
     CHECK("checks", "failed");
 
     public static final List<Journey> OF_CUSTOMERS = List.of(BROWSE, BUY, CONFIRMATION, STATEMENT);
@@ -32,7 +32,7 @@ public enum Journey {
         return plural;
     }
 
-    /// Follows a number of customers, such as `couldn't pay`.
+    /// A phrase to follow a number of customers, such as `couldn't pay`.
     public String harm() {
         return harm;
     }

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The source of every release: the shop's own files, with the edits of that release and of the
-/// earlier ones of its service.
+/// Builds the source of each release: the shop's base files, plus the edits of that release and of the service's
+/// earlier ones.
 public final class Releases {
-    /// The shop's files, in the order in which to read them.
+    /// The shop's source files, in suggested reading order.
     public static final List<String> FILES = Stream.of(
                     "Shop",
                     "Catalog",
@@ -53,7 +53,7 @@ public final class Releases {
         }
     }
 
-    /// The oldest first.
+    /// Returns a service's releases, oldest first.
     private Stream<Change.Release> of(Service service, Predicate<Change> included) {
         return changes.reversed().stream()
                 .filter(included)
@@ -61,7 +61,7 @@ public final class Releases {
                 .filter(each -> each.service() == service);
     }
 
-    /// The release without any edits.
+    /// Returns the number of the base release, which has no edits.
     public int oldest(Service service) {
         return of(service, _ -> true)
                 .findFirst()
@@ -75,19 +75,19 @@ public final class Releases {
                 + (int) of(service, each -> each.ago().isPresent()).count();
     }
 
-    /// It may not be out yet.
+    /// Returns the number of the newest release, which may not be deployed yet.
     public int newest(Service service) {
         return oldest(service) + (int) of(service, _ -> true).count();
     }
 
-    /// By the name of the file.
+    /// Returns a release's sources, by file name.
     public SortedMap<String, String> source(Service service, int number) {
         var files = new TreeMap<String, String>();
         FILES.forEach(file -> files.put(file, source(service, number, file)));
         return files;
     }
 
-    /// @throws IllegalArgumentException if an edit doesn't fit
+    /// @throws IllegalArgumentException if an edit doesn't apply
     public String source(Service service, int number, String file) {
         String text = resource("shop/" + file);
         for (Change.Release release : of(service, _ -> true).toList()) {
@@ -100,7 +100,7 @@ public final class Releases {
         return text;
     }
 
-    /// What a release changed in its file.
+    /// Returns a release's diff against the previous one.
     public List<DiffLine> diff(Change.Release release) {
         return DiffLine.between(
                 source(release.service(), release.number() - 1, release.file()),

@@ -3,16 +3,16 @@ package onsite.incident.drill;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// An action that a drill's author has tried, good or bad.
+/// An action that the drill's author anticipated, with its effect, good or bad.
 ///
-/// @param like a regular expression for the words of all actions that count as this one
-/// @param damage that it does, although no request fails because of it
+/// @param like a regular expression for other commands that count as this one
+/// @param damage collateral damage that fails no request
 /// @param line in the drill's file
 public record Remedy(
         Action action, Optional<String> like, Effect effect, Optional<String> damage, String says, int line) {
-    /// Without `like`, any value of a setting counts that changes it in the same direction.
+    /// Whether an action counts as this one. Without `like`, any value that moves a setting in the same direction does.
     ///
-    /// @param start how the shop is set up when the pager rings
+    /// @param start the shop's configuration when the alert fires
     boolean covers(Action done, Configuration start) {
         if (done.equals(action)) {
             return true;

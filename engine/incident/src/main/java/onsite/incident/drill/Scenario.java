@@ -4,12 +4,12 @@ import java.time.LocalTime;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Everything that it takes to run the shop.
+/// Everything needed to run the shop for one exercise.
 ///
 /// @param clock the time of day at which it starts, to the minute
-/// @param setup how this shop differs from the usual one; nobody remembers when that was done
-/// @param world in order
-/// @param changes the newest first
+/// @param setup differences from the default shop, which don't appear in the change log
+/// @param world the scripted events, in order
+/// @param changes newest first
 public record Scenario(LocalTime clock, Alert alert, List<Action> setup, List<Event> world, List<Change> changes) {
     public Scenario {
         setup = List.copyOf(setup);
@@ -21,13 +21,13 @@ public record Scenario(LocalTime clock, Alert alert, List<Action> setup, List<Ev
         return new Releases(changes);
     }
 
-    /// The setup, and then the settings among the changes, the oldest first.
+    /// Returns the actions to apply before the shift: the setup, then the setting changes, oldest first.
     public List<Action> before() {
         return Stream.concat(setup.stream(), changes.reversed().stream().flatMap(each -> each.setting().stream()))
                 .toList();
     }
 
-    /// The settings and switches once every event has happened.
+    /// Returns the configuration after all scripted events.
     public Configuration afterEvents() {
         return new Configuration(
                 Stream.concat(before().stream(), world.stream().flatMap(each -> each.action().stream()))

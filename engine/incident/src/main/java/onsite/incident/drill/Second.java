@@ -15,13 +15,15 @@ public record Second(int at, Map<Journey, Tally> tallies) {
         return tallies.getOrDefault(journey, Tally.NONE);
     }
 
-    /// All journeys but the monitor's.
+    /// Sums the customer journeys, excluding the monitor's checks.
     public Tally customers() {
         return Tally.sum(Journey.OF_CUSTOMERS.stream().map(this::of).toList());
     }
 
-    /// @param seconds of a whole shift, so that each one is at its own index
-    /// @param to exclusive; both ends may be outside of the shift
+    /// Sums a journey's requests over a range of seconds.
+    ///
+    /// @param seconds the whole shift, indexed by second
+    /// @param to exclusive; both ends are clamped to the shift
     public static Tally sum(List<Second> seconds, Journey journey, int from, int to) {
         int end = Math.clamp(to, 0, seconds.size());
         return Tally.sum(seconds.subList(Math.clamp(from, 0, end), end).stream()

@@ -1,6 +1,6 @@
 package onsite.incident.drill;
 
-/// A part of the shop. Each of its servers is a process, with a name such as `orders-2`.
+/// One of the shop's services. Each of its servers is a process, with a name such as `orders-2`.
 public enum Service {
     CATALOG(1, 3, 16),
     ORDERS(2, 4, 41),
@@ -18,7 +18,7 @@ public enum Service {
         this.release = release;
     }
 
-    /// @param name of a service, or of one of its servers
+    /// @param name the name of a service, or of one of its servers
     /// @throws IllegalArgumentException if there is no such service
     public static Service of(String name) {
         return Words.parse(Service.class, name.replaceFirst("-\\d$", ""), "service");
@@ -33,7 +33,7 @@ public enum Service {
         return word() + "-" + number;
     }
 
-    /// How many it usually has.
+    /// The default number of servers.
     public int servers() {
         return servers;
     }
@@ -42,7 +42,7 @@ public enum Service {
         return serversMax;
     }
 
-    /// The number of its release in a drill that doesn't change it.
+    /// Its release number in drills that don't change it.
     int release() {
         return release;
     }

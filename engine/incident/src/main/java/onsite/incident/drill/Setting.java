@@ -3,7 +3,7 @@ package onsite.incident.drill;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// A number that people can change while the shop runs.
+/// A numeric setting that can be changed while the shop runs.
 public enum Setting {
     THREADS(1, 64, "How many requests a server handles at once."),
     CONNECTIONS(1, 32, "The size of a server's pool of database connections."),
@@ -40,7 +40,7 @@ public enum Setting {
         return meaning;
     }
 
-    /// The services that have this setting, each with its usual value.
+    /// Returns the default value for each service that has this setting.
     public Map<Service, Integer> usual() {
         return new EnumMap<>(
                 switch (this) {

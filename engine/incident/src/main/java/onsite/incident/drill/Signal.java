@@ -3,11 +3,11 @@ package onsite.incident.drill;
 import java.util.List;
 import java.util.Optional;
 
-/// Something that there is to see, and what the interviewer says about it.
+/// An observable symptom of an incident, and the interviewer's description of it.
 ///
-/// @param decides whether it points to the cause. Then it has a clue
-/// @param when any of these shows it
-/// @param asks ways to ask for it in a conversation
+/// @param decides whether it points to the root cause; if so, it has a clue
+/// @param when evidence that matches any of these shows it
+/// @param asks sample questions that ask for it in a conversation
 /// @param misleads the wrong conclusion that it invites
 /// @param but why that's wrong
 /// @param line in the drill's file

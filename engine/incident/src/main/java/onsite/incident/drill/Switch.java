@@ -1,6 +1,6 @@
 package onsite.incident.drill;
 
-/// A feature that people can switch on and off in the whole shop.
+/// A shop-wide feature flag.
 public enum Switch {
     RATINGS("Category pages show the stars of each tea."),
     SUGGESTIONS("Customers who are signed in get suggestions from a partner."),

@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How some requests ended. A declined card is an answer, so it counts as one.
+/// Latencies and failure counts for a set of requests. A declined card counts as a successful response.
 ///
-/// @param millis how long each one took that got its answer
-/// @param failures how many of the others failed, by what the customer saw
+/// @param millis the latency of each successful request
+/// @param failures failure counts, by the error that the customer saw
 public record Tally(List<Integer> millis, Map<String, Integer> failures) {
     public static final Tally NONE = new Tally(List.of(), Map.of());
 
-    /// Customers suffer if an answer takes longer. They give up after five seconds.
+    /// Slower responses count as bad. Customers give up after five seconds.
     public static final int SLOW_MILLIS = 2_000;
 
     public Tally {
@@ -52,7 +52,7 @@ public record Tally(List<Integer> millis, Map<String, Integer> failures) {
         return all() == 0 ? 0 : Math.round(100f * bad() / all());
     }
 
-    /// Of those that got their answer, by nearest rank; 0 if there are none.
+    /// Returns a nearest-rank latency percentile of the successful requests; 0 if there are none.
     public int percentileMillis(int percent) {
         List<Integer> sorted = millis.stream().sorted().toList();
         return sorted.isEmpty() ? 0 : sorted.get(Math.max(0, Math.ceilDiv(sorted.size() * percent, 100) - 1));

@@ -3,7 +3,7 @@ package onsite.incident.drill;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What people can do. The list is the same in every drill, so it gives nothing away.
+/// The kinds of operator action. The list is the same in every drill, so it gives nothing away.
 public enum Verb {
     ROLL_BACK("roll back", Target.SERVICE, "Starts the previous release, one server after the other."),
     DEPLOY("deploy", Target.SERVICE, "Starts the newest release, one server after the other."),
@@ -29,7 +29,7 @@ public enum Verb {
     POINT_MONITOR("point the monitor at", Target.PATH, "Changes which page the monitor checks."),
     RUN("run", Target.SQL, "Runs one SQL statement in the shop's database.");
 
-    /// What has to follow the verb.
+    /// The kind of argument that a verb takes.
     public enum Target {
         NONE,
         SERVICE,
@@ -44,8 +44,8 @@ public enum Verb {
         PATH,
         SQL;
 
-        /// What there is to choose from; empty where people type. Servers and clients aren't here,
-        /// because only a running shop knows them.
+        /// Returns the fixed options; empty for free text. Servers and clients aren't included, because only a running
+        /// shop knows them.
         public List<String> choices() {
             return switch (this) {
                 case SERVICE, SERVICE_OR_SERVER ->

@@ -6,17 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.catalog.text.Wording;
 
-/// How constants are written in files and commands.
+/// Parses and formats enum constants and numbers in drill files and commands.
 final class Words {
     private Words() {}
 
-    /// In lower case, with hyphens.
+    /// Returns the constant's name in kebab case.
     static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// @param what the word should name, such as `setting`
-    /// @throws IllegalArgumentException with the words that exist
+    /// @param what the noun for error messages, such as `setting`
+    /// @throws IllegalArgumentException listing the valid words
     static <E extends Enum<E>> E parse(Class<E> type, String word, String what) {
         List<E> all = List.of(type.getEnumConstants());
         return all.stream()

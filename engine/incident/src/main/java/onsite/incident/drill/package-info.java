@@ -1,13 +1,12 @@
-/// A drill's file, and the vocabulary that all drills share. Nothing here runs anything.
+/// The file format and data model of incident drills. Nothing here runs anything.
 ///
-/// [onsite.incident.drill.Drills] reads `content/incidents`, and reports mistakes with their lines.
-/// Start reading at [onsite.incident.drill.Drill].
+/// [onsite.incident.drill.Drills] loads `content/incidents`, and reports errors with line numbers. Start reading at
+/// [onsite.incident.drill.Drill].
 ///
-/// - What people can do is an [onsite.incident.drill.Action], from the same list in every drill.
-/// - What customers notice is a [onsite.incident.drill.Tally], and an [onsite.incident.drill.Alert]
-///   decides whether that rings the pager.
-/// - What people pin is [onsite.incident.drill.Evidence]. A [onsite.incident.drill.Clue] decides
-///   whether it shows a signal.
+/// - An [onsite.incident.drill.Action] is something the on-call engineer can do, from the same list in every drill.
+/// - A [onsite.incident.drill.Tally] counts customer requests, and an [onsite.incident.drill.Alert] decides when they
+///   trigger a page.
+/// - Candidates pin [onsite.incident.drill.Evidence]. A [onsite.incident.drill.Clue] decides whether it shows a signal.
 /// - [onsite.incident.drill.Releases] applies a drill's edits to the shop's source.
 @NullMarked
 package onsite.incident.drill;

@@ -28,14 +28,14 @@ import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
 
-/// Compiles the shop's releases and the supervisor in the sandbox, and keeps their jars in the
-/// workshop's cache, named after their source. Thread-safe.
+/// Compiles the shop's releases and the supervisor in the sandbox, and caches their jars by a hash of the source.
+/// Thread-safe.
 final class Builds {
     private static final List<String> STAGE =
             List.of("Supervisor", "Servers", "Balancer", "Customers", "Companies", "Certificates", "Administrator");
 
-    /// The compiler sees no libraries, so it gets the signature of the one class that the shop
-    /// extends. Its class file is left out of the jar.
+    /// A stub of the one library class that the shop extends, because the compiler sees no libraries. It's left out of
+    /// the jar.
     private static final String SQLITE = """
             package org.sqlite;
 
@@ -62,18 +62,17 @@ final class Builds {
         return jar("The supervisor", sources);
     }
 
-    /// The jar of a program that uses the JDK and the driver as the shop does.
+    /// Returns the jar of the AOT training program, which uses the JDK and the JDBC driver as the shop does.
     Path training() throws IOException, InterruptedException {
         return jar("The training", new TreeMap<>(Map.of("Training.java", Releases.resource("stage/Training.java"))));
     }
 
-    /// An ahead-of-time cache of those classes, which halves the time that a server needs to start.
-    /// The training is our own code, and no drill has a say in it. So it runs outside of the
-    /// sandbox, whose files can't be this large.
+    /// Returns an ahead-of-time class cache, which halves a server's startup time. The training run is our own code and
+    /// no drill can affect it, so it runs outside the sandbox, whose file size limit is too small.
     ///
     /// @param java the command and options of all JVMs that will use it
-    /// @param classPath with which theirs begins
-    /// @return empty if it can't be made; then everything works, more slowly
+    /// @param classPath a prefix of their class paths
+    /// @return empty if it can't be built; then everything works, more slowly
     synchronized Optional<Path> classCache(List<String> java, String classPath)
             throws IOException, InterruptedException {
         String key = String.join(" ", java) + classPath + Runtime.version() + Files.getLastModifiedTime(driver());
@@ -111,7 +110,7 @@ final class Builds {
         return workshop.cache().toAbsolutePath().resolve("shops");
     }
 
-    /// @param name for messages
+    /// @param name for error messages
     /// @throws ShopException if it doesn't compile
     Path jar(String name, SortedMap<String, String> sources) throws IOException, InterruptedException {
         Path jar = folder().resolve(digest(sources) + ".jar");
@@ -166,7 +165,7 @@ final class Builds {
         }
     }
 
-    /// The jar of the database's driver, which Onsite has on its own class path.
+    /// Returns the SQLite JDBC driver's jar, from Onsite's own class path.
     static Path driver() throws IOException {
         URL type = Builds.class.getResource("/org/sqlite/JDBC.class");
         if (type != null && type.openConnection() instanceof JarURLConnection jar) {

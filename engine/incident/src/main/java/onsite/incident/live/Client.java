@@ -3,11 +3,11 @@ package onsite.incident.live;
 import java.util.List;
 import onsite.incident.drill.Evidence;
 
-/// What came from one address in the last 30 seconds.
+/// The traffic from one client address in the last 30 seconds.
 ///
 /// @param address an IP address, or `monitor`
 /// @param percent of all requests
-/// @param failures answers with a status of 400 or more, apart from declined cards
+/// @param failures responses with a status of 400 or more, except declined cards
 public record Client(String address, int requests, int percent, int failures) {
     public Evidence evidence() {
         return new Evidence(

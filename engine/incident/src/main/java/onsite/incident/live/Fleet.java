@@ -18,7 +18,7 @@ import onsite.incident.drill.Setting;
 import onsite.incident.drill.Switch;
 import onsite.incident.drill.Verb;
 
-/// The servers of a shop: which ones exist, what they run, and which of them get requests.
+/// Manages a shop's servers: which ones exist, which release they run, and which get requests.
 ///
 /// Changes run one at a time, and take seconds. [#servers] never waits for them.
 final class Fleet {
@@ -48,7 +48,7 @@ final class Fleet {
         this.jars = jars;
     }
 
-    /// Starts all servers side by side.
+    /// Starts all servers in parallel.
     void open(Scenario scenario) {
         for (Service service : Service.values()) {
             releases.put(service, scenario.releases().deployed(service));
@@ -114,7 +114,7 @@ final class Fleet {
         return all.toString();
     }
 
-    /// Tells every server its settings and the switches.
+    /// Pushes the settings and feature flags to every server.
     void configure() {
         running.keySet().forEach(name -> supervisor.ask("configure", name, settings(name)));
         supervisor.ask("sale", configuration.isOn(Switch.SALE));
@@ -139,7 +139,7 @@ final class Fleet {
         return server != null && server.state() == state;
     }
 
-    /// Starts it again, or for the first time.
+    /// Starts or restarts a server.
     void replace(String name) throws InterruptedException {
         synchronized (lock(name)) {
             mark(name, Server.State.STARTING);
@@ -174,13 +174,13 @@ final class Fleet {
         }
     }
 
-    /// It stays down until somebody restarts it.
+    /// Kills a server, which stays down until it's restarted.
     void kill(String name) {
         supervisor.ask("kill", name);
         mark(name, Server.State.DOWN);
     }
 
-    /// Starts a server that has ended by itself, after a while, unless somebody else is faster.
+    /// Restarts a crashed server after a backoff, unless somebody else restarts it first.
     void crashed(String name) throws InterruptedException {
         Running down;
         synchronized (lock(name)) {

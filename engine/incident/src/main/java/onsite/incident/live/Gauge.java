@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import onsite.incident.drill.Evidence;
 
-/// A number that a server reports every second.
+/// A metric that a server reports every second.
 ///
 /// @param server such as `orders-1`, or `database`
 /// @param name as in the log files, such as `db.client.connection.used`
-/// @param label for people, with the unit
-/// @param values NaN for a second in which the server said nothing
-/// @param limit the latest one, where there is one
+/// @param label for display, with the unit
+/// @param values NaN for a second without a report
+/// @param limit the latest limit, if the metric has one
 public record Gauge(String server, String name, String label, List<Double> values, Optional<Double> limit) {
     /// @param limit the name of the gauge that bounds it; may be empty
     record Known(String name, String label, String limit) {}

@@ -13,7 +13,7 @@ import onsite.incident.drill.Evidence;
 
 /// The live objects of a server, as `jcmd GC.class_histogram` counts them.
 ///
-/// @param rows the classes that take the most room, and the shop's own with the most objects
+/// @param rows the largest classes by size, and the shop's own with the most instances
 public record HeapHistogram(String server, List<Row> rows) {
     private static final Pattern ROW = Pattern.compile("(?m)^ *\\d+: +(\\d{1,15}) +(\\d{1,15}) +(\\S+)");
     private static final int LARGEST = 8;

@@ -15,7 +15,7 @@ import onsite.incident.drill.Event;
 import onsite.incident.drill.Scenario;
 import onsite.incident.drill.Verb;
 
-/// The list of changes: what colleagues did before the shift, and during it so far.
+/// The change log: colleagues' changes before the shift, and during it so far.
 final class History {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
@@ -28,7 +28,7 @@ final class History {
         this.fleet = fleet;
     }
 
-    /// The newest first.
+    /// Returns the changes up to a second, newest first.
     ///
     /// @param start the time of day at second 0
     List<ListedChange> at(int second, LocalTime start) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A JSON line that a server printed: a log line, a span that has ended, or its gauges.
+/// A JSON line that a server printed: a log message, a finished span, or its gauges.
 record Line(JsonNode json, long epochMillis) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> STRUCTURE = Set.of(
@@ -36,7 +36,7 @@ record Line(JsonNode json, long epochMillis) {
         }
     }
 
-    /// Empty if it's missing.
+    /// Returns a field, or an empty string if it's missing.
     String text(String key) {
         return json.path(key).asText();
     }
@@ -53,12 +53,12 @@ record Line(JsonNode json, long epochMillis) {
         return json.path("ms").asDouble();
     }
 
-    /// 0 if it isn't a request.
+    /// Returns the HTTP status, or 0 if it isn't a request.
     int status() {
         return json.path("http.response.status_code").asInt();
     }
 
-    /// In which it was written; for a span, that's its end.
+    /// Returns the second in which it was written; for a span, its end.
     long epochSecond() {
         return (epochMillis + (long) millis()) / 1_000;
     }

@@ -33,14 +33,14 @@ import onsite.incident.drill.Switch;
 import onsite.incident.drill.Verb;
 import onsite.workshop.sandbox.BuildFolder;
 
-/// A shop that runs, with its customers. [Shops#start] opens one. Thread-safe.
+/// A running shop with simulated customers. [Shops#start] starts one. Thread-safe.
 ///
-/// It ends when it's closed, when Onsite's process ends, or after two hours.
+/// It stops when it's closed, when Onsite's process ends, or after two hours.
 public final class LiveShop implements AutoCloseable {
     private static final Duration CALM_WITHIN = Duration.ofMinutes(1);
     private static final int MINUTES_PER_DAY = 24 * 60;
 
-    /// When a clue was first visible, and how.
+    /// The first second in which a clue was visible, and the evidence that matched.
     public record Sighting(int second, Evidence evidence, Evidence.Fact fact) {}
 
     private final Scenario scenario;
@@ -74,7 +74,7 @@ public final class LiveShop implements AutoCloseable {
         sights = new Sights(supervisor, results, observations, files, fleet, () -> history.at(now(), clock(0)));
     }
 
-    /// A drill that begins at three in the afternoon does so in a time zone of its own.
+    /// Returns the time zone in which the current time equals the drill's start time.
     static ZoneOffset zone(LocalTime clock, Instant now) {
         long minutes = ChronoUnit.MINUTES.between(
                 LocalTime.ofInstant(now, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES), clock);
@@ -82,7 +82,7 @@ public final class LiveShop implements AutoCloseable {
         return ZoneOffset.ofTotalSeconds(60 * (Math.floorMod(minutes + half, MINUTES_PER_DAY) - half));
     }
 
-    /// Returns once all servers run and the first customers come.
+    /// Starts the shop, and returns once all servers are up and traffic has begun.
     void open() {
         supervisor.listen(this::heard);
         supervisor.ask(
@@ -104,7 +104,7 @@ public final class LiveShop implements AutoCloseable {
         supervisor.ask("open");
     }
 
-    /// A cold or starved JVM looks like an incident, so the shift begins only after calm seconds.
+    /// Starts the shift after five healthy seconds, because a cold or starved JVM looks like an incident.
     void begin(List<Signal> signals) throws InterruptedException {
         if (!results.await(Results.CALM_SECONDS, CALM_WITHIN)) {
             throw new ShopException(
@@ -139,7 +139,7 @@ public final class LiveShop implements AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException _) {
-            // the shop has closed
+            // The shop has closed.
         }
     }
 
@@ -178,7 +178,7 @@ public final class LiveShop implements AutoCloseable {
         }
     }
 
-    /// How many seconds of the shift are over. That's 5 when [Shops#start] returns.
+    /// Returns the elapsed seconds of the shift: 5 when [Shops#start] returns.
     public int now() {
         return results.now();
     }
@@ -199,12 +199,12 @@ public final class LiveShop implements AutoCloseable {
         }
     }
 
-    /// What customers saw in every second so far.
+    /// Returns the customers' request results for every second so far.
     public List<Second> seconds() {
         return results.seconds();
     }
 
-    /// Every time that the pager has rung.
+    /// Returns every firing of the alert so far.
     public List<Alert.Page> pages() {
         return scenario.alert().pages(seconds());
     }
@@ -213,13 +213,13 @@ public final class LiveShop implements AutoCloseable {
         return sights;
     }
 
-    /// With a file of JSON lines for each server, such as `orders-1.jsonl`, and `data/shop.db`.
+    /// Returns the folder with each server's log, such as `orders-1.jsonl`, and `data/shop.db`.
     public Path folder() {
         return folder;
     }
 
-    /// The first second in which somebody could have seen a signal. A dump or a table counts only
-    /// from when somebody asked for it.
+    /// Returns the first second in which a signal was visible. A dump or a query result counts only once somebody has
+    /// requested it.
     public Optional<Integer> visibleSince(Signal signal) {
         return signal.when().stream()
                 .flatMap(clue -> sighting(clue).stream())
@@ -231,7 +231,7 @@ public final class LiveShop implements AutoCloseable {
         return Optional.ofNullable(sightings.get(clue));
     }
 
-    /// What a verb can be applied to right now; empty where people type, or name nothing.
+    /// Returns a verb's current targets; empty if it takes free text or no argument.
     public List<String> choices(Verb verb) {
         Stream<String> more = switch (verb.target()) {
             case SERVER, SERVICE_OR_SERVER -> fleet.servers().stream().map(Server::name);
@@ -249,11 +249,11 @@ public final class LiveShop implements AutoCloseable {
         return configuration.isOn(feature);
     }
 
-    /// Returns when it's done, which takes about three seconds for each server that restarts.
-    /// Actions run one at a time.
+    /// Performs an action and blocks until it's done, about three seconds per restarted server. Actions run one at a
+    /// time.
     ///
-    /// @return a sentence about what was done; for SQL that returns rows, these rows
-    /// @throws ShopException if it makes no sense now
+    /// @return a confirmation message, or the rows of a SQL query
+    /// @throws ShopException if the action isn't possible now
     public String act(Action action) throws InterruptedException {
         if (action.changesNothing()) {
             return sights.query(action.target()).text();
@@ -266,7 +266,7 @@ public final class LiveShop implements AutoCloseable {
         }
     }
 
-    /// Changes the world outside, such as how many customers come.
+    /// Changes the shop's environment, such as the request rate.
     public void turn(Dial dial, int value) {
         if (value < 0 || value > dial.most()) {
             throw ShopException.refused("Set %s to a number from 0 to %d.".formatted(dial.word(), dial.most()));
@@ -274,12 +274,12 @@ public final class LiveShop implements AutoCloseable {
         supervisor.ask("turn", dial.word(), value);
     }
 
-    /// Ends a server as a power failure would. It stays down until somebody restarts it.
+    /// Kills a server as a power failure would. It stays down until it's restarted.
     public void kill(String server) {
         fleet.kill(fleet.names(server).getFirst());
     }
 
-    /// What should have happened in the drill's world, and didn't.
+    /// Returns the errors from background tasks, such as scripted events that failed.
     public List<String> mishaps() {
         return List.copyOf(mishaps);
     }
@@ -288,12 +288,12 @@ public final class LiveShop implements AutoCloseable {
         return supervisor.isRunning();
     }
 
-    /// What everything in the sandbox has used so far. Ask before closing.
+    /// Returns the sandbox's total CPU time so far. Call it before closing.
     public Duration cpu() {
         return supervisor.cpu();
     }
 
-    /// Ends every process, and deletes the database. The log files stay.
+    /// Stops every process, and deletes the database. Keeps the log files.
     @Override
     public void close() {
         supervisor.close();
@@ -301,7 +301,7 @@ public final class LiveShop implements AutoCloseable {
         try {
             files.close();
         } catch (IOException _) {
-            // only the last lines are lost
+            // Only the last lines are lost.
         }
         BuildFolder.discard(folder.resolve(Shops.DATA));
     }

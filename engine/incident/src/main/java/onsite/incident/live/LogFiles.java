@@ -29,7 +29,7 @@ final class LogFiles implements AutoCloseable {
         this.folder = folder;
     }
 
-    /// Drops lines once the files are too large, and those of servers that can't exist.
+    /// Appends a line, unless the logs are full or the server's name is invalid.
     ///
     /// @return whether it was kept
     synchronized boolean append(String server, String line) throws IOException {

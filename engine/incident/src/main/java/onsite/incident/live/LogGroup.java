@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import onsite.incident.drill.Evidence;
 
-/// Log lines of one service that say the same, apart from their numbers.
+/// One service's log lines that differ only in their numbers.
 ///
 /// @param level `INFO`, `WARN` or `ERROR`
-/// @param message of the latest one, with its exception's
+/// @param message the latest one's, with its exception message
 /// @param code where it was thrown, such as `Orders.java:38`; may be empty
-/// @param servers how many came from each
+/// @param servers line counts by server
 /// @param traceId of one of these requests; may be empty
 public record LogGroup(
         String service,

@@ -18,9 +18,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import onsite.incident.drill.Tally;
 
-/// Sums up what servers print: logs by message, requests by route and client, gauges, and the
-/// latest traces. Keeps everything by epoch second, because a shift's start is known only later.
-/// Thread-safe.
+/// Aggregates the servers' telemetry: logs by message, requests by route and client, gauges, and the latest traces.
+/// Keyed by epoch second, because a shift's start is known only later. Thread-safe.
 final class Observations {
     private static final int RECENT_SECONDS = 30;
     private static final int GROUPS_MAX = 300;
@@ -29,7 +28,7 @@ final class Observations {
     private static final int RECENT_MAX = 10_000;
     private static final List<String> LEVELS = List.of("INFO", "WARN", "ERROR");
 
-    /// Some epoch seconds.
+    /// A range of epoch seconds.
     ///
     /// @param to exclusive
     record Window(long from, long to) {
@@ -132,7 +131,7 @@ final class Observations {
         }
     }
 
-    /// Errors first, and then the most frequent.
+    /// Returns the log groups by severity, then by frequency.
     synchronized List<LogGroup> logs(Window window) {
         return logs.values().stream()
                 .map(logged -> group(logged, window))
@@ -193,7 +192,8 @@ final class Observations {
                 slowest(latest));
     }
 
-    /// Of those that customers gave up on, the earliest, because more of its spans have ended.
+    /// Returns the slowest request's trace id. Among timeouts, picks the earliest, because more of its spans have
+    /// finished.
     private static String slowest(List<Request> requests) {
         return requests.stream()
                 .max(Comparator.comparingInt(each -> each.status() == 504 ? Integer.MAX_VALUE : each.millis()))
@@ -205,7 +205,7 @@ final class Observations {
         return recent.stream().filter(each -> each.second() >= Math.max(window.from(), window.to() - RECENT_SECONDS));
     }
 
-    /// The busiest first.
+    /// Returns the clients, busiest first.
     synchronized List<Client> clients(Window window) {
         List<Request> outside = recent(window)
                 .filter(each -> !each.route().service().equals("payments"))
@@ -242,7 +242,7 @@ final class Observations {
         return all;
     }
 
-    /// Those that got a span in these seconds.
+    /// Returns the traces with a span in this window.
     synchronized List<Trace> traces(Window window) {
         return traces.entrySet().stream()
                 .filter(each -> each.getValue().getLast().epochSecond() >= window.from())

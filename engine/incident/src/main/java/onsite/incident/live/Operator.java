@@ -13,7 +13,7 @@ import onsite.incident.drill.Setting;
 import onsite.incident.drill.Switch;
 import onsite.incident.drill.Verb;
 
-/// Carries out actions, and says what it did.
+/// Executes operator actions, and returns a confirmation message for each.
 final class Operator {
     private static final String OLDEST = "(SELECT min(id) FROM outbox WHERE state = 'waiting')";
 

@@ -11,7 +11,7 @@ import onsite.incident.drill.Journey;
 import onsite.incident.drill.Second;
 import onsite.incident.drill.Tally;
 
-/// What customers saw, second by second, and when the shift began. Thread-safe.
+/// The customers' request results, second by second, and the start time of the shift. Thread-safe.
 final class Results {
     static final int CALM_SECONDS = 5;
 
@@ -19,9 +19,9 @@ final class Results {
     private long first;
     private boolean calm;
 
-    /// Until the shift has begun, any customer who suffers makes it start over.
+    /// Adds one second. Until the shift has begun, any failed or slow request restarts the warm-up.
     ///
-    /// @param report of the supervisor: an epoch second, and how each request ended in it
+    /// @param report from the supervisor: an epoch second, and the result of each request that ended in it
     synchronized void add(JsonNode report) {
         var tallies = new EnumMap<Journey, Tally>(Journey.class);
         for (Journey journey : Journey.values()) {
@@ -51,7 +51,9 @@ final class Results {
         notifyAll();
     }
 
-    /// @return false if it hasn't come in time
+    /// Waits for a second of the shift.
+    ///
+    /// @return false on timeout
     synchronized boolean await(int second, Duration patience) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         while (now() < second && end - System.nanoTime() > 0) {
@@ -60,7 +62,7 @@ final class Results {
         return now() >= second;
     }
 
-    /// How many seconds of the shift are over.
+    /// Returns the elapsed seconds of the shift.
     synchronized int now() {
         return calm ? seconds.size() : 0;
     }

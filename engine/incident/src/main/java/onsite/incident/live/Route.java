@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import onsite.incident.drill.Evidence;
 
-/// The requests of one kind, such as `POST /orders`. Those of customers are counted at the load
-/// balancer, so they include requests that no server answered.
+/// Request metrics for one route, such as `POST /orders`. Customer requests are counted at the load balancer, so they
+/// include those that no server answered.
 ///
 /// @param requests in each second
 /// @param failures in each second: a status of 500 or more, or 401
 /// @param millis the median of each second; 0 without requests
-/// @param servers what each one got in the last 30 seconds
+/// @param servers each server's share of the last 30 seconds
 /// @param slowestTraceId of the last 30 seconds; may be empty
 public record Route(
         String service,

@@ -8,7 +8,7 @@ import onsite.incident.drill.Evidence;
 import onsite.incident.drill.Service;
 import onsite.incident.drill.Setting;
 
-/// A process of the shop.
+/// The status of one server process of the shop.
 ///
 /// @param name such as `orders-2`
 public record Server(String name, Service service, int release, State state, Map<Setting, Integer> settings) {
@@ -18,10 +18,10 @@ public record Server(String name, Service service, int release, State state, Map
 
     public enum State {
         SERVING,
-        /// It runs, but gets no requests.
+        /// Running, but removed from the load balancer.
         TAKEN_OUT,
         STARTING,
-        /// It crashed, and starts again in ten seconds; or it was killed.
+        /// Crashed, and restarts in ten seconds; or killed.
         DOWN
     }
 

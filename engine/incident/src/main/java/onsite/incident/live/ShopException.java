@@ -5,11 +5,11 @@ public final class ShopException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public enum Reason {
-        /// The action or the SQL makes no sense now, and nothing has changed.
+        /// The action or the SQL isn't valid now, and nothing has changed.
         REFUSED,
         /// The computer is too slow or too busy.
         BUSY,
-        /// The drill has a mistake, or the shop has ended.
+        /// The drill is faulty, or the shop has stopped.
         BROKEN
     }
 

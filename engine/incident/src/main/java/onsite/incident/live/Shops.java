@@ -34,21 +34,20 @@ import onsite.workshop.run.Launch;
 import onsite.workshop.run.StandardRunner;
 import onsite.workshop.sandbox.Confinement;
 
-/// Starts shops, each in a sandbox with a network of its own. Keep one of these for a workshop.
-/// Thread-safe.
+/// Starts shops, each in a sandbox with its own network. Keep one instance per program runner. Thread-safe.
 public final class Shops {
-    /// The only folder that a shop can write to, below its own.
+    /// The only subfolder that a shop can write to.
     static final String DATA = "data";
 
     private static final long MEMORY_BYTES = 3L << 30;
     private static final int THREADS = 1_500;
 
-    /// The memory is the program's overhead instead. Without control groups, the workshop would
-    /// otherwise read `/proc` 50 times a second, which takes more time than the shop itself.
+    /// No memory limit here; it's declared as the program's overhead instead. Without cgroups, the program runner would
+    /// otherwise poll `/proc` 50 times a second, which costs more than the shop itself.
     private static final Allowance ALLOWANCE = new Allowance(Duration.ofHours(1), Duration.ofHours(2), 0, 1 << 20, 0);
 
-    /// How the supervisor and the servers start. Replaying the training's profiles would make each
-    /// of them compile code that it may never run.
+    /// The JVM command for the supervisor and the servers. AOT profile replay is off, because it would make each of
+    /// them compile code that it may never run.
     private static final List<String> JAVA = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:+UseSerialGC",
@@ -69,27 +68,27 @@ public final class Shops {
     private final Builds builds;
     private final Clock clock;
 
-    /// Servers are small, but start with a burst. So they take turns.
+    /// Shops start one at a time, because their servers have a CPU spike at startup.
     private final Semaphore opening = new Semaphore(1, true);
 
     private List<Confinement.Mount> jdk = List.of();
 
-    /// @param clock the real one, because servers read it, too
+    /// @param clock must be the system clock, because the servers read it, too
     public Shops(Workshop workshop, Clock clock) {
         this.workshop = workshop;
         this.builds = new Builds(workshop);
         this.clock = clock;
     }
 
-    /// Returns when the shop has been calm for five seconds.
+    /// Starts a drill's shop, and returns once it has been healthy for five seconds.
     ///
     /// @param folder an empty or new one, for the log files and the database
-    /// @throws ShopException if the computer is too busy, or the drill is broken
+    /// @throws ShopException if the host is too busy, or the drill is broken
     public LiveShop start(Drill drill, Path folder) throws InterruptedException {
         return start(drill.scenario(), drill.signals(), folder);
     }
 
-    /// The same without an incident, such as for measuring what the shop can take.
+    /// Starts a shop without a drill, such as for a load test.
     public LiveShop start(Scenario scenario, Path folder) throws InterruptedException {
         return start(scenario, List.of(), folder);
     }
@@ -132,7 +131,7 @@ public final class Shops {
         }
     }
 
-    /// Of every release that can run, by a name such as `orders 42`.
+    /// Compiles every release, and returns the jars by names such as `orders 42`.
     private Map<String, Path> jars(Releases releases) throws IOException, InterruptedException {
         var jars = new HashMap<String, Path>();
         for (Service service : Service.values()) {
@@ -182,7 +181,8 @@ public final class Shops {
         }
     }
 
-    /// What a JVM has to see. The workshop tells that only about a program that it has built.
+    /// Returns the mounts that a JVM needs. The program runner exposes them only for a program it has built, so this
+    /// builds an empty one.
     private synchronized List<Confinement.Mount> jdk() throws IOException, InterruptedException {
         if (jdk.isEmpty()) {
             try (Workplace place = workshop.enter(Progress.NONE)) {

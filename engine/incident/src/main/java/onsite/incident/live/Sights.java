@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.incident.drill.Evidence;
 
-/// Everything that people can see of a running shop. Most of it has an `evidence()`, and
-/// [#evidence] finds that again by its key. Thread-safe.
+/// The observability API of a running shop: logs, metrics, traces, dumps and queries. Most results have an
+/// `evidence()`, which [#evidence] finds again by its key. Thread-safe.
 ///
-/// Methods that ask the shop itself throw a [ShopException] if it refuses. The others keep working
-/// after it has closed.
+/// Methods that query the shop itself throw a [ShopException] if it refuses. The others keep working after it has
+/// closed.
 public final class Sights {
     private static final int LOOKS_MAX = 200;
     private static final int SPANS_MAX = 200;
@@ -47,12 +47,12 @@ public final class Sights {
         this.changes = changes;
     }
 
-    /// Errors first, and then the most frequent.
+    /// Returns the log groups by severity, then by frequency.
     public List<LogGroup> logs() {
         return observations.logs(results.window());
     }
 
-    /// The latest JSON lines of all servers that contain this text in any case, the oldest first.
+    /// Searches all servers' logs, ignoring case, and returns the latest matching JSON lines, oldest first.
     public List<String> search(String text, int most) {
         Pattern pattern = Pattern.compile(text, Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
         return files.find(pattern.asPredicate(), most);
@@ -62,7 +62,7 @@ public final class Sights {
         return observations.routes(results.window());
     }
 
-    /// The busiest first.
+    /// Returns the clients, busiest first.
     public List<Client> clients() {
         return observations.clients(results.window());
     }
@@ -76,7 +76,7 @@ public final class Sights {
         return lines.stream().anyMatch(Line::isSpan) ? Optional.of(Trace.of(id, lines)) : Optional.empty();
     }
 
-    /// Of every server, and of the database.
+    /// Returns the gauges of every server and of the database.
     public List<Gauge> gauges() {
         return observations.gauges(results.window());
     }
@@ -85,7 +85,7 @@ public final class Sights {
         return fleet.servers();
     }
 
-    /// The newest first, without what the candidate did.
+    /// Returns the change log, newest first, without the candidate's own actions.
     public List<ListedChange> changes() {
         return changes.get();
     }
@@ -98,7 +98,7 @@ public final class Sights {
         return dump;
     }
 
-    /// Compares it with the last one of this server.
+    /// Takes a heap histogram, with deltas since this server's previous one.
     public HeapHistogram heap(String server) {
         String name = fleet.names(server).getFirst();
         String text = supervisor.ask("diagnose", name, "gcClassHistogram").asText();
@@ -107,13 +107,13 @@ public final class Sights {
         return histogram;
     }
 
-    /// Runs a statement that can only read. To write, use the action `run`.
+    /// Runs a read-only statement. To write, use the action `run`.
     public Table query(String sql) {
         boolean isPlan = sql.strip().toLowerCase(Locale.ROOT).startsWith("explain query plan");
         return table(isPlan ? Evidence.Kind.PLAN : Evidence.Kind.SQL, sql, supervisor.ask("query", sql));
     }
 
-    /// How the database would run a statement now, one step in each row. It may have `?` in it.
+    /// Returns a statement's query plan, one step per row. The statement may contain `?` placeholders.
     public Table plan(String sql) {
         return table(Evidence.Kind.PLAN, sql, supervisor.ask("plan", sql));
     }
@@ -123,7 +123,7 @@ public final class Sights {
         return table(Evidence.Kind.QUEUE, "", supervisor.ask("query", QUEUE));
     }
 
-    /// What runs in the database apart from the servers' queries.
+    /// Returns the database's background jobs.
     public Table jobs() {
         return table(Evidence.Kind.JOBS, "", supervisor.ask("jobs"));
     }
@@ -145,7 +145,7 @@ public final class Sights {
         return List.copyOf(looks.values());
     }
 
-    /// What has this [Evidence#key]. A dump or a table is the last one that somebody looked at.
+    /// Finds evidence by its [Evidence#key]. For a dump or a query, returns the most recent result.
     public Optional<Evidence> evidence(String key) {
         String trace = Evidence.Kind.TRACE.word() + "::";
         if (key.startsWith(trace)) {
@@ -158,8 +158,8 @@ public final class Sights {
                 .findFirst();
     }
 
-    /// What there is to see without asking the shop: of traces the latest, and of dumps and tables
-    /// those that somebody has looked at.
+    /// Returns the evidence that's available without querying the shop: only recent traces, and only dumps and query
+    /// results that somebody has requested.
     public List<Evidence> visible(Evidence.Kind kind) {
         long now = results.window().to();
         return switch (kind) {

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.workshop.run.RunningProgram;
 
-/// Our end of the conversation with the supervisor in the sandbox. A command is a line of
-/// URL-encoded words after a number; everything that comes back is a JSON line. Thread-safe.
+/// The client for the supervisor process in the sandbox. A command is a line with an id and URL-encoded arguments; all
+/// output is JSON lines. Thread-safe.
 final class Supervisor implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 60;
     private static final int LINE_BYTES_MAX = 2 << 20;
@@ -31,7 +31,7 @@ final class Supervisor implements AutoCloseable {
     private final AtomicLong commands = new AtomicLong();
     private volatile boolean ended;
 
-    /// Gets every line that isn't a reply, on one thread.
+    /// Receives every line that isn't a reply, on one thread.
     interface Listener {
         void heard(Line line, String text) throws IOException;
     }
@@ -46,7 +46,7 @@ final class Supervisor implements AutoCloseable {
             try (InputStream in = program.output()) {
                 read(in, listener);
             } catch (IOException _) {
-                // it was ended while we read
+                // The process was stopped during the read.
             } finally {
                 close();
             }
@@ -80,9 +80,9 @@ final class Supervisor implements AutoCloseable {
         }
     }
 
-    /// Waits until the command is done.
+    /// Sends a command and waits for its result.
     ///
-    /// @throws ShopException if the supervisor refuses it, doesn't answer, or has ended
+    /// @throws ShopException if the supervisor refuses it, doesn't answer, or has exited
     JsonNode ask(Object... words) {
         long id = commands.incrementAndGet();
         var reply = new CompletableFuture<JsonNode>();

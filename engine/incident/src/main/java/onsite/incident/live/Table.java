@@ -9,7 +9,7 @@ import onsite.incident.drill.Evidence;
 /// Rows from the database: the result of a query, a plan, the queue, or the jobs.
 ///
 /// @param kind `SQL`, `PLAN`, `QUEUE` or `JOBS`
-/// @param sql that it's about; empty for the queue and the jobs
+/// @param sql the statement; empty for the queue and the jobs
 /// @param rows at most 50
 public record Table(Evidence.Kind kind, String sql, List<String> columns, List<List<String>> rows) {
     public Table {
@@ -17,7 +17,7 @@ public record Table(Evidence.Kind kind, String sql, List<String> columns, List<L
         rows = rows.stream().map(List::copyOf).toList();
     }
 
-    /// With aligned columns, for a terminal.
+    /// Formats it with aligned columns, for a terminal.
     public String text() {
         List<List<String>> all =
                 Stream.concat(Stream.of(columns), rows.stream()).toList();

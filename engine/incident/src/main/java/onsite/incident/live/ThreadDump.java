@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.incident.drill.Evidence;
 
-/// What the threads of a server are doing.
+/// A server's parsed thread dump.
 ///
-/// @param groups of threads that are in the shop's code at the same place, the largest first
-/// @param deadlock what the JVM says about one; empty if it found none
-/// @param text all of it, as `jcmd Thread.print` prints it
+/// @param groups threads with the same stack in the shop's code, largest group first
+/// @param deadlock the JVM's deadlock report; empty if it found none
+/// @param text the raw dump, as `jcmd Thread.print` prints it
 public record ThreadDump(String server, List<Group> groups, String deadlock, String text) {
     private static final Pattern STATE = Pattern.compile("Thread\\.State: (\\w+)");
     private static final String DEADLOCK = "Found one Java-level deadlock";
@@ -23,8 +23,7 @@ public record ThreadDump(String server, List<Group> groups, String deadlock, Str
     }
 
     /// @param state such as `WAITING`
-    /// @param frames the innermost one, and then those of the shop; none for threads that wait for
-    ///   a request
+    /// @param frames the innermost frame, then the shop's own; none for idle threads
     public record Group(int threads, String state, List<String> frames) {
         public Group {
             frames = List.copyOf(frames);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import onsite.incident.drill.Evidence;
 
-/// One request, as a waterfall.
+/// The distributed trace of one request.
 ///
 /// @param spans each before its children; never empty
 public record Trace(String id, List<Span> spans) {
@@ -21,9 +21,9 @@ public record Trace(String id, List<Span> spans) {
 
     /// @param name such as `call payments`; for a query, its SQL
     /// @param depth 0 for the request itself
-    /// @param startMillis after the start of the trace
-    /// @param error such as `SocketTimeoutException` or `500`; empty if it worked
-    /// @param attributes everything else that it says, such as `http.response.status_code`
+    /// @param startMillis relative to the start of the trace
+    /// @param error such as `SocketTimeoutException` or `500`; empty on success
+    /// @param attributes all other fields, such as `http.response.status_code`
     public record Span(
             String name,
             String server,
@@ -38,7 +38,7 @@ public record Trace(String id, List<Span> spans) {
         }
     }
 
-    /// Until the last span has ended.
+    /// Returns the time until the last span ended.
     public double millis() {
         return spans.stream()
                 .mapToDouble(span -> span.startMillis() + span.millis())
@@ -60,9 +60,9 @@ public record Trace(String id, List<Span> spans) {
         return new Evidence(Evidence.Kind.TRACE, "", id, title, List.copyOf(facts.values()));
     }
 
-    /// Spans whose parent hasn't ended, and so isn't there, hang below the first one.
+    /// Builds the span tree. Spans whose parent hasn't finished, and so is missing, go under the first span.
     ///
-    /// @param lines of this trace, at least one of them a span
+    /// @param lines this trace's lines, at least one of them a span
     static Trace of(String id, List<Line> lines) {
         List<Line> left = new ArrayList<>(lines.stream()
                 .filter(Line::isSpan)

@@ -30,26 +30,26 @@ import onsite.incident.live.ShopException;
 import onsite.incident.live.Shops;
 import onsite.workshop.sandbox.BuildFolder;
 
-/// Holds each drill with every action that its author lists, and checks that the pager rings and
-/// that every clue shows.
+/// Content check: runs each drill with every action that its author lists, and verifies that the alert fires and that
+/// every clue appears.
 ///
-/// Runs mostly wait, so many shops run side by side, and actions share a run. What seems untrue
-/// there is tried again in a shop of its own, and only that counts. If the computer was overloaded
-/// then, the question stays undecided, which is no mistake.
+/// Runs mostly wait, so many shops run in parallel, and actions share a run. A claim that fails there is retried in its
+/// own shop, and only that result counts. If the host was overloaded then, the claim stays undecided, which isn't an
+/// error.
 public final class Proof {
     private static final int SHOPS_PER_CORE = 8;
     private static final long SHOP_BYTES = 700L << 20;
     private static final int SHOPS_WHEN_OVERLOADED = 8;
     private static final int OVERLOAD_PER_CORE = 4;
 
-    /// Those that leave the incident as it is come first. Of these, harm comes first, because a
-    /// server that another action has added would cushion it.
+    /// The order in which to try actions. Those that leave the incident in place come first, harmful ones before the
+    /// rest, because a server added by another action would cushion the harm.
     private static final List<Effect> ORDER =
             List.of(Effect.HURTS, Effect.NOTHING, Effect.RETURNS, Effect.HELPS, Effect.FIXES);
 
-    /// @param diagnostics what the file says and isn't true
-    /// @param undecided what couldn't be checked, because the computer was too busy
-    /// @param text everything that was seen, for people
+    /// @param diagnostics the file's claims that proved false
+    /// @param undecided the claims that couldn't be checked, because the host was too busy
+    /// @param text a readable report of all findings
     public record Report(Drill drill, List<Diagnostic> diagnostics, List<String> undecided, String text) {
         public Report {
             diagnostics = List.copyOf(diagnostics);
@@ -57,7 +57,7 @@ public final class Proof {
         }
     }
 
-    /// @param isSure false if it's untrue, and a busy computer can explain that
+    /// @param isSure false if the claim failed, but an overloaded host could explain that
     private record Result(Rehearsal.Finding finding, boolean isSure) {}
 
     private final Shops shops;
@@ -71,8 +71,8 @@ public final class Proof {
         this(shops, scratch, _ -> {});
     }
 
-    /// @param progress gets a line for each finding when its run has ended, on any thread. What
-    ///   seems untrue may still be tried again
+    /// @param progress gets a line for each finding when its run has ended, on any thread. A failed claim may still be
+    ///     retried
     public Proof(Shops shops, Path scratch, Consumer<String> progress) {
         this.progress = progress;
         this.shops = shops;
@@ -90,7 +90,7 @@ public final class Proof {
         return system.getSystemLoadAverage() > OVERLOAD_PER_CORE * system.getAvailableProcessors();
     }
 
-    /// Shops that starve each other prove nothing, so an overloaded computer gets only a few.
+    /// Waits for a free slot. An overloaded host gets only a few, because shops that starve each other prove nothing.
     private void awaitPlace() throws InterruptedException {
         while (isOverloaded() && placesMax - places.availablePermits() >= SHOPS_WHEN_OVERLOADED) {
             Thread.sleep(Duration.ofSeconds(1));
@@ -99,10 +99,9 @@ public final class Proof {
         Thread.sleep(Duration.ofSeconds(1)); // about as long as a shop needs to start
     }
 
-    /// Takes several minutes, and hardly longer for many drills than for one.
+    /// Checks the drills. Takes several minutes, and hardly longer for many drills than for one.
     ///
-    /// @param depth for `SOLUTIONS`, a drill gets one shop: the pager has to ring, and the first
-    ///   repair has to work
+    /// @param depth for `SOLUTIONS`, a drill gets one shop: the alert has to fire, and the first fix has to work
     public List<Report> of(List<Drill> drills, CheckDepth depth) throws InterruptedException {
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().daemon().name("proof-", 1).factory());
@@ -141,7 +140,8 @@ public final class Proof {
         return Collections.max(drill.remedies(), Comparator.comparingInt(each -> ORDER.indexOf(each.effect())));
     }
 
-    /// A run ends with an action that fixes the incident, or that changes it and can't be undone.
+    /// Groups a drill's actions into runs. A run ends with an action that fixes the incident, or changes it
+    /// irreversibly.
     static List<List<Remedy>> runs(Drill drill) {
         var runs = new ArrayList<List<Remedy>>();
         var run = new ArrayList<Remedy>();
@@ -152,7 +152,7 @@ public final class Proof {
             boolean leavesIncident = remedy.effect() == Effect.NOTHING
                     || remedy.action().verb() == Verb.RESTART
                     || Rehearsal.inverse(drill, remedy.action()).isPresent();
-            // With a fault that comes and goes, each action takes minutes.
+            // With an intermittent fault, each action takes minutes.
             if (remedy.effect() == Effect.FIXES || !leavesIncident || (drill.periodSeconds() > 0 && run.size() == 2)) {
                 runs.add(List.copyOf(run));
                 run.clear();
@@ -215,7 +215,7 @@ public final class Proof {
         return results;
     }
 
-    /// The first result is about the pager, or about why the shop didn't run.
+    /// Performs one run. The first result is about the alert, or about why the shop didn't run.
     private List<Result> rehearse(Drill drill, List<Remedy> remedies, boolean looks)
             throws InterruptedException, IOException {
         Path folder = Files.createTempDirectory(

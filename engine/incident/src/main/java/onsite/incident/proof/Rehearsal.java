@@ -24,17 +24,17 @@ import onsite.incident.live.Server;
 import onsite.incident.live.ShopException;
 import onsite.incident.live.Sights;
 
-/// One shop, in which some of a drill's actions are tried one after the other. Each one is undone
-/// where that's possible, and the next one begins only when the incident is back.
+/// Tries some of a drill's actions in sequence, in one shop. Each is undone where possible, and the next begins only
+/// when the incident is back.
 final class Rehearsal {
     private static final int PAGE_SECONDS_MAX = 120;
     private static final int LOOK_SECONDS_MAX = 40;
     private static final int LOOK_EVERY = 5;
 
-    /// A sentence of the file, and what came of it.
+    /// A claim in the drill's file, and whether the run confirmed it.
     ///
     /// @param subject such as `pager`, or an action with its effect
-    /// @param remedy that it's about, if any
+    /// @param remedy the action that it's about, if any
     record Finding(int line, String subject, boolean isTrue, String what, Optional<Remedy> remedy) {}
 
     private final Drill drill;
@@ -48,9 +48,9 @@ final class Rehearsal {
         this.alert = drill.scenario().alert();
     }
 
-    /// Stops at the first thing that isn't true, so it may say nothing about some actions.
+    /// Checks the claims up to the first that fails, so some actions may get no finding.
     ///
-    /// @param looks whether it checks the signals, too
+    /// @param looks whether to check the signals, too
     List<Finding> hold(List<Remedy> remedies, boolean looks) throws InterruptedException {
         if (!awaitPage()) {
             return findings;
@@ -134,7 +134,7 @@ final class Rehearsal {
         return line.length() > 160 ? line.substring(0, 160) + "…" : line;
     }
 
-    /// Looks at what shows only to those who ask for it.
+    /// Requests on-demand evidence for a clue, such as a thread dump or a query.
     private void ask(Clue clue) {
         Sights sights = shop.sights();
         Stream<String> servers = sights.servers().stream().map(Server::name).filter(name -> name.contains(clue.of()));
@@ -149,11 +149,11 @@ final class Rehearsal {
                 default -> {}
             }
         } catch (ShopException _) {
-            // A server may be down right now. If it stays so, the clue never shows.
+            // A server may be down right now. If it stays down, the clue never appears.
         }
     }
 
-    /// Waits until the alert holds for seconds that no earlier action has touched.
+    /// Waits until the alert condition holds for a period unaffected by earlier actions.
     private boolean awaitIncident(int since) throws InterruptedException {
         shop.awaitSecond(since + (drill.periodSeconds() == 0 ? Trial.LAG : drill.periodSeconds() / 2));
         int end = shop.now() + PAGE_SECONDS_MAX;
@@ -206,7 +206,7 @@ final class Rehearsal {
         return inverse.isPresent();
     }
 
-    /// What brings the shop back to how it was when the pager rang.
+    /// Returns the action that undoes this one, restoring the state when the alert fired.
     static Optional<Action> inverse(Drill drill, Action action) {
         String target = action.target();
         Releases releases = drill.scenario().releases();

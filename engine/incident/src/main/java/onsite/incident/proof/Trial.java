@@ -12,14 +12,14 @@ import onsite.incident.drill.Journey;
 import onsite.incident.drill.Second;
 import onsite.incident.drill.Tally;
 
-/// Judges one action by what customers saw before and after it. A pure function of the seconds so
-/// far: it has no opinion until they are enough.
+/// Checks an action's claimed effect against the request results before and after it. A pure function of the seconds so
+/// far, with no verdict until there's enough data.
 ///
-/// @param period of a fault that comes and goes; 0 for a steady one
+/// @param period the period of an intermittent fault; 0 for a steady one
 /// @param began the second in which the action began
-/// @param done the second in which it was done
+/// @param done the second in which it finished
 record Trial(Alert alert, int period, int began, int done) {
-    /// Customers give up after this long, so results lag behind by as much.
+    /// The client timeout in seconds, by which results lag.
     static final int LAG = 5;
 
     private static final int WINDOW = 10;
@@ -29,10 +29,10 @@ record Trial(Alert alert, int period, int began, int done) {
     private static final int FINE_PERCENT = 2;
     private static final int WORSE_POINTS = 20;
 
-    /// @param what happened, with its numbers
+    /// @param what the observed result, with numbers
     record Verdict(boolean isTrue, String what) {}
 
-    /// How many seconds it takes to measure a share.
+    /// Returns the seconds needed to measure an error rate.
     static int window(int period) {
         return Math.max(WINDOW, period);
     }
@@ -59,7 +59,7 @@ record Trial(Alert alert, int period, int began, int done) {
                 .formatted(journey.plural(), before(shift, journey), share(shift, journey, from, length));
     }
 
-    /// Whether the alert's rule holds for a window that lies within these seconds.
+    /// Whether the alert would fire for a window within these seconds.
     private boolean rings(List<Second> shift, int from, int to) {
         return IntStream.rangeClosed(from + alert.seconds(), to).anyMatch(end -> alert.holds(shift, end));
     }
@@ -150,7 +150,7 @@ record Trial(Alert alert, int period, int began, int done) {
                 new Verdict(stays && worse.isEmpty(), shares(shift, worse.orElse(alert.of()), from, length)));
     }
 
-    /// The first journey of customers that got clearly worse for a while, at its worst.
+    /// Describes the first customer journey that got clearly worse for a while, at its worst point.
     private Optional<String> harm(List<Second> shift) {
         int length = period == 0 ? LAG : period;
         for (Journey journey : Journey.OF_CUSTOMERS) {

@@ -1,8 +1,7 @@
-/// Holds drills without a candidate, and compares what happens with what their authors wrote.
+/// Content checks for drills: runs them without a candidate, and compares the results with their authors' claims.
 ///
-/// [onsite.incident.proof.Proof] decides which runs it takes, [onsite.incident.proof.Rehearsal] is
-/// one of them, and [onsite.incident.proof.Trial] tells from the customers' results what an action
-/// did.
+/// [onsite.incident.proof.Proof] plans the runs, [onsite.incident.proof.Rehearsal] performs one, and
+/// [onsite.incident.proof.Trial] infers an action's effect from the customers' request results.
 @NullMarked
 package onsite.incident.proof;
 

@@ -11,13 +11,13 @@ import onsite.incident.drill.Effect;
 import onsite.incident.drill.Remedy;
 import onsite.incident.drill.Signal;
 
-/// A drill without a shop: the candidate asks and acts, and an interviewer answers from the drill's
-/// file. Everything that the interviewer says follows from the entries.
+/// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
+/// from the drill's file. The interviewer's lines are derived from the stored entries.
 public final class Conversation {
 
     private static final int FOLLOW_UPS = 2;
 
-    /// @param choices what the candidate may have meant, in words that they can send
+    /// @param choices suggested questions that the candidate can send, if theirs was ambiguous
     public record Line(boolean candidate, String text, List<String> choices) {
 
         public Line {
@@ -25,7 +25,7 @@ public final class Conversation {
         }
     }
 
-    /// @param yours empty if they didn't answer
+    /// @param yours the candidate's answer; empty if there was none
     public record Answer(Drill.FollowUp question, String yours) {}
 
     private final Drill drill;
@@ -188,7 +188,7 @@ public final class Conversation {
         return Diagnosis.of(drill, cause);
     }
 
-    /// The signals that point to the cause, either those that they asked for or the others.
+    /// Returns the signals that point to the root cause: those that the candidate asked for, or the rest.
     public List<Signal> decisive(boolean asked) {
         return drill.signals().stream()
                 .filter(signal -> signal.decides() && heard.contains(signal) == asked)
@@ -226,7 +226,7 @@ public final class Conversation {
                 askedBeforeFix || decisive(true).isEmpty() ? 0 : Move.tries(outcomes));
     }
 
-    /// What a strong yes takes beyond points, and the candidate lacked.
+    /// Returns the unmet conditions for a strong yes, other than points.
     public List<String> lacks() {
         List<String> lacks = new ArrayList<>();
         if (standing().level() != Standing.Level.EASY) {

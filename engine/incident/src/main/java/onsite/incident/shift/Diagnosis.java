@@ -6,19 +6,19 @@ import java.util.stream.Stream;
 import onsite.incident.drill.Cause;
 import onsite.incident.drill.Drill;
 
-/// The cause as a candidate named it, part by part.
+/// The candidate's root cause analysis, graded in three parts.
 public record Diagnosis(Part where, Part what, Part since) {
 
-    /// @param chosen the label of what they chose; empty if they didn't know
+    /// @param chosen the label of the candidate's choice; empty if they didn't know
     /// @param answer the label of the best choice
     public record Part(String chosen, boolean right, String answer) {}
 
-    /// One of the three lists.
+    /// One of the three multiple-choice questions.
     ///
-    /// @param field of [Entry.Type#CAUSE]
+    /// @param field the name of its field in [Entry.Type#CAUSE]
     public record Question(String field, String label, List<Cause.Choice> choices) {}
 
-    /// Where, what, and since when.
+    /// Returns the questions: where the fault was, what it was, and what triggered it.
     public static List<Question> questions(Drill drill) {
         return List.of(
                 new Question(

@@ -7,61 +7,62 @@ import java.util.stream.Stream;
 import onsite.exercise.Identified;
 import onsite.incident.drill.Action;
 
-/// One thing that happened in a drill, as it's stored.
+/// One stored event of a drill attempt.
 ///
-/// @param second of the shift, or of the conversation
+/// @param second since the start of the shift or the conversation
 public record Entry(Type type, int second, Map<String, String> fields) {
 
-    /// With the names of their fields.
+    /// The event types. Each one's comment lists its fields.
     public enum Type implements Identified {
-        /// `exercise`; for a conversation also `talk` and `round`.
+        /// The attempt starts. Fields: `exercise`; for a conversation also `talk` and `round`.
         BEGIN,
-        /// The shop runs: `clock` is the time of day at second 0.
+        /// The shop is up. Field: `clock`, the time of day at second 0.
         READY,
-        /// What customers saw since the last such entry: `text`, as [Impact#text] writes it.
+        /// Request results since the last such entry. Field: `text`, as [Impact#text] writes it.
         SECONDS,
-        /// `text`.
+        /// The alert fired. Field: `text`.
         PAGE,
         ACKNOWLEDGE,
-        /// An action begins: `text` has its words.
+        /// An action begins. Field: `text`, its command.
         ACTION,
-        /// The last action is done: `text`.
+        /// The last action finished. Field: `text`.
         DONE,
-        /// The last action changed nothing: `text` says why.
+        /// The last action was rejected. Field: `text`, the reason.
         REFUSED,
-        /// `key`, `text`, the ids of the `signals` that it shows, and when they were clearly
-        /// `visible`; for a log message also the second of its `first` line.
+        /// The candidate pinned evidence. Fields: `key`, `text`, the ids of the `signals` that it shows, and when they
+        /// were clearly `visible`; for a log message also the second of its `first` line.
         PIN,
-        /// `key`.
+        /// The candidate removed a pin. Field: `key`.
         UNPIN,
-        /// An update for customers: `text`, which journeys it's `about`, minutes until the `next`.
+        /// A status update for customers. Fields: `text`, the journeys it's `about`, and minutes until the `next`.
         TELL,
-        /// `text`.
+        /// The candidate's note. Field: `text`.
         NOTE,
-        /// The candidate says that it's over.
+        /// The candidate declares the incident resolved.
         OVER,
-        /// It wasn't: `text`.
+        /// The incident turned out not to be resolved. Field: `text`.
         NOT_OVER,
-        /// `why`, an [Ending]; `text` if the shop broke.
+        /// The attempt ends. Fields: `why`, an [Ending]; `text` if the shop broke.
         END,
-        /// `where`, `what` and `since`.
+        /// The candidate's diagnosis. Fields: `where`, `what` and `since`.
         CAUSE,
-        /// `cause`, `response` and `changes`.
+        /// The postmortem. Fields: `cause`, `response` and `changes`.
         POSTMORTEM,
-        /// In a conversation: `text`, the `signal` that it asks for, and what it `maybe` means.
+        /// A chat message in a conversation. Fields: `text`, the `signal` that it asks for, or `maybe` with possible
+        /// matches.
         SAY,
-        /// `guess`.
+        /// A self-assessment. Field: `guess`.
         GUESS,
-        /// In a capacity exercise: what a run measured.
+        /// The measurements of a load test, in a capacity exercise.
         RUN
     }
 
     /// Why a shift ended.
     public enum Ending implements Identified {
-        /// Customers were fine during the last minute.
+        /// The fix held: customers were fine during the final minute.
         HELD,
         STOPPED,
-        /// Nobody looked at it anymore.
+        /// The candidate abandoned it.
         LEFT,
         /// Onsite stopped.
         INTERRUPTED,
@@ -73,7 +74,7 @@ public record Entry(Type type, int second, Map<String, String> fields) {
         fields = Map.copyOf(fields);
     }
 
-    /// Empty if it's missing.
+    /// Returns a field, or an empty string if it's missing.
     public String get(String field) {
         return fields.getOrDefault(field, "");
     }
@@ -86,14 +87,14 @@ public record Entry(Type type, int second, Map<String, String> fields) {
         return Optional.of(get(field)).filter(it -> it.matches("\\d{1,9}")).map(Integer::valueOf);
     }
 
-    /// Of a field that has several, with spaces between them.
+    /// Splits a field at spaces.
     public List<String> words(String field) {
         return Stream.of(get(field).split(" ", -1))
                 .filter(word -> !word.isEmpty())
                 .toList();
     }
 
-    /// Empty if its text isn't one.
+    /// Parses `text` as an action; empty if it isn't one.
     public Optional<Action> action() {
         try {
             return Optional.of(Action.parse(text()));

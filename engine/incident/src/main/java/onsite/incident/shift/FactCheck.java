@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.incident.drill.Journey;
 
-/// Finds times and numbers in a postmortem that the record doesn't support. It leaves alone what it
-/// can't be sure about, such as a time on another day.
+/// Finds times and numbers in a postmortem that the record doesn't support. It skips anything ambiguous, such as a time
+/// on another day.
 public final class FactCheck {
 
     private static final Pattern TIME =
@@ -22,10 +22,12 @@ public final class FactCheck {
     private static final Pattern LENGTH = Pattern.compile(
             "(?i)\\b(?:down for|broken for|(?:outage|incident) lasted(?: for)?) (?:about |almost |nearly |over )?((\\d{1,4}) (second|minute|hour)s?)");
 
-    /// Seconds. A time further from the shift is about something else.
+    /// In seconds. A time further from the shift refers to something else.
     private static final int NEARBY = 20 * 60;
 
-    /// @param from the index of the first character that's in doubt
+    /// An unsupported claim.
+    ///
+    /// @param from the index of its first character
     public record Doubt(int from, String sentence) {}
 
     private final Findings findings;
@@ -36,7 +38,7 @@ public final class FactCheck {
         shift = findings.shift();
     }
 
-    /// In order.
+    /// Returns the unsupported claims, in text order.
     public List<Doubt> doubts(String text) {
         return Stream.of(
                         doubts(TIME, text, this::time),
@@ -75,7 +77,7 @@ public final class FactCheck {
     private Optional<String> victims(MatchResult found) {
         int claimed = Integer.parseInt(found.group(1).replace(",", ""));
         Impact impact = shift.impact();
-        // People may count from any step to any other.
+        // The count may cover the span between any two timeline steps.
         List<Integer> moments = Stream.concat(
                         Stream.of(0, shift.now()),
                         Timeline.of(findings).stream().map(Timeline.Step::second))
@@ -114,7 +116,7 @@ public final class FactCheck {
                                 : "The first and the last failure were only " + Phrases.duration(longest) + " apart.");
     }
 
-    /// People round.
+    /// Allows for rounding: 10%, or `slack` if that's more.
     private static boolean isAbout(int claimed, int real, int slack) {
         return Math.abs(claimed - real) <= Math.max(slack, real / 10);
     }

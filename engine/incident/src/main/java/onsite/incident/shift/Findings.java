@@ -10,13 +10,13 @@ import onsite.incident.drill.Drill;
 import onsite.incident.drill.Journey;
 import onsite.incident.drill.Signal;
 
-/// What the record of a shift says about the candidate.
+/// Evaluates a candidate's incident response from the record of a shift.
 public final class Findings {
 
-    /// Seconds. Reading the evidence and choosing an action takes a while.
+    /// Seconds from pinning the evidence to acting that count as hesitation. Reading and deciding take a while.
     private static final int HESITATION = 30;
 
-    /// Seconds. A wait this long costs the best rating.
+    /// Seconds of hesitation that cost the best rating.
     private static final int DELAY = 120;
 
     private final Shift shift;
@@ -32,7 +32,7 @@ public final class Findings {
         calmSince = shift.calmSince();
         boolean removed =
                 drill.isFixedBy(shift.deeds().stream().map(Shift.Deed::action).toList());
-        // Without a repair, a few calm seconds prove nothing.
+        // Without a fix, a few healthy seconds prove nothing.
         int needed = removed ? Math.max(Shift.SETTLING, drill.periodSeconds()) : shift.lastMinute();
         fine = shift.now() - calmSince >= needed || shift.ending().equals(Optional.of(Entry.Ending.HELD));
         fixed = removed && fine;
@@ -52,7 +52,7 @@ public final class Findings {
         return diagnosis;
     }
 
-    /// Whether it's fair to rate it: the pager rang, and nothing cut the shift short.
+    /// Whether it's fair to rate the shift: the alert fired, and nothing cut it short.
     public boolean counts() {
         return shift.paged().isPresent()
                 && (fixed
@@ -77,7 +77,8 @@ public final class Findings {
                 blind());
     }
 
-    /// A pin that was removed again still shows that they had the evidence.
+    /// Counts the tries up to the fix, if the evidence was pinned only afterward. A removed pin still counts as
+    /// evidence.
     private int blind() {
         Optional<Integer> evidence = shift.all(Entry.Type.PIN).stream()
                 .filter(pin -> signals(pin).stream().anyMatch(Signal::decides))
@@ -89,7 +90,7 @@ public final class Findings {
                 .orElse(0);
     }
 
-    /// The signals that a pin shows, those that decide first.
+    /// Returns the signals that a pin shows, decisive ones first.
     List<Signal> signals(Entry pin) {
         return shift.drill().signals().stream()
                 .filter(signal -> pin.words("signals").contains(signal.id()))
@@ -106,8 +107,8 @@ public final class Findings {
         return proofs().findFirst();
     }
 
-    /// When the candidate pinned the evidence for a cause that they then named, if customers had to
-    /// wait for them after that.
+    /// Returns when the candidate pinned the evidence, if they diagnosed it correctly but hesitated to act while
+    /// customers were affected.
     public Optional<Integer> knew() {
         return proofs().map(Entry::second)
                 .filter(at -> at >= shift.paged().orElse(Integer.MAX_VALUE))
@@ -120,19 +121,19 @@ public final class Findings {
                         .isPresent());
     }
 
-    /// The first action that helped, and wasn't done by then.
+    /// Returns the first helpful action that hadn't already taken effect by this second.
     private Optional<Move> relief(int from) {
         return moves.stream()
                 .filter(move -> move.outcome().isRelief() && move.deed().ended() + Shift.WINDOW >= from)
                 .findFirst();
     }
 
-    /// When things had gone back to normal for good.
+    /// Returns when the shop recovered for good.
     public Optional<Integer> recovered() {
         return Optional.of(calmSince).filter(at -> fine && at >= shift.paged().orElse(Integer.MAX_VALUE));
     }
 
-    /// When the action that removed the cause was done.
+    /// Returns when the action that removed the root cause finished.
     public Optional<Integer> repaired() {
         return moves.stream()
                 .filter(move -> move.outcome() == Move.Outcome.FIXED)
@@ -190,7 +191,7 @@ public final class Findings {
                 + (idle ? "acted" : "did what helped");
     }
 
-    /// What it meant for customers.
+    /// Summarizes the customer impact.
     public String lead() {
         String summary = shift.impact().summary() + ".";
         return knew().map(at -> summary
@@ -200,7 +201,7 @@ public final class Findings {
                 .orElse(summary);
     }
 
-    /// For the postmortem.
+    /// Describes the customer impact with times, for the postmortem.
     public String impact() {
         Impact impact = shift.impact();
         if (impact.hit().isEmpty()) {

@@ -14,13 +14,12 @@ import onsite.incident.drill.Journey;
 import onsite.incident.drill.Second;
 import onsite.incident.drill.Tally;
 
-/// What customers saw in each second of a shift. Ranges exclude their end, and may reach outside
-/// the shift.
+/// Request counts by journey for each second of a shift. Ranges exclude their end, and may extend outside the shift.
 public record Impact(List<Map<Journey, Count>> seconds) {
 
     private static final Pattern COUNT = Pattern.compile("([a-z]+)=(\\d{1,5})/(\\d{1,5})/(\\d{1,5})");
 
-    /// Requests.
+    /// Request counts.
     public record Count(int all, int failed, int slow) {
 
         static final Count NONE = new Count(0, 0, 0);
@@ -29,7 +28,7 @@ public record Impact(List<Map<Journey, Count>> seconds) {
             return failed + slow;
         }
 
-        /// Of bad ones; 0 without requests.
+        /// The percentage of failed or slow requests; 0 without requests.
         public int percent() {
             return all == 0 ? 0 : Math.round(100f * bad() / all);
         }
@@ -43,7 +42,7 @@ public record Impact(List<Map<Journey, Count>> seconds) {
         seconds = List.copyOf(seconds);
     }
 
-    /// Such as `buy=6/2/0,browse=3/0/1;` for each second.
+    /// Serializes the counts, such as `buy=6/2/0,browse=3/0/1;` for each second.
     public static String text(List<Second> seconds) {
         var text = new StringBuilder();
         for (Second second : seconds) {
@@ -60,7 +59,7 @@ public record Impact(List<Map<Journey, Count>> seconds) {
         return journey.word() + "=" + tally.all() + "/" + tally.failed() + "/" + tally.slow();
     }
 
-    /// Reads what [#text(List)] wrote.
+    /// Parses the output of [#text(List)].
     static Impact parse(String text) {
         String[] all = text.split(";", -1);
         return new Impact(
@@ -101,8 +100,8 @@ public record Impact(List<Map<Journey, Count>> seconds) {
         return of(journey, 0, length());
     }
 
-    /// Like [#of(Journey, int, int)], but if the failures had clearly stopped by `to`, only what
-    /// came after them: two seconds or more, in which three would have been expected.
+    /// Like [#of(Journey, int, int)], but if the failures had clearly stopped by `to`, counts only the requests after
+    /// them. That takes two or more clean seconds in which three failures would have been expected.
     Count latest(Journey journey, int from, int to) {
         int calm = to;
         while (calm > from && of(journey, calm - 1, calm).bad() == 0) {
@@ -114,14 +113,14 @@ public record Impact(List<Map<Journey, Count>> seconds) {
         return stopped ? since : of(journey, from, to);
     }
 
-    /// How many customers suffered.
+    /// Counts the customer requests that failed or were slow.
     public int suffered(int from, int to) {
         return Journey.OF_CUSTOMERS.stream()
                 .mapToInt(each -> of(each, from, to).bad())
                 .sum();
     }
 
-    /// The journeys in which a customer suffered, the worst first.
+    /// Returns the affected customer journeys, worst first.
     public List<Journey> hit() {
         return Journey.OF_CUSTOMERS.stream()
                 .filter(journey -> of(journey).bad() > 0)

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Journey;
 
-/// What customers saw around each action of a shift, by the action's index.
+/// Error rates before and after each action of a shift, by the action's index.
 final class Measures {
 
     private static final int MEASURED_SECONDS_MIN = 3;
@@ -25,7 +25,7 @@ final class Measures {
         window = Math.max(Shift.WINDOW, drill.periodSeconds());
     }
 
-    /// A fault that comes and goes is measured over a whole period.
+    /// The measurement window in seconds: at least a whole period of an intermittent fault.
     int window() {
         return window;
     }
@@ -49,7 +49,8 @@ final class Measures {
                 : impact.latest(journey, began - window, began);
     }
 
-    /// A slow restart can help, and stop helping, before it's even done.
+    /// Whether the error rate halved during the action. A slow restart can help, and stop helping, before it even
+    /// finishes.
     boolean dipped(int index, Impact.Count before) {
         Shift.Deed deed = deeds.get(index);
         return IntStream.rangeClosed(deed.began(), deed.ended())
@@ -57,7 +58,7 @@ final class Measures {
                 .anyMatch(count -> count.all() > 0 && 2 * count.percent() < before.percent());
     }
 
-    /// The highest share of any few seconds so far.
+    /// Returns the highest percentage of bad requests in any short window so far.
     int worst(Journey journey, int until) {
         return IntStream.rangeClosed(0, until)
                 .map(end -> impact.of(journey, end - MEASURED_SECONDS_MIN, end).percent())

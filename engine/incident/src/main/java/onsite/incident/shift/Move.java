@@ -8,12 +8,12 @@ import onsite.incident.drill.Journey;
 import onsite.incident.drill.Remedy;
 import onsite.incident.drill.Verb;
 
-/// An action, and what came of it.
+/// A candidate's action, with its measured outcome.
 ///
-/// @param journey that the two shares are about
-/// @param before the percentage of bad requests; empty if there were none to count
-/// @param after the same, if there was time to measure it
-/// @param note what happened, in sentences
+/// @param journey the journey that the percentages refer to
+/// @param before the percentage of bad requests; empty if there were no requests
+/// @param after the same afterward, if there was time to measure it
+/// @param note an explanation, in sentences
 public record Move(
         Shift.Deed deed,
         Outcome outcome,
@@ -25,7 +25,7 @@ public record Move(
     public enum Outcome {
         FIXED,
         HELPED,
-        /// It takes back a mitigation, or prepares or completes a repair.
+        /// Reverts a mitigation, or prepares or completes a fix.
         TIDIED,
         RETURNED,
         NOTHING,
@@ -48,7 +48,7 @@ public record Move(
                 .count();
     }
 
-    /// Whether an action takes back one of the earlier ones.
+    /// Whether an action reverts one of the earlier ones.
     static boolean undoes(Action action, List<Action> earlier) {
         Optional<Verb> opposite = switch (action.verb()) {
             case SWITCH_ON -> Optional.of(Verb.SWITCH_OFF);
@@ -64,7 +64,7 @@ public record Move(
                         && each.target().equals(action.target()));
     }
 
-    /// The damage that no failed request shows.
+    /// Returns the collateral damage that doesn't show as failed requests.
     static Optional<String> damage(Drill drill, Action action) {
         return drill.remedy(action).flatMap(Remedy::damage).or(action::damage);
     }

@@ -11,11 +11,11 @@ import onsite.incident.drill.Journey;
 import onsite.incident.drill.Remedy;
 import onsite.incident.drill.Verb;
 
-/// Works out what came of each action. The measurement comes first: the author's explanation is
-/// added only where the shop did what it says.
+/// Determines each action's outcome. Measurements come first: the author's explanation is added only where the shop
+/// behaved as it says.
 final class Moves {
 
-    /// Percentage points by which the share of failures has to rise to count as harm.
+    /// The rise in the error rate, in percentage points, that counts as harm.
     private static final int WORSE = 25;
 
     private static final int WORSE_AS_EXPECTED = 10;
@@ -33,7 +33,7 @@ final class Moves {
 
     private final Measures measures;
 
-    /// @param fixed whether the cause was gone in the end
+    /// @param fixed whether the root cause was gone in the end
     Moves(Shift shift, boolean fixed) {
         this.shift = shift;
         this.fixed = fixed;
@@ -189,7 +189,7 @@ final class Moves {
         for (Journey journey : Journey.OF_CUSTOMERS) {
             Impact.Count during = impact.of(journey, deed.began(), to);
             Impact.Count before = measures.before(index, journey);
-            // What the fault has already done once, it can do again.
+            // An error rate that the fault has already reached isn't blamed on the action.
             int usual = journey == shift.watched() && !expected && !wasFixedBefore(index)
                     ? measures.worst(journey, deed.began())
                     : before.percent();
@@ -228,7 +228,7 @@ final class Moves {
                 (note + cost(index)).strip());
     }
 
-    /// What customers saw while the repair ran, or another action during which failures rose.
+    /// Describes the failures during a fix, or during another action that raised the error rate.
     private String cost(int index) {
         Shift.Deed deed = deeds.get(index);
         var text = new StringBuilder();

@@ -5,7 +5,7 @@ import java.util.Locale;
 import onsite.incident.drill.Action;
 import onsite.incident.drill.Journey;
 
-/// Numbers, times and actions in words.
+/// Formats numbers, durations and actions for a drill's debrief.
 public final class Phrases {
 
     private Phrases() {}
@@ -28,9 +28,9 @@ public final class Phrases {
         return last == 0 ? parts.getFirst() : String.join(", ", parts.subList(0, last)) + " and " + parts.getLast();
     }
 
-    /// What follows the number of those who suffered, such as `customers couldn't pay`.
+    /// Returns the phrase that follows a count of affected customers, such as `customers couldn't pay`.
     ///
-    /// @param noun whether to say `customers`
+    /// @param noun whether to include `customers`
     public static String harm(Journey journey, Impact.Count count, boolean noun) {
         boolean one = count.bad() == 1;
         String failed = one ? journey.harm().replaceFirst("^were", "was") : journey.harm();
@@ -46,7 +46,7 @@ public final class Phrases {
         return count.bad() + " of " + count.all() + " " + journey.plural() + " " + fate(journey, count);
     }
 
-    /// Such as `failed`.
+    /// Describes what happened to the bad requests, such as `failed`.
     public static String fate(Journey journey, Impact.Count count) {
         return switch (journey) {
             case STATEMENT -> "were too high";
@@ -80,7 +80,7 @@ public final class Phrases {
         };
     }
 
-    /// Short enough for a chart.
+    /// Describes an action briefly enough for a chart label.
     public static String brief(Action action) {
         return switch (action.verb()) {
             case RUN -> "ran SQL";

@@ -17,13 +17,13 @@ import onsite.incident.drill.Action;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Journey;
 
-/// The record of a drill with a running shop. Times are seconds of the shift.
+/// The record of an on-call shift: one attempt at a drill with a running shop. Times are seconds since its start.
 public final class Shift {
 
-    /// So few that people have to choose.
+    /// Low enough that candidates have to choose their evidence.
     public static final int PINS_MAX = 5;
 
-    /// Over how many seconds a share of failures is measured.
+    /// The window for measuring an error rate, in seconds.
     static final int WINDOW = 10;
 
     /// Requests that began before a change can still fail for this long.
@@ -33,7 +33,7 @@ public final class Shift {
     private static final int TROUBLE_PERCENT = 10;
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
-    /// An action that the shop carried out.
+    /// A completed action, with its start and end.
     public record Deed(Action action, int began, int ended) {}
 
     private final Drill drill;
@@ -91,12 +91,12 @@ public final class Shift {
         return last(Entry.Type.READY).isPresent();
     }
 
-    /// When the pager first rang.
+    /// Returns when the alert first fired.
     public Optional<Integer> paged() {
         return all(Entry.Type.PAGE).stream().findFirst().map(Entry::second);
     }
 
-    /// Acting, or telling customers, acknowledges the page, too.
+    /// Returns when the page was acknowledged. Acting or updating customers counts, too.
     public Optional<Integer> acknowledged() {
         return entries.stream()
                 .dropWhile(entry -> entry.type() != Entry.Type.PAGE)
@@ -125,12 +125,12 @@ public final class Shift {
         return deeds;
     }
 
-    /// The action that has begun, and isn't done.
+    /// Returns the action in progress, if any.
     public Optional<Entry> underway() {
         return latest(Entry.Type.ACTION, Entry.Type.DONE, Entry.Type.REFUSED);
     }
 
-    /// When the candidate said that it's over, unless it turned out not to be.
+    /// Returns when the candidate declared the incident resolved, unless that turned out to be wrong.
     public Optional<Integer> calledOver() {
         return latest(Entry.Type.OVER, Entry.Type.NOT_OVER, Entry.Type.ACTION).map(Entry::second);
     }
@@ -143,7 +143,7 @@ public final class Shift {
                 .filter(entry -> entry.type() == type);
     }
 
-    /// Those that weren't removed again, in order.
+    /// Returns the evidence that's still pinned, in order.
     public List<Entry> pins() {
         Map<String, Entry> pins = new LinkedHashMap<>();
         for (Entry entry : entries) {
@@ -156,12 +156,12 @@ public final class Shift {
         return List.copyOf(pins.values());
     }
 
-    /// What the pager watches.
+    /// Returns the journey that the alert monitors.
     public Journey watched() {
         return drill.scenario().alert().of();
     }
 
-    /// Whether more than the odd request went wrong in the seconds before `end`.
+    /// Whether a journey had a significant error rate in the window before `end`.
     boolean isTroubled(Journey journey, int end) {
         Impact.Count count = impact.of(journey, end - WINDOW, end);
         return journey == watched()
@@ -173,7 +173,7 @@ public final class Shift {
                 : count.bad() >= 3 && count.percent() >= TROUBLE_PERCENT;
     }
 
-    /// What was going wrong in the seconds before `end`.
+    /// Returns the journeys with a significant error rate in the window before `end`.
     public List<Journey> troubled(int end) {
         return Stream.concat(Stream.of(watched()), Journey.OF_CUSTOMERS.stream())
                 .distinct()
@@ -181,7 +181,7 @@ public final class Shift {
                 .toList();
     }
 
-    /// The second after the last failure of the last trouble; 0 if there never was any.
+    /// Returns the second after the last significant failure; 0 if there was none.
     public int calmSince() {
         for (int end = now(); end > 0; end--) {
             List<Journey> troubled = troubled(end);
@@ -198,12 +198,12 @@ public final class Shift {
         return 0;
     }
 
-    /// How long customers stay after the candidate has said that it's over.
+    /// Returns how many seconds traffic continues after the candidate declares the incident resolved.
     public int lastMinute() {
         return Math.max(LAST_MINUTE, 2 * drill.periodSeconds());
     }
 
-    /// Why it isn't over, once that's clear during the last minute.
+    /// Explains why the incident isn't resolved, once that's clear during the final minute.
     public Optional<String> objection() {
         return calledOver()
                 .filter(over -> now() >= over + SETTLING + WINDOW)

@@ -1,13 +1,13 @@
 package onsite.incident.shift;
 
-/// What decides the rating of a drill, with a running shop or as a conversation.
+/// The inputs to a drill's rating, with a running shop or as a conversation.
 ///
 /// @param fine whether customers were fine in the end
-/// @param fixed whether the cause was gone, too
+/// @param fixed whether the root cause was gone, too
 /// @param named whether the candidate named it
 /// @param proven whether they had evidence that points to it
-/// @param harmful actions
-/// @param wasted actions that did no lasting good, including the harmful ones
+/// @param harmful the number of harmful actions
+/// @param wasted the number of actions that did no lasting good, including the harmful ones
 /// @param slow whether customers waited for minutes after the candidate had the evidence
 /// @param blind if the evidence came only after the fix: the tries up to and including the fix
 public record Standing(
@@ -16,7 +16,7 @@ public record Standing(
     /// With this many wasted actions, finding the right one was trial and error.
     static final int GUESSING = 3;
 
-    /// As the plan's ratings.
+    /// The same ratings as in the study plan.
     public enum Level {
         AGAIN,
         HARD,

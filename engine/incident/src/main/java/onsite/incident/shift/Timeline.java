@@ -7,15 +7,15 @@ import java.util.Optional;
 import onsite.incident.drill.Journey;
 import onsite.incident.drill.Signal;
 
-/// What happened in a shift, step by step, with what the record says about each step.
+/// Builds the annotated timeline of a shift.
 public final class Timeline {
 
-    /// Seconds for which an update may still mention what has stopped failing.
+    /// How many seconds after a failure a status update may still mention it.
     private static final int RECENT = 60;
 
-    /// @param what as a sentence without its period
+    /// @param what a sentence without its period
     /// @param note may be empty
-    /// @param move if it's an action
+    /// @param move present if the step is an action
     public record Step(int second, String what, String note, Optional<Move> move) {}
 
     private final Findings findings;
@@ -26,7 +26,7 @@ public final class Timeline {
         shift = findings.shift();
     }
 
-    /// In order.
+    /// Returns the steps in time order.
     public static List<Step> of(Findings findings) {
         return new Timeline(findings).steps();
     }
@@ -79,7 +79,7 @@ public final class Timeline {
                         .orElse("");
     }
 
-    /// Judges what they chose from the list, not their words.
+    /// Checks a status update's accuracy by the journeys selected, not by its text.
     private String truth(Entry tell) {
         if (tell.words("about").isEmpty()) {
             return "";

@@ -14,9 +14,9 @@ import onsite.linearizability.Budget;
 import onsite.linearizability.Operation;
 import onsite.linearizability.Result;
 
-/// Looks for what a consistency model forbids, in transactions that share keys. The names come from
-/// Adya, "Weak Consistency" (1999). Every edge here holds in all orders that could explain the
-/// answers, so a cycle is a proof.
+/// Finds isolation anomalies that a consistency model forbids, in transactions that share keys. The names come from
+/// Adya, "Weak Consistency" (1999). Every dependency edge here holds in all orders that could explain the responses, so
+/// a cycle is a proof.
 final class Anomalies {
     private static final Conclusion UNDECIDED = Conclusion.unknown(
             "Onsite found no anomaly, but there are too many orders of the transactions to try them all.");
@@ -111,8 +111,8 @@ final class Anomalies {
                 });
     }
 
-    /// Real time makes the search fast, and an order that agrees with it serves both models. Cycles
-    /// come next because they make the shortest proofs.
+    /// Checks strict serializability first: real time makes the search fast, and success satisfies both models. Cycles
+    /// come next, because they make the shortest proofs.
     private Optional<Conclusion> unserializable(Budget budget) {
         Result strict = SerialOrder.search(all, true, budget);
         if (strict instanceof Result.Linearizable) {

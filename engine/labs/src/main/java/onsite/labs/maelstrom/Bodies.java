@@ -31,7 +31,7 @@ final class Bodies {
         return JSON.valueToTree(value);
     }
 
-    /// A missing node if the text isn't one JSON value.
+    /// Returns a `MissingNode` unless the text is exactly one JSON value.
     static JsonNode parse(String text) {
         try {
             return JSON.readTree(text);
@@ -54,7 +54,7 @@ final class Bodies {
         return value.canConvertToExactIntegral() && value.canConvertToLong();
     }
 
-    /// Short enough for a sentence.
+    /// Truncates a value for use in a message.
     static String shown(Object value) {
         String text = value.toString();
         return text.length() <= SHOWN ? text : text.substring(0, SHOWN - 1) + "…";

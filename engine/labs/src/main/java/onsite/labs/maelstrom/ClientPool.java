@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Sends requests, and matches answers to them. As in Maelstrom, every client counts its messages
-/// from 1, never retries, and ignores an answer that comes after its timeout.
+/// Sends requests, and matches responses to them. As in Maelstrom, every client numbers its messages from 1, never
+/// retries, and ignores a response that arrives after its timeout.
 final class ClientPool {
     private final EventLoop loop;
     private final MessageRouter router;
@@ -26,8 +26,8 @@ final class ClientPool {
         this.router = router;
     }
 
-    /// @param client has no open request
-    /// @param ended is called once, with the answer or after the timeout
+    /// @param client must have no pending request
+    /// @param ended called once, with the response or after the timeout
     void ask(int client, String node, ObjectNode request, Duration timeout, Consumer<Exchange> ended) {
         String name = "c" + client;
         long id = lastIds.merge(name, 1L, Long::sum);
@@ -65,7 +65,7 @@ final class ClientPool {
         return waiting.isEmpty();
     }
 
-    /// The first message for a client that answered nothing. It may explain timeouts.
+    /// Describes the first response that matched no request. It may explain timeouts.
     Optional<String> stray() {
         return stray;
     }

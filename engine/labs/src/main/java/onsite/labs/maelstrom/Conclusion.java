@@ -3,9 +3,9 @@ package onsite.labs.maelstrom;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Whether the nodes behaved, and why we think so.
+/// The verdict of a Maelstrom run, with its explanation.
 ///
-/// @param evidence the requests that show it, one on each line
+/// @param evidence the requests that show it, one per line
 public record Conclusion(Validity validity, String sentence, List<String> evidence) {
     public enum Validity {
         VALID,

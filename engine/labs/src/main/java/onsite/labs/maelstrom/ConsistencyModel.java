@@ -1,6 +1,6 @@
 package onsite.labs.maelstrom;
 
-/// What transactions promise, from weak to strong. Each model includes those before it.
+/// Transaction isolation levels, from weak to strong. Each includes those before it.
 public enum ConsistencyModel {
     READ_UNCOMMITTED,
     READ_COMMITTED,

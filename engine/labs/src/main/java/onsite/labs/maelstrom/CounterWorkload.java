@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Random;
 import onsite.linearizability.Budget;
 
-/// `g-counter` and `pn-counter`: in the end, every node has the sum of the acknowledged deltas,
-/// plus any of those whose outcome is open. Earlier reads may return anything.
+/// `g-counter` and `pn-counter`: in the end, every node has the sum of the acknowledged deltas, plus any subset of the
+/// indefinite ones. Earlier reads may return anything.
 final class CounterWorkload implements Workload {
     static final int DELTA_MAX = 5;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import onsite.linearizability.Budget;
 
-/// `echo`: every answer repeats its request's text.
+/// `echo`: every response repeats its request's text.
 final class EchoWorkload implements Workload {
     private int sent;
 

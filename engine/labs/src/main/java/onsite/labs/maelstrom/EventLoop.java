@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/// Runs tasks on one thread, in the order in which they're due. So an answer that arrived before
-/// its timeout counts, even if this thread has fallen behind. Any thread may add tasks.
+/// Runs tasks on one thread, in order of their due time, so a response that arrived before its timeout counts even if
+/// the loop has fallen behind. Any thread may add tasks.
 final class EventLoop {
     private final long began = System.nanoTime();
     private final AtomicLong added = new AtomicLong();

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A client's request, and how it ended.
+/// A client's request and its response.
 ///
-/// @param response a missing node if none came in time
+/// @param response a `MissingNode` after a timeout
 /// @param call the position of its start among all starts and ends
 /// @param startNanos since the run began
 record Exchange(
@@ -48,7 +48,7 @@ record Exchange(
         return ErrorCode.in(response).filter(ErrorCode::isDefinite).isPresent() ? Outcome.FAILED : Outcome.INDEFINITE;
     }
 
-    /// A field that the response must have.
+    /// Returns a required field of the response.
     JsonNode field(String name) {
         if (!response.has(name)) {
             throw wrong("%s's %s_ok has no \"%s\".".formatted(node, type(), name));
@@ -97,7 +97,7 @@ record Exchange(
                                 ErrorCode.in(response).map(ErrorCode::label).orElse("an error"));
     }
 
-    /// As evidence.
+    /// Formats it as a line of evidence.
     String line() {
         return String.format(
                 Locale.ROOT,

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// What clients have learned about one log. Offsets may have gaps, and polls may lag behind by any
-/// amount, but a poll never jumps over a message.
+/// Checks one log against what clients have observed. Offsets may have gaps, and polls may lag by any amount, but a
+/// poll never skips a message.
 final class KafkaLog {
     private final String key;
     private final NavigableMap<Long, Entry> byOffset = new TreeMap<>();
@@ -27,7 +27,7 @@ final class KafkaLog {
 
     private record Send(boolean failed, String line) {}
 
-    /// A poll returned nothing from `from` to just before `to`, and then went on.
+    /// A gap in a poll's offsets, from `from` up to but excluding `to`.
     private record Jump(long from, long to, String node, String line) {}
 
     private record Commit(long offset, int call) {}
@@ -111,7 +111,7 @@ final class KafkaLog {
         listings.add(new Listing(offset, listing.end(), listing.node(), listing.line()));
     }
 
-    /// What only shows after all requests have ended.
+    /// Runs the checks that need the complete history.
     Optional<Conclusion> mistake() {
         return Stream.of(
                         byOffset.values().stream().map(this::neverSent),

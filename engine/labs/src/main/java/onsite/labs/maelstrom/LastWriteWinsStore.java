@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongSupplier;
 
-/// Five replicas whose clocks differ a little. A random one answers each request. They exchange
-/// their values four times a second, and the higher timestamp wins. So reads can go back in time,
-/// and acknowledged writes can vanish.
+/// A last-write-wins store of five replicas with slight clock skew. A random one answers each request. They gossip four
+/// times a second, and the higher timestamp wins, so reads can go back in time and acknowledged writes can be lost.
 final class LastWriteWinsStore {
     private static final int REPLICAS = 5;
     private static final long SKEW_NANOS = 2_000_000;
@@ -21,7 +20,7 @@ final class LastWriteWinsStore {
     private final Random random;
     private final Map<String, String> agreed = new HashMap<>();
 
-    /// Writes that only their replica knows, by key and replica.
+    /// Writes that haven't been gossiped yet, by key and replica.
     private final Map<String, Map<Integer, Stamped>> fresh = new HashMap<>();
 
     private long gossiped;

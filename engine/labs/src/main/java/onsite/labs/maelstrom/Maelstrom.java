@@ -9,14 +9,13 @@ import onsite.workshop.Workshop;
 import onsite.workshop.language.StandardProgram;
 import onsite.workshop.run.Job;
 
-/// Runs a workload against somebody's nodes.
+/// Runs a workload against a candidate's nodes.
 public final class Maelstrom {
     private Maelstrom() {}
 
-    /// @param random decides requests, delays and partitions. Runs differ anyway, because they
-    ///   depend on real time
-    /// @param progress hears what happens next, in a few words
-    /// @throws IOException if our own machinery failed
+    /// @param random decides requests, delays and partitions. Runs differ anyway, because they depend on real time
+    /// @param progress gets a short description of each phase
+    /// @throws IOException if our own infrastructure failed
     public static RunReport run(
             Workshop workshop, NodeCommand command, RunSettings settings, Random random, Consumer<String> progress)
             throws IOException, InterruptedException {

@@ -42,7 +42,7 @@ final class MaelstromRun implements AutoCloseable {
     private boolean overdue;
     private int sent;
 
-    /// A node's output has ended. Learning why has to wait, which tasks can't.
+    /// Unwinds the event loop when a node's output ends. Finding out why blocks, which a loop task must not do.
     private static final class Exited extends RuntimeException {
         private final String node;
 
@@ -132,7 +132,7 @@ final class MaelstromRun implements AutoCloseable {
         }
     }
 
-    /// Each node has a client of its own for this.
+    /// Sends a request to every node, each from a dedicated client.
     private void askAll(Function<String, ObjectNode> request, Duration timeout, Consumer<Exchange> ended)
             throws InterruptedException {
         for (int i = 0; i < names.size(); i++) {
@@ -150,8 +150,7 @@ final class MaelstromRun implements AutoCloseable {
         sendNext();
         loop.after(settings.timeLimit().toNanos(), () -> {});
         loop.runUntil(this::isOver);
-        // Partitions last until here, so that a node can't sit one out and still count as
-        // available.
+        // Partitions last until here, so that a node can't wait one out and still count as available.
         loop.runUntil(clients::isIdle);
         router.heal();
     }

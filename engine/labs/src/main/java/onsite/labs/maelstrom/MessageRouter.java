@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /// The network. It delays messages between servers, and drops those that cross a partition.
 /// Partitions separate only nodes: every node always reaches the clients and the services.
 final class MessageRouter {
-    /// Messages that nobody has read yet stay in our memory.
+    /// Caps unread messages, because they're buffered in our memory.
     private static final long BACKLOG_BYTES_MAX = 64L << 20;
 
     private static final int BYTES_PER_MESSAGE = 100;
@@ -39,7 +39,7 @@ final class MessageRouter {
     private long dropped;
     private int partitions;
 
-    /// @param read to be called once the node has taken the line, from any thread
+    /// @param read to be called once the node has consumed the line, from any thread
     record Delivery(String line, Runnable read) {}
 
     MessageRouter(EventLoop loop, RunSettings.Links links, List<String> names, Random random) {
@@ -58,7 +58,7 @@ final class MessageRouter {
         Objects.requireNonNull(nodes.get(message.dest())).accept(delivery(message));
     }
 
-    /// Passes on what a node printed.
+    /// Routes a line that a node printed.
     ///
     /// @return the message, if it's for a client
     Optional<Envelope> fromNode(String node, String line) {
@@ -89,7 +89,7 @@ final class MessageRouter {
         return Optional.empty();
     }
 
-    /// Keeps the line and not its tree, which is many times larger.
+    /// Queues the line rather than its JSON tree, which is many times larger.
     private void toService(Envelope message, String line) {
         String src = message.src();
         Runnable read = reserve(message.dest(), line);
@@ -146,8 +146,8 @@ final class MessageRouter {
         return (long) (factor * links.latency().toNanos());
     }
 
-    /// Splits and joins the network until [#heal]. The first partition comes within half of the
-    /// time limit.
+    /// Alternates between partitioning and healing the network until [#heal]. The first partition comes within half of
+    /// the time limit.
     void startPartitions(Duration timeLimit) {
         links.partitionInterval()
                 .ifPresent(interval -> loop.after(

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import onsite.workshop.sandbox.Programs;
 
-/// What starts a node.
+/// The command that starts a node.
 ///
 /// @param program an executable file, as an absolute path
-/// @param folder where it starts
+/// @param folder the working directory
 public record NodeCommand(Path program, List<String> arguments, Path folder) {
     public NodeCommand {
         arguments = List.copyOf(arguments);

@@ -23,8 +23,8 @@ import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.Programs;
 import onsite.workshop.sandbox.SharedLibraries;
 
-/// Decides what a node sees in its sandbox, all of it read-only: the system's programs, its
-/// interpreter, and the folders of the files on its command line.
+/// Chooses a node's read-only sandbox mounts: the system's programs, its interpreter, and the folders of the files on
+/// its command line.
 final class NodeFiles {
     private static final List<Path> SYSTEM = Stream.of(
                     "/usr", "/bin", "/sbin", "/lib", "/etc/alternatives", "/etc/ld.so.cache", "/nix/store")
@@ -48,7 +48,7 @@ final class NodeFiles {
         this.workshop = workshop;
     }
 
-    /// The receiver closes it.
+    /// The caller must close the result.
     static StandardProgram program(NodeCommand command, Workshop workshop) throws IOException {
         var files = new NodeFiles(workshop);
         files.addSystem();
@@ -87,7 +87,7 @@ final class NodeFiles {
         }
     }
 
-    /// @return what to start
+    /// @return the executable to start
     private Path addProgram(Path program) throws IOException {
         if (INTERPRETER.matcher(program.getFileName().toString()).matches()
                 && Programs.all(program.getFileName().toString()).contains(program)) {
@@ -209,8 +209,8 @@ final class NodeFiles {
         }
     }
 
-    /// The sandbox mounts the libraries of its own tools last, and can't do that on top of a link.
-    /// So a folder with such a link appears elsewhere, and only its subfolders stay in place.
+    /// The sandbox mounts its own tools' libraries last, and can't mount over a symlink. So a folder with such a link
+    /// is mounted elsewhere, and only its subfolders stay in place.
     private void mount(Path source, List<Path> links) throws IOException {
         if (links.stream().noneMatch(link -> link.startsWith(source))) {
             mounts.add(Mount.same(source));

@@ -22,11 +22,11 @@ import onsite.workshop.run.RunLog;
 import onsite.workshop.run.RunningProgram;
 import onsite.workshop.run.StandardRun;
 
-/// A node's process. One thread feeds it and another one reads it, so it never blocks the loop.
+/// A node's process. One thread writes its input and another reads its output, so it never blocks the event loop.
 final class NodeProcess {
-    /// Keeps the start and the end of standard error. The workshop would end a process that logs
-    /// too much, and Maelstrom's libraries log every message. `dd` passes the start on at once, so
-    /// we have it even if the node hangs; `tail` prints only after the node has exited.
+    /// Keeps only the start and the end of standard error. The program runner would kill a process that logs too much,
+    /// and Maelstrom's libraries log every message. `dd` forwards the start at once, so we have it even if the node
+    /// hangs; `tail` prints only after the node has exited.
     private static final String SCRIPT = """
             PATH=$1; shift; ulimit -s 8192 2>/dev/null; exec 3>&1
             status=$({ { "$@" 2>&1 >&3 3>&- 4>&-; echo $? >&4; } |
@@ -48,7 +48,7 @@ final class NodeProcess {
     private final RunningProgram program;
     private final BlockingQueue<MessageRouter.Delivery> input = new LinkedBlockingQueue<>();
 
-    /// Bytes that it may print before the loop has to catch up.
+    /// Backpressure: the bytes that the node may print before the loop has to catch up.
     private final Semaphore credit = new Semaphore(64 << 10);
 
     private final List<Thread> threads = new ArrayList<>();
@@ -59,7 +59,7 @@ final class NodeProcess {
         this.program = job.start(new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE));
     }
 
-    /// @param path where the node looks for programs
+    /// @param path the node's `PATH`
     static List<String> wrapped(List<String> command, String path) {
         return Stream.concat(Stream.of("/bin/sh", "-c", SCRIPT, "sh", path), command.stream())
                 .toList();
@@ -120,7 +120,7 @@ final class NodeProcess {
         initialized = true;
     }
 
-    /// Why its output ended. Before `init_ok`, the cause may be a file that the sandbox hides.
+    /// Explains why the node exited. Before `init_ok`, the cause may be a file that the sandbox hides.
     Conclusion exit() throws InterruptedException {
         StandardRun run = ended();
         if (run.exit().outOfMemory() || run.ending() == RunLog.Ending.MEMORY) {
@@ -138,8 +138,8 @@ final class NodeProcess {
                 : Conclusion.invalid(how + " in the middle of the run.");
     }
 
-    /// Ends its input, so that it exits and we get the end of a long log. A node that hangs at
-    /// `init` has logged little, and its complaints about the input would only mislead.
+    /// Closes its input, so that it exits and we get the end of a long log. A node that hangs at `init` is killed
+    /// instead: it has logged little, and its errors about the input would only mislead.
     void askToExit() {
         if (initialized) {
             input.clear();
@@ -167,7 +167,7 @@ final class NodeProcess {
         return program.await();
     }
 
-    /// The job ends the process itself.
+    /// Stops the I/O threads. The job kills the process itself.
     void release() {
         threads.forEach(Thread::interrupt);
     }

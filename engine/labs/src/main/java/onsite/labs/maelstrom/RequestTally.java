@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Counts how requests ended, whatever the workload.
+/// Counts request outcomes and latencies, for any workload.
 final class RequestTally {
     private final List<Long> latencies = new ArrayList<>();
     private final Set<String> succeeded = new HashSet<>();
     private final Map<String, Exchange> firstFailures = new LinkedHashMap<>();
 
-    /// By node, the first timeout since its last answer.
+    /// By node, the first timeout since its last response.
     private final Map<String, Exchange> silent = new TreeMap<>();
 
     private Optional<Exchange> firstUnserved = Optional.empty();
@@ -41,7 +41,7 @@ final class RequestTally {
             return;
         }
         firstFailures.putIfAbsent(exchange.type(), exchange);
-        // A store that says "no such key" or "another value" has done its job.
+        // "Key does not exist" and "precondition failed" are normal results for a store.
         boolean served = exchange.request().has("key")
                 && StoreRequest.FIELDS.containsKey(exchange.type())
                 && (exchange.got(ErrorCode.KEY_DOES_NOT_EXIST) || exchange.got(ErrorCode.PRECONDITION_FAILED));
@@ -51,7 +51,7 @@ final class RequestTally {
         }
     }
 
-    /// @param share of the requests that must succeed
+    /// @param share the fraction of requests that must succeed
     Optional<Conclusion> unavailable(double share) {
         int total = outcomes().total();
         return firstUnserved
@@ -62,7 +62,8 @@ final class RequestTally {
                         first.line()));
     }
 
-    /// Nodes that refuse everything break no rule, but haven't earned "valid" either.
+    /// Returns "unknown" if a request type never succeeded: nodes that refuse everything break no rule, but aren't
+    /// valid either.
     Optional<Conclusion> untested() {
         return firstFailures.values().stream()
                 .filter(it -> !succeeded.contains(it.type()))
@@ -72,7 +73,7 @@ final class RequestTally {
                         first.line()));
     }
 
-    /// A node that hangs gives no wrong answers, either.
+    /// Returns "unknown" if a node stopped responding, because a hung node gives no wrong answers.
     Optional<Conclusion> stalled() {
         return silent.values().stream()
                 .findFirst()

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a run showed. Setup and final reads don't count as requests.
+/// The results of a run. Setup and final reads don't count as requests.
 ///
-/// @param latency from a request to its answer
+/// @param latency from a request to its response
 /// @param propagation from the acknowledgment of a value to the last read that lacked it
 /// @param logs the end of standard error, by node
 public record RunReport(
@@ -21,7 +21,7 @@ public record RunReport(
         Map<String, String> logs) {
 
     /// @param failed got a definite error
-    /// @param indefinite got no answer, or an error that leaves the outcome open
+    /// @param indefinite timed out, or got an error that leaves the outcome unknown
     public record Outcomes(int ok, int failed, int indefinite) {
         public int total() {
             return ok + failed + indefinite;

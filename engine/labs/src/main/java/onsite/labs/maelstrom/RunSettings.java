@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// What to test, and how hard.
+/// The workload and the parameters of a run.
 ///
-/// @param clients each has one request open at most, and always asks the same node
+/// @param clients each has at most one pending request, and always asks the same node
 /// @param rate requests per second, from all clients together
-/// @param requestsMax ends the requests before the time limit, because checks remember them all
-/// @param recovery between the end of all faults and the final reads
-/// @param timeout how long a client waits for an answer
-/// @param availability the share of requests that must succeed, from 0 to 1
+/// @param requestsMax stops the requests before the time limit, because checkers keep them all in memory
+/// @param recovery the time between the end of all faults and the final reads
+/// @param timeout how long a client waits for a response
+/// @param availability the fraction of requests that must succeed, from 0 to 1
 /// @param topology for `broadcast`
 /// @param consistency for `txn-rw-register`
 /// @param allLogs whether to report every node's standard error, and not only a failed node's
@@ -44,8 +44,8 @@ public record RunSettings(
         EXPONENTIAL
     }
 
-    /// A stale read shows only if clients keep writing during a partition. So those of `lin-kv`
-    /// give up sooner, unless their timeouts would count against the nodes.
+    /// Returns the client timeout. A stale read shows only if clients keep writing during a partition, so `lin-kv`
+    /// clients time out sooner, unless timeouts would count against the nodes.
     Duration requestTimeout() {
         boolean hurried =
                 workload == WorkloadKind.LIN_KV && links.partitionInterval().isPresent() && availability == 0;

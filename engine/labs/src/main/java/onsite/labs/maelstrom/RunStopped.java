@@ -11,7 +11,7 @@ final class RunStopped extends RuntimeException {
         this(conclusion, Optional.empty());
     }
 
-    /// @param node whose standard error may explain it
+    /// @param node the node whose standard error may explain it
     RunStopped(Conclusion conclusion, String node) {
         this(conclusion, Optional.of(node));
     }

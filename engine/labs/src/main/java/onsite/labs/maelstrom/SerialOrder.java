@@ -14,9 +14,8 @@ import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
 import onsite.linearizability.Result;
 
-/// The keys of one round as a single object whose operations are transactions. Strict
-/// serializability is linearizability of that object. Serializability is the same if all
-/// transactions count as concurrent.
+/// Models the keys of one round as a single object whose operations are transactions. Strict serializability is
+/// linearizability of that object. Serializability is the same if all transactions count as concurrent.
 final class SerialOrder implements Model<List<Long>> {
     private SerialOrder() {}
 
@@ -33,7 +32,7 @@ final class SerialOrder implements Model<List<Long>> {
         int shift = realTime ? 0 : transactions.getLast().call();
         var operations = new ArrayList<Operation>();
         for (Transaction each : transactions) {
-            // If nobody saw a transaction with an open outcome, it may as well not have happened.
+            // An indefinite transaction whose writes nobody read can be treated as aborted.
             if (each.isOk()
                     || (each.outcome() == Exchange.Outcome.INDEFINITE
                             && each.steps().stream().anyMatch(read::contains))) {

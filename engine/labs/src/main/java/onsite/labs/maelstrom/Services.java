@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/// The servers that Onsite runs for the nodes: three key-value stores and a timestamp oracle.
+/// Maelstrom's built-in services for the nodes: three key-value stores and a timestamp oracle.
 final class Services {
     static final Set<String> NAMES = Set.of("lin-kv", "seq-kv", "lww-kv", "lin-tso");
 

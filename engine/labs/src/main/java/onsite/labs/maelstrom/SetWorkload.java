@@ -25,7 +25,7 @@ final class SetWorkload implements Workload {
     private final Map<Integer, Long> staleNanos = new HashMap<>();
     private int next;
 
-    /// The two workloads differ only in what they call things.
+    /// The message and field names, which are all that differs between the two workloads.
     private record Names(String add, String value, String values) {}
 
     private record Addition(Exchange.Outcome outcome, long endNanos, String line) {}
@@ -76,7 +76,7 @@ final class SetWorkload implements Workload {
         }
     }
 
-    /// Notes what a read returned, and returns the acknowledged values that it lacks.
+    /// Records what a read returned, and returns the acknowledged values that it lacks.
     private BitSet missing(Exchange read) {
         var missing = (BitSet) acknowledged.clone();
         String line = "";

@@ -10,7 +10,7 @@ import java.util.Optional;
 record StoreRequest(JsonNode body) {
     private static final int ENTRY_BYTES = 150;
 
-    /// What each type of request must have.
+    /// The required fields of each request type.
     static final Map<String, List<String>> FIELDS =
             Map.of("read", List.of("key"), "write", List.of("key", "value"), "cas", List.of("key", "from", "to"));
 
@@ -42,7 +42,7 @@ record StoreRequest(JsonNode body) {
         return new Effect(Bodies.of("cas_ok"), Optional.of(text("to")));
     }
 
-    /// About how much more memory a store needs after it replaced one value with another.
+    /// Estimates how many more bytes a store needs after replacing one value with another.
     long growth(Optional<String> before, String after) {
         long added = after.length();
         return before.isPresent() ? added - before.get().length() : added + key().length() + ENTRY_BYTES;

@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 /// @param steps only its writes, unless it succeeded
 /// @param name such as `client 2's transaction on n1`
 record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end, String name, String line) {
-    /// What a read of a key that doesn't exist returns.
+    /// The result of reading a missing key.
     static final long NOTHING = Long.MIN_VALUE;
 
     record Step(boolean write, int key, long value) {
-        /// The write that a read has seen.
+        /// Returns the write that this read observed.
         Step source() {
             return new Step(true, key, value);
         }
@@ -25,7 +25,7 @@ record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end
         }
     }
 
-    /// @throws RunStopped if the answer isn't the request with its reads filled in
+    /// @throws RunStopped unless the response is the request with its reads filled in
     static Transaction of(Exchange exchange) {
         JsonNode asked = exchange.request().path("txn");
         JsonNode done = exchange.isOk() ? exchange.list(exchange.field("txn")) : asked;
@@ -71,7 +71,7 @@ record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end
         return isOk() && end < other.call;
     }
 
-    /// The last value that it wrote to a key among its first steps.
+    /// Returns the last value written to a key in the first `stepCount` steps.
     long written(int key, int stepCount) {
         long value = NOTHING;
         for (Step step : steps.subList(0, stepCount)) {

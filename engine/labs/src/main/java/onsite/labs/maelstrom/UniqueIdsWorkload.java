@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.UUID;
 import onsite.linearizability.Budget;
 
-/// `unique-ids`: no two answers have the same ID, which may be any JSON value.
+/// `unique-ids`: no two responses have the same ID, which may be any JSON value.
 final class UniqueIdsWorkload implements Workload {
-    /// By a digest, because IDs can have any size.
+    /// Keyed by a digest, because IDs can have any size.
     private final Map<UUID, Issued> issued = new HashMap<>();
 
     private record Issued(String node, String line) {}

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import onsite.linearizability.Budget;
 
-/// Makes up requests, and checks the answers. One object serves one run.
+/// Generates requests, and checks the responses. One instance serves one run.
 interface Workload {
-    /// What every node gets after `init`.
+    /// Returns a message to send to every node after `init`.
     default Optional<ObjectNode> setup() {
         return Optional.empty();
     }
 
     ObjectNode request(int client);
 
-    /// Learns how a request ended. Keeps only what the check needs, because answers can be large.
+    /// Records a finished request. Keeps only what the check needs, because responses can be large.
     ///
-    /// @throws RunStopped if the answer is wrong, whatever happens later
+    /// @throws RunStopped if the response is wrong, whatever happens later
     void see(Exchange exchange);
 
     /// Whether every node gets a `read` at the end, after it had time to catch up.
@@ -24,7 +24,7 @@ interface Workload {
         return false;
     }
 
-    /// Call it after all requests have ended.
+    /// Checks the history, after all requests have ended.
     ///
     /// @param finalReads those that succeeded
     /// @throws RunStopped instead of returning an invalid conclusion, where that's simpler

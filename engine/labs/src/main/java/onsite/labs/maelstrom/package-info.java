@@ -1,13 +1,13 @@
-/// Tests programs that speak the protocol of Jepsen's Maelstrom, in real time, with one sandboxed
-/// process for each node.
+/// Tests programs that speak the protocol of Jepsen's Maelstrom, in real time, with one sandboxed process for each
+/// node.
 ///
-/// In: a [NodeCommand] and [RunSettings]. Out: a [RunReport] from [Maelstrom]. Its [Conclusion] is
-/// invalid only if the nodes did something wrong, and unknown if a limit of ours got in the way.
+/// In: a [NodeCommand] and [RunSettings]. Out: a [RunReport] from [Maelstrom]. Its [Conclusion] is invalid only if the
+/// nodes did something wrong, and unknown if one of our limits got in the way.
 ///
 ///     Workload ◀─▶ ClientPool ◀─▶ MessageRouter ◀─▶ NodeProcess, Services
 ///
-/// [MaelstromRun] drives all of these from one [EventLoop]. To add a workload, implement [Workload] and
-/// add it to [WorkloadKind]. `docs/maelstrom.md` says what each one checks.
+/// [MaelstromRun] drives all of these from one [EventLoop]. To add a workload, implement [Workload] and add it to
+/// [WorkloadKind]. `docs/maelstrom.md` says what each one checks.
 @NullMarked
 package onsite.labs.maelstrom;
 

@@ -20,8 +20,8 @@ import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StandardLanguage;
 import onsite.workshop.language.StandardProgram;
 
-/// Compiles a candidate's class with the driver for its language. What it adds to their file stays
-/// on the first line, so that line numbers are theirs.
+/// Compiles a candidate's class with the driver for its language. Anything added to their file goes on its first line,
+/// which preserves line numbers.
 final class Build {
     static final long MEMORY_BYTES = 512L << 20;
 
@@ -33,9 +33,9 @@ final class Build {
 
     private Build() {}
 
-    /// The receiver closes it.
+    /// The caller must close the result.
     ///
-    /// @throws IOException if the language isn't installed, or our own machinery failed
+    /// @throws IOException if the language isn't installed, or our own infrastructure failed
     static StandardProgram of(Workplace place, Source source) throws IOException, InterruptedException, Rejected {
         StandardLanguage language = place.languages().of(source.language());
         if (language.missing().isPresent()) {
@@ -89,7 +89,8 @@ final class Build {
                 : source.text();
     }
 
-    /// Go can't list a package's variables, so this names them for the driver.
+    /// Generates Go's `main`, which passes the global variables to the driver, because Go can't list them by
+    /// reflection.
     private static String goMain(Source source) {
         var names = new TreeSet<String>();
         GO_GLOBALS
@@ -133,7 +134,7 @@ final class Build {
         return new Rejected(source, 0, "Leave out your own main, World and Disk, because Onsite has them: " + first);
     }
 
-    /// Python has to order its sets in the same way every time. Java's second compiler costs more
+    /// Sets runtime options. Python needs a fixed hash seed for deterministic set order. Java's C2 compiler costs more
     /// than it saves in a few seconds.
     private static StandardProgram tuned(StandardProgram program, Source source) {
         var command = new ArrayList<>(program.command());

@@ -3,7 +3,7 @@ package onsite.labs.program;
 import java.util.List;
 import onsite.exercise.Language;
 
-/// Hides what isn't code.
+/// Blanks out comments and string literals, so that pattern searches see only code.
 final class Comments {
     private record Kind(String open, String close, boolean escapes) {}
 
@@ -23,7 +23,7 @@ final class Comments {
 
     private Comments() {}
 
-    /// Replaces comments and strings with spaces, so that everything else stays where it is.
+    /// Replaces comments and strings with spaces, preserving all offsets.
     static String blanked(String text, Language language) {
         List<Kind> kinds = language == Language.PYTHON ? PYTHON : JAVA_AND_GO;
         char[] bare = text.toCharArray();
@@ -38,7 +38,7 @@ final class Comments {
         return new String(bare);
     }
 
-    /// Of the comment or string that starts here; `start` if none does.
+    /// Returns the end of the comment or string that starts here; `start` if none does.
     private static int end(String text, int start, List<Kind> kinds) {
         for (Kind kind : kinds) {
             if (text.startsWith(kind.open, start)) {

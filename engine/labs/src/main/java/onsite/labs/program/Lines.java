@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/// Reads lines from a program that may never end one.
+/// Reads lines from an untrusted program, with a limit on their length.
 public final class Lines {
     public static final int BYTES_MAX = 4 << 20;
 
-    /// A line has more than [#BYTES_MAX].
+    /// Thrown for a line longer than [#BYTES_MAX].
     public static final class TooLong extends IOException {
         private TooLong() {
             super("the program prints a line without end");

@@ -26,20 +26,19 @@ import onsite.workshop.run.RunningProgram;
 import onsite.workshop.run.StandardRun;
 import org.jspecify.annotations.Nullable;
 
-/// The candidate's code in its sandbox. One process holds the servers of many runs, and gets the
-/// next call of each at once, because waiting for a process costs more than most calls.
+/// The candidate's code, running in its sandbox. One process hosts the servers of many runs, and gets the next call of
+/// each in one batch, because a round trip to the process costs more than most calls.
 ///
-/// The driver first prints `ready`, or `refused LINE "why"`. Then Onsite writes a line for each
-/// call, and an empty one: `PLACE CLOCK LUCK METHOD ARGUMENTS`, and `ROOM` if the disk is full.
-/// After a `!`, the driver also reports the server's fields. For each call, the driver prints its
-/// [Action]s and an empty line. It prints `stuck LINE` if a call doesn't end, and `shared NAME` if
-/// a global variable has changed. Tabs separate fields.
+/// The driver first prints `ready`, or `refused LINE "why"`. Then Onsite writes a line for each call, and an empty one:
+/// `PLACE CLOCK LUCK METHOD ARGUMENTS`, where `LUCK` is a random seed, and `ROOM` if the disk is full. After a `!`, the
+/// driver also reports the server's fields. For each call, the driver prints its [Action]s and an empty line. It prints
+/// `stuck LINE` if a call doesn't return, and `shared NAME` if a global variable has changed. Tabs separate fields.
 public final class Program implements AutoCloseable {
     private static final int TOGETHER = 64;
     private static final int ACTIONS_MAX = 20_000;
     private static final long RENEWAL_NANOS = 100_000_000;
 
-    /// For one call of each run. The drivers notice most endless loops sooner, and know the line.
+    /// The limits for one batch of calls. The drivers detect most infinite loops sooner, and report the line.
     private static final Allowance ALLOWANCE =
             new Allowance(Duration.ofSeconds(4), Duration.ofSeconds(8), Build.MEMORY_BYTES, 16 << 20, 4);
 
@@ -47,7 +46,7 @@ public final class Program implements AutoCloseable {
     private static final Map<String, Action.Kind> KINDS = Stream.of(Action.Kind.values())
             .collect(Collectors.toMap(it -> it.name().toLowerCase(Locale.ROOT), it -> it));
 
-    /// A call didn't end, and neither did the other runs that were being played.
+    /// Thrown when the process hangs or dies in a call, which aborts all runs in progress.
     public static final class Halted extends Exception {
         private final transient List<Run> suspects;
 
@@ -56,7 +55,8 @@ public final class Program implements AutoCloseable {
             this.suspects = List.copyOf(suspects);
         }
 
-        /// If there's only one, it has failed. Otherwise, play each alone to see which does.
+        /// Returns the runs that may be at fault. A single one has already failed; otherwise, replay each alone to find
+        /// out.
         public List<Run> suspects() {
             return suspects;
         }
@@ -78,12 +78,12 @@ public final class Program implements AutoCloseable {
         this.built = built;
     }
 
-    /// @throws IOException if the language isn't installed, or our own machinery failed
+    /// @throws IOException if the language isn't installed, or our own infrastructure failed
     public static Program of(Workplace place, Source source) throws IOException, InterruptedException, Rejected {
         return new Program(place, source, Build.of(place, source));
     }
 
-    /// How many it has handled.
+    /// The number of calls handled so far.
     public long calls() {
         return calls;
     }
@@ -92,9 +92,9 @@ public final class Program implements AutoCloseable {
         return Duration.ofNanos(earlierCpuNanos + (process == null ? 0 : process.program.cpuNanos()));
     }
 
-    /// Plays runs to their ends. They take turns, so they may end in another order.
+    /// Executes runs to completion. They're interleaved, so they may finish out of order.
     ///
-    /// @param runs is asked for another one whenever there's room
+    /// @param runs polled whenever a slot is free
     public void play(Iterator<Run> runs, Consumer<Run> ended)
             throws IOException, InterruptedException, Rejected, Halted {
         Driver running = started();
@@ -202,7 +202,7 @@ public final class Program implements AutoCloseable {
                         .formatted(variable));
     }
 
-    /// Ends the process, and says why it didn't respond.
+    /// Kills the process, and returns a phrase that says why it didn't respond.
     private String how(Driver running) throws IOException, InterruptedException {
         running.program.kill();
         StandardRun run = running.program.await();

@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 
-/// Finds where code uses the real clock, real randomness or threads. With them, the same story
-/// wouldn't give the same run.
+/// Finds uses of the real clock, real randomness or threads, which would make a simulation nondeterministic.
 final class RealWorld {
     private record Use(Language language, Pattern pattern, String instead) {
         Use(Language language, String pattern, String instead) {

@@ -3,7 +3,7 @@ package onsite.labs.program;
 import java.util.List;
 import onsite.exercise.Judgement.CompilerMessage;
 
-/// The code can't be run as several servers. That's the candidate's mistake.
+/// Thrown when the candidate's code doesn't compile, or can't run as several simulated servers.
 public final class Rejected extends Exception {
     private final transient List<CompilerMessage> messages;
 

@@ -4,10 +4,10 @@ import java.util.Locale;
 import java.util.Optional;
 import onsite.exercise.Language;
 
-/// A class that somebody wrote for a lab.
+/// The source of a class written for a lab.
 ///
 /// @param type its name, such as `LikeCounter`
-/// @param solution what a broken version in Python may import as `solution`
+/// @param solution the code that a broken version in Python may import as `solution`
 public record Source(Language language, String type, String text, Optional<String> solution) {
     public Source(Language language, String type, String text) {
         this(language, type, text, Optional.empty());
@@ -30,7 +30,7 @@ public record Source(Language language, String type, String text, Optional<Strin
         return Comments.blanked(text, language);
     }
 
-    /// From 1.
+    /// Returns the 1-based line number of an offset.
     int lineAt(int index) {
         return 1 + (int) text.substring(0, index).chars().filter(c -> c == '\n').count();
     }

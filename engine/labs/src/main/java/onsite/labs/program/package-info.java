@@ -1,8 +1,7 @@
 /// Runs a candidate's class in the sandbox, in lockstep with simulated runs.
 ///
-/// In: a [Source]. [RealWorld] refuses what would differ from run to run, and [Build] compiles it
-/// with the driver for its language, which is a resource of this package. Out: a [Program] that
-/// plays runs.
+/// In: a [Source]. [RealWorld] rejects nondeterministic APIs, and [Build] compiles the source with the driver for its
+/// language, which is a resource of this package. Out: a [Program] that executes runs.
 @NullMarked
 package onsite.labs.program;
 

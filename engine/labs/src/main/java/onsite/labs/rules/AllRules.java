@@ -3,7 +3,7 @@ package onsite.labs.rules;
 import java.util.Optional;
 import onsite.labs.world.Rules;
 
-/// The rules of every lab.
+/// Looks up the rules of a lab's stage.
 public final class AllRules {
     private AllRules() {}
 

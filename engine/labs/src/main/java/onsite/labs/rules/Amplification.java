@@ -16,12 +16,14 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// How many bytes a store writes, reads and keeps for each byte of keys and values.
+/// Measures a store's write, read and space amplification.
 ///
-/// The LSM tree and the B-tree get the same load. `bench/amplification.py` gives it to RocksDB and
-/// SQLite, and writes `amplification.json`.
+/// The LSM tree and the B-tree get the same workload. `bench/amplification.py` runs it on RocksDB and SQLite, and
+/// writes `amplification.json`.
 final class Amplification {
-    /// @param load the CRC-32 of the requests that the `systems` got, a line each
+    /// Results from real storage engines.
+    ///
+    /// @param load the CRC-32 of the requests that the `systems` got, one per line
     record Real(long load, List<Benchmark> systems) {}
 
     static final Real REAL = real();
@@ -32,7 +34,7 @@ final class Amplification {
     private static final String PREFIX = "key-";
     private static final int PAIR_BYTES = PREFIX.length() + KEY_DIGITS + VALUE_DIGITS;
 
-    /// Of a generator that's the same in any language.
+    /// The state of a Lehmer random number generator, which is easy to reproduce in any language.
     private long state = 1;
 
     private Amplification() {}

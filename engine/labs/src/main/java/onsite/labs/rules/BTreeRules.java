@@ -18,11 +18,11 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 import org.jspecify.annotations.Nullable;
 
-/// A store whose pages change in place. Stage 1 needs splits, stage 2 has to use empty pages again,
+/// The B-tree lab: a store that updates pages in place. Stage 1 needs page splits, stage 2 has to reuse empty pages,
 /// and stage 3 has crashes in the middle of both.
 record BTreeRules(int stage) implements StoreRules {
-    /// Beside each gap, a page may be nearly empty. With more, the limit for space would take
-    /// merging pages, which the statement doesn't ask for.
+    /// A page next to a gap may be nearly empty. With more gaps, meeting the space limit would require merging pages,
+    /// which the statement doesn't ask for.
     private static final int GAPS_MAX = 20;
 
     @Override
@@ -51,7 +51,7 @@ record BTreeRules(int stage) implements StoreRules {
                 stage == 1 || mostGaps(costs.run()) > GAPS_MAX ? Optional.empty() : costs.spaceByKeys(500, 40_000));
     }
 
-    /// How many stretches of removed keys have been between the others at once.
+    /// Returns the peak number of gaps: ranges of removed keys between present ones.
     private static int mostGaps(Run run) {
         var present = new TreeMap<String, Boolean>();
         int stretches = 0; // of keys that are present
@@ -74,7 +74,7 @@ record BTreeRules(int stage) implements StoreRules {
         return key != null && key.getValue();
     }
 
-    /// How many of these neighbors are present, and follow one that isn't.
+    /// Counts the keys that are present and follow an absent one.
     private static int beginnings(boolean... present) {
         return (int) IntStream.range(1, present.length)
                 .filter(i -> present[i] && !present[i - 1])

@@ -21,17 +21,17 @@ import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
 import onsite.linearizability.Result;
 
-/// Checks that each transfer happens at both banks at one moment, or not at all.
+/// Checks that each transfer between two banks is atomic.
 final class Balances {
     static final String METHOD = "balance";
     static final long AT_FIRST = 100;
 
-    /// The operation of a transfer that was refused although only a lack of money may be a reason.
+    /// The operation name for a refused transfer that only insufficient funds could justify.
     private static final String BOUNCE = "bounce";
 
     private static final Budget BUDGET = Budget.states(200_000);
 
-    /// The state has the balance of each bank that a transfer has changed.
+    /// The sequential model. Its state is the balance of each bank that a transfer has changed.
     private record Accounts() implements Model<Map<String, Long>> {
         @Override
         public Map<String, Long> start() {
@@ -63,7 +63,7 @@ final class Balances {
 
     private Balances() {}
 
-    /// The first balance that is wrong, whatever the other ones are.
+    /// Finds the first balance that's wrong on its own, regardless of other reads.
     static Optional<Mistake> impossible(Run run) {
         List<Answer> transfers =
                 run.answers().stream().filter(it -> it.is(Transfer.METHOD)).toList();
@@ -107,7 +107,7 @@ final class Balances {
         return Optional.of("%s returns a balance of %d, %s.".formatted(bank, balance, reason));
     }
 
-    /// With every transfer that was confirmed before, and any of those that may have happened.
+    /// Returns the possible balances: every transfer confirmed before the read, plus any subset of the uncertain ones.
     private static SortedSet<Long> possible(Answer read, List<Answer> transfers) {
         var possible = new TreeSet<>(List.of(AT_FIRST));
         for (Answer each : transfers) {
@@ -123,9 +123,9 @@ final class Balances {
         return possible;
     }
 
-    /// Whether one order of all requests explains every response.
+    /// Checks that transfers and balance reads are linearizable.
     ///
-    /// @param hasNoExcuse whether only a lack of money is a reason to refuse this transfer
+    /// @param hasNoExcuse whether only insufficient funds could justify refusing this transfer
     static Optional<Mistake> outOfOrder(Run run, Predicate<Answer> hasNoExcuse) {
         Map<Integer, Answer> byStart = new HashMap<>();
         var operations = new ArrayList<Operation>();
@@ -164,7 +164,7 @@ final class Balances {
                 answer.outcome() == Answer.Outcome.UNKNOWN ? Operation.NEVER : answer.endPosition());
     }
 
-    /// @param proof has no balance and no refusal that it could do without
+    /// @param proof a minimal counterexample, in which every read and refusal is needed
     private static Mistake explained(List<Answer> proof) {
         Optional<Answer> bounced = proof.stream().filter(Balances::isRefused).findFirst();
         if (bounced.isPresent()) {

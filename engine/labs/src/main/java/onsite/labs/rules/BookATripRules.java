@@ -22,7 +22,7 @@ import onsite.labs.world.Service;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// Customers book [Trip]s at one server, which orders the parts from three [Vendor]s.
+/// The saga lab: customers book [Trip]s at one server, which orders the parts from three [Vendor]s.
 record BookATripRules(int stage) implements Rules {
     @Override
     public Story story(Random random, int size) {

@@ -13,8 +13,8 @@ import onsite.labs.world.Service;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// Fills the cache of [GrowingCacheRules], adds servers to it, and asks them which keys they have.
-/// So a thousand keys, or news for six servers, are only one request in a story.
+/// A simulated admin for [GrowingCacheRules]: fills the cache, adds servers, and asks them which keys they hold. So
+/// loading a thousand keys, or notifying six servers, is a single request in a story.
 final class CacheAdmin implements Service {
     static final String NAME = "admin";
 
@@ -26,17 +26,17 @@ final class CacheAdmin implements Service {
     static final String FIRST_VALUE = "v0";
     static final int FIRST_SERVERS = 3;
 
-    /// So many milliseconds after a server has joined, all keys have to be in their place.
+    /// Milliseconds after a server joins by which rebalancing must be finished.
     static final int MOVE = 3_000;
 
     private static final int LOAD = 50;
     private static final String INSPECT = "inspect";
 
-    /// Where the keys were at one time.
+    /// A snapshot of which server holds which keys.
     ///
-    /// @param members the servers of the cache, the newest last
+    /// @param members the cache's servers, the newest last
     /// @param afterJoin whether that one joined [#MOVE] milliseconds before
-    /// @param keys of the servers that have responded
+    /// @param keys by server, for those that responded
     record Inventory(int at, List<String> members, boolean afterJoin, Map<String, Set<String>> keys) {}
 
     private final Map<String, String> loaded = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ final class CacheAdmin implements Service {
     private List<String> servers = List.of();
     private int members = FIRST_SERVERS;
 
-    /// The client who waits for the numbers of keys, or empty.
+    /// The client waiting for the key counts, or empty.
     private String counting = "";
 
     Set<String> loaded() {

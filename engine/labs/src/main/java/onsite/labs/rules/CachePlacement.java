@@ -12,9 +12,9 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Network;
 import onsite.labs.world.Run;
 
-/// Checks where the keys of [GrowingCacheRules] are, each time that the admin has asked.
+/// Checks the key distribution for [GrowingCacheRules], at each of the admin's snapshots.
 record CachePlacement(Run run, CacheAdmin admin) {
-    /// With fewer keys, shares depend on luck.
+    /// With fewer keys, the distribution is too noisy to check.
     static final int MANY_KEYS = 1_000;
 
     static CachePlacement of(Run run) {
@@ -47,7 +47,7 @@ record CachePlacement(Run run, CacheAdmin admin) {
         return Optional.empty();
     }
 
-    /// Each key that has been stored is on one server of the cache.
+    /// Checks that each stored key is on exactly one member of the cache.
     private Optional<String> misplaced(Inventory inventory) {
         Stream<String> confirmed = run.answers().stream()
                 .filter(it -> it.is(GrowingCacheStories.PUT) && it.isOk() && it.end() < inventory.at())
@@ -103,7 +103,7 @@ record CachePlacement(Run run, CacheAdmin admin) {
         return keys(inventory, server).stream().filter(admin.loaded()::contains).count();
     }
 
-    /// How many of the loaded keys are on another server than before.
+    /// Counts the loaded keys that moved to another server.
     long moved(Inventory before, Inventory now) {
         Map<String, String> from = holders(before);
         Map<String, String> to = holders(now);

@@ -12,9 +12,9 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Checks what the clients of [GrowingCacheRules] were told. No two puts have the same value.
+/// Checks the responses to puts and gets for [GrowingCacheRules]. No two puts have the same value.
 ///
-/// @param answers to puts and gets
+/// @param answers the puts and gets
 /// @param loaded the keys that the admin stored before all of them
 record CacheResponses(List<Answer> answers, Set<String> loaded) {
     /// The first mistake that has a simple explanation. [#outOfOrder] finds the rest.
@@ -56,8 +56,9 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
         return stale(answer, source, earlier).or(() -> backward(answer, earlier));
     }
 
-    /// @param source the put whose value the get returns; empty if it returns what was there at
-    ///   first
+    /// Finds a stale read.
+    ///
+    /// @param source the put whose value the get returns; empty if it returns the initial value
     private static Optional<Mistake> stale(Answer get, Optional<Answer> source, List<Answer> earlier) {
         String does = value(get).equals("") ? "doesn't find the key" : "returns the older " + text(get);
         return earlier.stream()
@@ -69,7 +70,7 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
                                 .formatted(put.server(), text(put), key(get), get.server(), does)));
     }
 
-    /// A value comes back after another one has replaced it.
+    /// Finds a value that reappears after another one replaced it.
     private static Optional<Mistake> backward(Answer get, List<Answer> earlier) {
         for (Answer first : earlier) {
             for (Answer other : earlier) {
@@ -86,7 +87,7 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
         return Optional.empty();
     }
 
-    /// The model starts without keys, so a loaded value counts as none.
+    /// Checks linearizability. The model starts empty, so a preloaded value counts as absent.
     Optional<Mistake> outOfOrder(Run run) {
         return Checks.linearizable(
                         run,
@@ -110,7 +111,7 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
         return String.valueOf(answer.request().arguments().getFirst());
     }
 
-    /// What a put stores or a get returns; an empty string for nothing.
+    /// Returns the value that a put stores or a get returns; an empty string for none.
     private static Object value(Answer answer) {
         return Objects.requireNonNullElse(
                 answer.is(PUT) ? answer.request().arguments().get(1) : answer.result(), "");

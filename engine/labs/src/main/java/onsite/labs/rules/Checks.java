@@ -21,16 +21,16 @@ import onsite.linearizability.Operation;
 import onsite.linearizability.Result;
 import org.jspecify.annotations.Nullable;
 
-/// What has to be true in several labs.
+/// Linearizability and availability checks that several labs share.
 final class Checks {
     private static final Budget BUDGET = Budget.states(200_000);
 
-    /// Servers may need this long to work off what piled up during a fault.
+    /// Milliseconds that servers get to clear the backlog after a fault.
     private static final int AFTERMATH = 50;
 
     private Checks() {}
 
-    /// A request as a model of `onsite.linearizability` knows it.
+    /// Converts a request to an operation for `onsite.linearizability`.
     ///
     /// @param key empty if there's only one object
     static Operation operation(
@@ -45,10 +45,10 @@ final class Checks {
                 answer.isOk() ? answer.endPosition() : Operation.NEVER);
     }
 
-    /// Some order of the requests explains every response. Refused requests had no effect.
+    /// Checks linearizability. Refused requests count as having no effect.
     ///
     /// @param model its [name][Model#byName]
-    /// @param meaning keeps the [position][Answer#startPosition] of the request's start
+    /// @param meaning converts a request to an operation, keeping its [start position][Answer#startPosition]
     static Optional<Mistake> linearizable(
             Run run, List<Answer> answers, String model, Function<Answer, Operation> meaning) {
         return linearizable(run, answers, Objects.requireNonNull(Model.byName().get(model), model), meaning);
@@ -81,9 +81,9 @@ final class Checks {
         };
     }
 
-    /// While enough servers work and reach each other, their clients get responses in time.
+    /// Checks availability: while enough servers are up and connected, their clients get responses in time.
     ///
-    /// @param enough how many servers, with the one that's asked
+    /// @param enough the number of servers required, including the one that's asked
     static Optional<Mistake> available(Run run, int enough) {
         for (Answer each : run.answers()) {
             if (each.isOk()) {
@@ -122,7 +122,7 @@ final class Checks {
         return !healed && fault.at() <= answer.end() && over + delay + AFTERMATH >= answer.start();
     }
 
-    /// Without these servers, the fault wouldn't matter.
+    /// Returns the servers that the fault makes unusable, from the viewpoint of the one that's asked.
     private static List<String> avoidable(Fault fault, String asked, List<String> servers) {
         return switch (fault.kind()) {
             case LOST, LATE, TWICE -> List.of(fault.servers().get(fault.server().equals(asked) ? 1 : 0));

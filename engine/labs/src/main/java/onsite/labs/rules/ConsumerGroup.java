@@ -9,18 +9,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// What the consumers of one group have been told.
+/// The modeled state of one consumer group, based on the broker's replies.
 ///
 /// @param offsets by partition; 0 if it's missing
-/// @param polled who has polled in the current round
-/// @param rounds since the members last changed, up to [#ROUNDS]
+/// @param polled the consumers that have polled in the current round
+/// @param rounds since the membership last changed, up to [#ROUNDS]
 record ConsumerGroup(Map<Integer, Integer> offsets, Map<String, Member> members, Set<String> polled, int rounds) {
     static final ConsumerGroup NEW = new ConsumerGroup(Map.of(), Map.of(), Set.of(), 0);
 
-    /// After so many, the shares have to be fair.
+    /// The polling rounds after which the partition assignment must be balanced.
     static final int ROUNDS = 3;
 
-    /// @param start with `end`: when its latest poll was under way
+    /// @param start with `end`: the time span of its latest poll
     record Member(int start, int end, Set<Integer> partitions) {
         Member without(int partition) {
             var rest = new TreeSet<>(partitions);
@@ -57,7 +57,7 @@ record ConsumerGroup(Map<Integer, Integer> offsets, Map<String, Member> members,
         return new ConsumerGroup(offsets, rest, polled, rounds).unsettled();
     }
 
-    /// The rounds begin again.
+    /// Restarts the round count, as after a rebalance.
     ConsumerGroup unsettled() {
         return new ConsumerGroup(offsets, members, Set.of(), 0);
     }
@@ -70,7 +70,7 @@ record ConsumerGroup(Map<Integer, Integer> offsets, Map<String, Member> members,
                 : new ConsumerGroup(offsets, members, all, rounds);
     }
 
-    /// What's wrong with the shares, once there has been time to settle them.
+    /// Describes an unbalanced assignment, once the group has had time to rebalance.
     Optional<String> unfairness() {
         if (rounds < ROUNDS) {
             return Optional.empty();

@@ -15,8 +15,8 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Customers schedule jobs on one server, and workers take them. A worker that dies is one that
-/// never reports. [JobQueueModel] knows what a right scheduler may reply.
+/// The delayed jobs lab: customers schedule jobs on one server, and workers take them. A dead worker is one that never
+/// reports. [JobQueueModel] defines the allowed replies.
 record DelayedJobsRules(int stage) implements Rules {
     static final String SCHEDULE = "schedule";
     static final String TAKE = "take";

@@ -20,8 +20,8 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Makes up one story for [DelayedJobsRules]. Workers ask just before and just after the times at
-/// which a right scheduler changes its reply; the checks don't rely on that.
+/// Generates one story (test scenario) for [DelayedJobsRules]. Workers poll just before and just after the times at
+/// which a correct scheduler changes its reply; the checks don't rely on that.
 final class DelayedJobsStory {
     private static final int CUSTOMER = 1;
     private static final int WORKERS = 3;
@@ -29,7 +29,7 @@ final class DelayedJobsStory {
     /// Time for a response, with a sync or two.
     private static final int RESPONSE = 30;
 
-    /// One name is a part of another, for programs that search their files for it.
+    /// Some names are prefixes of others, to catch programs that search their files by substring.
     private final List<String> names = new ArrayList<>(
             IntStream.rangeClosed(1, 40).mapToObj(i -> "mail-" + i).toList());
 
@@ -68,7 +68,7 @@ final class DelayedJobsStory {
         return new Story(1, Requests.seed(random), requests, faults, List.of());
     }
 
-    /// Jobs become due in another order than they were scheduled in.
+    /// Schedules jobs that become due in a different order.
     private void reminders(int start, int count) {
         boolean backlog = random.nextInt(3) == 0;
         int at = start;
@@ -102,7 +102,7 @@ final class DelayedJobsStory {
         return Integer.parseInt(String.valueOf(schedule.arguments().getLast()));
     }
 
-    /// Many jobs, for heaps, batches and files that get compacted.
+    /// Schedules many jobs, to exercise heaps, batching and compaction.
     private void crowd(int start) {
         int count = Requests.between(random, 8, names.size());
         for (int i = 0; i < count; i++) {
@@ -113,7 +113,7 @@ final class DelayedJobsStory {
         }
     }
 
-    /// The life of a job whose workers fail or fall silent.
+    /// Takes one job through its retries, with workers that fail or go silent.
     private void attempts(int start) {
         int delay = random.nextInt(1_000);
         String job = schedule(start, delay);
@@ -159,7 +159,7 @@ final class DelayedJobsStory {
         }
     }
 
-    /// In the middle of a request, or after it. Half of the outages end before the next request.
+    /// Adds a crash during or after a request. Half of the outages end before the next request.
     private void crash(Request victim) {
         int at = random.nextBoolean()
                 ? Mishaps.moment(random, victim.at(), 20)
@@ -167,7 +167,7 @@ final class DelayedJobsStory {
         int until = at + Requests.between(random, 1, random.nextBoolean() ? 20 : 6_000);
         faults.add(Mishaps.crash(random, at, until, Downtime.SERVER));
         if (victim.method().equals(SCHEDULE) && random.nextBoolean()) {
-            // The repeated request comes while the first one may not be on the disk yet.
+            // The duplicate arrives while the first request may not be on disk yet.
             requests.add(victim.at(victim.at() + 1).by(CUSTOMER + WORKERS + 1));
         } else if (random.nextBoolean()) {
             requests.add(victim.at(until + Requests.between(random, 1, 600)));
@@ -177,7 +177,7 @@ final class DelayedJobsStory {
         }
     }
 
-    /// Shows what's left, and in which order.
+    /// Takes all remaining jobs, to reveal what's left and in which order.
     private void drain() {
         int at = requests.stream().mapToInt(Request::at).max().orElseThrow();
         at = Math.max(at, faults.stream().mapToInt(Fault::until).max().orElse(0));

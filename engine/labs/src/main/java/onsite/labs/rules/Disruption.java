@@ -7,11 +7,11 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// A fault, and for how long servers can notice it.
+/// A fault, and the time span in which servers can notice it.
 ///
-/// @param over when it has ended, and the last message or sync that it delayed is through
+/// @param over when it has ended, and the last message or sync that it delayed has completed
 record Disruption(Fault fault, int over) {
-    /// @param run without faults that last forever
+    /// @param run must have no permanent faults
     static List<Disruption> all(Run run) {
         return run.faults().stream()
                 .map(it -> new Disruption(it, Math.min(it.until(), run.calmSince()) + lag(run, it)))
@@ -45,7 +45,7 @@ record Disruption(Fault fault, int over) {
         return fault.kind() == kind;
     }
 
-    /// Both times are included.
+    /// Whether it overlaps this inclusive time range.
     boolean touches(int from, int to) {
         return fault.at() <= to && from <= over;
     }

@@ -9,7 +9,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 
-/// When n1 was down, in labs where it's the only server that clients ask.
+/// The crashes of n1, in labs where it's the only server that clients call.
 ///
 /// @param crashes the earliest first
 record Downtime(List<Fault> crashes) {
@@ -27,9 +27,9 @@ record Downtime(List<Fault> crashes) {
         return crashes.stream().filter(it -> from <= it.at() && it.at() <= to).findFirst();
     }
 
-    /// Nothing but a crash excuses a missing response.
+    /// Finds a timeout or refusal that no crash explains.
     ///
-    /// @param mayRefuse whether n1 has a reason of its own
+    /// @param mayRefuse whether n1 has a valid reason to refuse
     Optional<Mistake> unresponsive(Run run, Predicate<Answer> mayRefuse) {
         for (Answer each :
                 run.answers().stream().filter(it -> it.server().equals(SERVER)).toList()) {
@@ -55,7 +55,7 @@ record Downtime(List<Fault> crashes) {
         return Optional.empty();
     }
 
-    /// A request without a response can only have taken effect before the crash.
+    /// Ends an unanswered request at the crash, because it can only have taken effect before.
     Answer untilItsCrash(Answer answer) {
         int end = answer.isOk()
                 ? answer.end()

@@ -17,13 +17,13 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Who wrote the report in a run of [OnlyOneWriterRules], and whether they were allowed to. A read
-/// proves something only if no other write has its text.
+/// Checks fencing for [OnlyOneWriterRules]: who wrote the report, and whether they were allowed to. A read counts as
+/// evidence only if its text is unique among the writes.
 final class Fencing {
     /// A write that took effect.
     ///
     /// @param proof its own response, or a read that returned its text
-    /// @param turn larger for later holders of the lock
+    /// @param turn like a fencing token: larger for later holders of the lock
     private record Written(Answer write, Answer proof, int turn) {}
 
     private final Leases leases;

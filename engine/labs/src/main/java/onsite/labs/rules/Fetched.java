@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.labs.world.Answer;
 
-/// What a broker's reply says about one partition.
+/// One partition's entry in a broker's reply.
 record Fetched(int partition, int offset, List<String> values) {
     static final int PARTITIONS = 4;
 
     private static final int OFFSET_MAX = 1 << 30;
 
-    /// The reply to a poll, sorted by partition. Empty if it's malformed.
+    /// Parses the reply to a poll, sorted by partition. Empty if it's malformed.
     static Optional<List<Fetched>> all(Answer poll) {
         if (!(poll.result() instanceof List<?> entries)) {
             return Optional.empty();
@@ -25,7 +25,7 @@ record Fetched(int partition, int offset, List<String> values) {
         return Optional.of(List.copyOf(all.values())).filter(it -> it.size() == entries.size());
     }
 
-    /// The reply to a publish, without values. Empty if it's malformed.
+    /// Parses the reply to a publish, which has no values. Empty if it's malformed.
     static Optional<Fetched> position(Answer publish) {
         return publish.result() instanceof List<?> pair && pair.size() == 2 ? of(pair, List.of()) : Optional.empty();
     }

@@ -16,10 +16,10 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// What clients posted and read in a run of [GroupChatRules], and what's wrong with it. Reads
-/// return only texts, so equal posts can be counted, but not told apart.
+/// Checks the posts and reads in a run of [GroupChatRules]. Reads return only texts, so identical posts can be counted,
+/// but not told apart.
 final class GroupChatHistory {
-    /// @param counts how often it has each text, in the order of the list
+    /// @param counts the occurrences of each text, in list order
     private record Read(Answer answer, List<String> texts, Map<String, Integer> counts) {
         int count(String text) {
             return counts.getOrDefault(text, 0);
@@ -31,7 +31,7 @@ final class GroupChatHistory {
     private final List<Read> reads = new ArrayList<>();
     private final Set<String> cutOffForGood;
 
-    /// Every request of the run has a response, and none is [#malformed].
+    /// Requires that every request has a response, and that none is [#malformed].
     GroupChatHistory(Run run) {
         this.run = run;
         for (Answer each : run.answers()) {
@@ -61,7 +61,7 @@ final class GroupChatHistory {
                         "%s returns %s instead of a list of texts.".formatted(it.server(), Values.text(it.result()))));
     }
 
-    /// No read has a text more often than it was posted.
+    /// Finds a read that has a text more often than it was posted.
     Optional<Mistake> surplus() {
         for (Read read : reads) {
             for (String text : read.counts.keySet()) {
@@ -75,7 +75,7 @@ final class GroupChatHistory {
         return Optional.empty();
     }
 
-    /// A read has what its own server had before, and what had time to arrive from the others.
+    /// Finds a read that lacks a post which its own server already had, or which had time to arrive from another.
     Optional<Mistake> missing() {
         for (Read read : reads) {
             int calm = calmSince(read.answer);
@@ -138,7 +138,7 @@ final class GroupChatHistory {
         return !cutOffForGood.contains(one.server()) && !cutOffForGood.contains(other.server());
     }
 
-    /// Since when the network between the connected servers has worked, as the read ends.
+    /// Returns the time since which the network between the connected servers has worked, as of the end of the read.
     private int calmSince(Answer read) {
         return run.faults().stream()
                 .filter(it -> it.at() <= read.end())
@@ -147,7 +147,7 @@ final class GroupChatHistory {
                 .orElse(0);
     }
 
-    /// No read has a post without what its server had confirmed or shown before it.
+    /// Checks causal order: a post must appear after everything that its server had confirmed or shown before it.
     Optional<Mistake> replyFirst() {
         Map<String, Map<String, Answer>> earlier = new HashMap<>();
         for (Read read : reads) {

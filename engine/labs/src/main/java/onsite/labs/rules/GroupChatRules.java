@@ -16,16 +16,16 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Clients post in a chat and read it. From stage 2 on, replies follow their questions, and stage 3
-/// has many servers and a budget for messages.
+/// The group chat lab: clients post and read messages. From stage 2 on, replies must follow their questions (causal
+/// order), and stage 3 has many servers and a message budget.
 record GroupChatRules(int stage) implements Rules {
     static final String POST = "post";
     static final String READ = "read";
 
-    /// So many milliseconds with a working network bring a post to every server.
+    /// Milliseconds of a working network within which a post must reach every server.
     static final int SPREAD = 2_000;
 
-    /// Messages at the start, and again for each second.
+    /// The messages allowed at the start, and again for each second.
     private static final int BUDGET = 500;
 
     private boolean isLarge() {
@@ -116,7 +116,7 @@ record GroupChatRules(int stage) implements Rules {
                 new Measurement("Time until everyone has a post", "ms", watched(), GroupChatRules::delay));
     }
 
-    /// One post, and a reader on each server who looks every 20 ms.
+    /// Returns a story with one post, and a reader on each server that polls every 20 ms.
     private Story watched() {
         int posted = 1_010;
         var requests =
@@ -129,7 +129,7 @@ record GroupChatRules(int stage) implements Rules {
         return new Story(servers(), 1, requests, List.of(), List.of());
     }
 
-    /// From the post to the first round of reads in which nobody misses it.
+    /// Returns the time from the post to the first round of reads that all show it.
     private static double delay(Run run) {
         int posted = run.story().requests().getFirst().at();
         int missed = run.answers().stream()

@@ -9,7 +9,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Writes one story for [GroupChatRules]: a conversation in which people read before they reply,
+/// Generates one story (test scenario) for [GroupChatRules]: a conversation in which people read before they reply,
 /// while some posts don't get through.
 final class GroupChatStories {
     static final int POSTS_MAX = 80;
@@ -26,8 +26,7 @@ final class GroupChatStories {
             "See you",
             "Thanks");
 
-    /// The sizes of stories with many posts, with a long partition, and with a long chain of
-    /// replies.
+    /// Size values that select special stories: many posts, a long partition, and a long chain of replies.
     private static final int BUSY = 13;
 
     private static final int LONG = 12;
@@ -37,7 +36,7 @@ final class GroupChatStories {
     private final boolean large;
     private final List<String> servers;
 
-    /// The same servers in another order. The first ones do most of the talking.
+    /// The servers, shuffled. The first ones get most of the posts.
     private final List<String> cast;
 
     private final List<Request> requests = new ArrayList<>();
@@ -45,7 +44,7 @@ final class GroupChatStories {
     private int at;
     private int posts;
 
-    /// @param large whether there's a budget, and servers may be cut off for good
+    /// @param large whether there's a message budget, and servers may be partitioned permanently
     GroupChatStories(Random random, int servers, boolean large) {
         this.random = random;
         this.large = large;
@@ -116,7 +115,7 @@ final class GroupChatStories {
                 });
     }
 
-    /// Longer than most people's last retry. Both sides keep posting.
+    /// Adds a partition that outlasts most solutions' retries. Both sides keep posting.
     private void partition() {
         int length = large ? Requests.between(random, 1_500, 8_000) : Requests.between(random, 2_000, 25_000);
         var side = new TreeSet<>(cast.subList(0, 1 + random.nextInt(cast.size() / 2)));
@@ -144,7 +143,7 @@ final class GroupChatStories {
         }
     }
 
-    /// A post reaches some servers, and then its author is gone.
+    /// A post reaches some servers, and then its origin is cut off permanently.
     private void lastWords() {
         String author = cast.getFirst();
         int gone = at + Requests.between(random, 100, 1_500);
@@ -159,7 +158,7 @@ final class GroupChatStories {
         post(cast.getLast());
     }
 
-    /// Those that people put in charge: the first ones or the last ones, or any two of a ring.
+    /// Cuts off two servers that solutions tend to make hubs: the first or last ones, or two ring neighbors.
     private void loseKeyServers() {
         int any = random.nextInt(servers.size() - 1);
         List<String> two = switch (random.nextInt(6)) {
@@ -173,7 +172,8 @@ final class GroupChatStories {
         two.forEach(server -> faults.add(Fault.of(Fault.Kind.CUT, when, Fault.FOREVER, 0, server)));
     }
 
-    /// Numbers get two digits, batches get large, and a message for each post breaks the budget.
+    /// Returns a story with many posts: counters reach two digits, batches get large, and one message per post breaks
+    /// the budget.
     private Story busy() {
         int start = at;
         int count = large ? POSTS_MAX : Requests.between(random, 25, POSTS_MAX);
@@ -203,7 +203,7 @@ final class GroupChatStories {
         requests.add(Request.of(at, client, server, method, arguments));
     }
 
-    /// Another one for each number.
+    /// Returns a distinct text for each number.
     static String text(int number) {
         return number < TEXTS.size() ? TEXTS.get(number) : "Photo " + (number - TEXTS.size() + 1);
     }

@@ -25,12 +25,12 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Service;
 import onsite.labs.world.Story;
 
-/// Clients put and get values, while a [CacheAdmin] adds servers. One move has to be over before
-/// the next begins, so trouble has limits, and all faults come from [GrowingCacheStories].
+/// The sharded cache lab: clients put and get values, while a [CacheAdmin] adds servers. One rebalance must finish
+/// before the next begins, so faults are bounded, and all come from [GrowingCacheStories].
 record GrowingCacheRules(int stage) implements Rules {
     static final int PATIENCE = 2_000;
 
-    /// For so many milliseconds after the admin has filled the cache, nothing else happens.
+    /// Milliseconds without requests or faults after the admin fills the cache.
     private static final int FILLING = 100;
 
     @Override

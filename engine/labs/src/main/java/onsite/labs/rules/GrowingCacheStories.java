@@ -10,14 +10,14 @@ import onsite.labs.world.Network;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Writes one story for [GrowingCacheRules]. Most have a few keys that clients fight over during a
-/// hiccup. Some have a thousand, to see how they're spread.
+/// Generates one story (test scenario) for [GrowingCacheRules]. Most have a few contended keys during a short network
+/// fault. Some have a thousand keys, to check their distribution.
 final class GrowingCacheStories {
     static final String PUT = "put";
     static final String GET = "get";
     static final int JOINS_MAX = 3;
 
-    /// Milliseconds from one new server to the next, at least.
+    /// The minimum milliseconds between two joins.
     static final int BETWEEN_JOINS = 4_000;
 
     /// The client who talks to the admin, and to nobody else.
@@ -27,10 +27,10 @@ final class GrowingCacheStories {
     private static final int FEW_KEYS = 24;
     private static final int RUSH_MAX = 40;
 
-    /// A burst and its hiccup begin so many milliseconds early.
+    /// Milliseconds by which a burst and its faults start early.
     private static final int LEAD = 50;
 
-    /// After so many milliseconds, the requests of a burst are over, and clients read the result.
+    /// Milliseconds after which a burst's requests are over, and clients read the result.
     private static final int BURST = 1_800;
 
     private final int stage;
@@ -110,9 +110,9 @@ final class GrowingCacheStories {
         return Math.max(at + BETWEEN_JOINS, quiet);
     }
 
-    /// Servers hear of it at different times, and the new one is hard to reach.
+    /// Disturbs a join: servers learn of it at different times, and the new one is hard to reach.
     ///
-    /// @return when the hiccup begins
+    /// @return when the faults begin
     private int troubleJoin(int at, String server) {
         return switch (random.nextInt(8)) {
             case 0, 1 -> troubleLater(at, server);
@@ -137,7 +137,7 @@ final class GrowingCacheStories {
         return start;
     }
 
-    /// For programs that wait until everybody has heard, and then trust the network.
+    /// Adds faults well after the join, to catch programs that wait until all servers know, and then trust the network.
     private int troubleLater(int at, String server) {
         int start = at + random.nextInt(random.nextBoolean() ? 1_000 : CacheAdmin.MOVE - Hiccups.LENGTH);
         if (random.nextInt(3) == 0) {
@@ -150,7 +150,7 @@ final class GrowingCacheStories {
         return start;
     }
 
-    /// One server, or all others, hear of it as late as they can.
+    /// Delays the join notification as long as allowed, for one server or for all others.
     private int hearLast(int at, String server) {
         String one = random.nextBoolean() ? server : anyServer();
         boolean alone = random.nextBoolean();
@@ -198,8 +198,8 @@ final class GrowingCacheStories {
         }
     }
 
-    /// Most requests go through one server, so they overtake each other on its links. Puts of other
-    /// keys push them out of a short memory.
+    /// Sends most requests through one server, so that they get reordered on its links. Puts of other keys evict them
+    /// from a short deduplication history.
     private void rush(int start, String server) {
         burst(start, () -> random.nextInt(4) > 0 ? server : anyServer());
         int client = OPERATOR + 2 * busyKeys.size();
@@ -229,7 +229,7 @@ final class GrowingCacheStories {
         }
     }
 
-    /// Each put gets a value of its own. Later ones have higher numbers, which is easier to read.
+    /// Gives each put a unique value. Later ones have higher numbers, which is easier to read.
     private Request withValue(Request request) {
         return request.method().equals(PUT)
                 ? Request.of(

@@ -9,20 +9,20 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Network;
 
-/// Short periods of trouble, for labs that promise something within a fixed time. When a hiccup is
-/// over, all its late messages have arrived.
+/// Generates short bursts of network faults, for labs with time-bounded guarantees. When a burst is over, all its
+/// delayed messages have arrived.
 final class Hiccups {
-    /// Milliseconds, at most.
+    /// The maximum length of a burst, in milliseconds.
     static final int LENGTH = 500;
 
-    /// Milliseconds between two of them, at least.
+    /// The minimum milliseconds between two bursts.
     static final int QUIET = 2_000;
 
     private static final List<Kind> KINDS = List.of(Kind.LOST, Kind.LATE, Kind.TWICE);
 
     private Hiccups() {}
 
-    /// One hiccup in which messages get lost, arrive late or arrive twice.
+    /// Returns one burst in which messages are lost, delayed or duplicated.
     ///
     /// @param focus the server that is hit most often
     static List<Fault> onLinks(Random random, int start, List<String> servers, String focus) {
@@ -45,8 +45,8 @@ final class Hiccups {
         return faults;
     }
 
-    /// One hiccup on all links of a server. First, its messages get lost, arrive late or arrive
-    /// twice. Then they may get lost, so that only the old ones arrive.
+    /// Returns one burst on all links of a server. First, its messages are lost, delayed or duplicated. Then they may
+    /// be lost, so that only the old ones arrive.
     static List<Fault> around(Random random, int start, List<String> servers, String server) {
         var faults = new ArrayList<Fault>();
         int directions = random.nextInt(3);
@@ -65,19 +65,19 @@ final class Hiccups {
         return faults;
     }
 
-    /// How much later a message may arrive that is sent before `until`. Often, it's the maximum.
+    /// Picks a delay for messages sent before `until` that still ends within the burst. Often, it's the maximum.
     static int delay(Random random, int start, int until) {
         int max = start + LENGTH - until - Network.MILLISECONDS;
         return random.nextInt(4) == 0 ? max : 1 + random.nextInt(max);
     }
 
-    /// One or all, to the server or from it.
+    /// Picks one or all links, to or from the server.
     private static List<List<String>> links(Random random, String server, List<String> servers) {
         List<List<String>> all = links(server, servers, random.nextBoolean());
         return random.nextBoolean() ? all : List.of(all.get(random.nextInt(all.size())));
     }
 
-    /// All from the server, or all to it.
+    /// Returns all of a server's outgoing links, or all incoming ones.
     static List<List<String>> links(String server, List<String> servers, boolean outgoing) {
         return servers.stream()
                 .filter(other -> !other.equals(server))
@@ -85,7 +85,7 @@ final class Hiccups {
                 .toList();
     }
 
-    /// Whether these faults form hiccups that are short enough, and far enough apart.
+    /// Whether these faults form bursts that are short enough, and far enough apart.
     static boolean explain(List<Fault> faults) {
         long start = Integer.MIN_VALUE;
         long end = Integer.MIN_VALUE;

@@ -12,9 +12,9 @@ import onsite.labs.world.Request;
 import onsite.labs.world.Values;
 import org.jspecify.annotations.Nullable;
 
-/// Follows the transactions of a run, and knows what each may read and whether it may commit.
+/// Replays a run's transactions, and checks what each reads and whether it may commit.
 final class IsolationHistory {
-    /// Its `snapshot` is how many had committed when it began.
+    /// A transaction. Its `snapshot` is the number of commits before it began.
     static final class Transaction {
         final String name;
         final Answer begin;
@@ -25,12 +25,12 @@ final class IsolationHistory {
 
         final Map<String, String> writes = new LinkedHashMap<>();
 
-        /// Also those that it overwrote itself.
+        /// All values that it wrote, including those it overwrote itself.
         final List<String> values = new ArrayList<>();
 
         Optional<Answer> end = Optional.empty();
 
-        /// Its place among the commits, from 1; 0 unless it has committed.
+        /// Its position in commit order, from 1; 0 unless it has committed.
         int number;
 
         Transaction(Answer begin, int snapshot) {

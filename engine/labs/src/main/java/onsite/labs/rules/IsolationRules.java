@@ -16,8 +16,8 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Transactions take turns on one server. One client makes all requests, so that their order is
-/// certain.
+/// The transactions lab: transactions interleave on one server. One client makes all requests, so their order is
+/// deterministic.
 record IsolationRules(int stage) implements Rules {
     static final String BEGIN = "begin";
     static final String READ = "read";
@@ -25,7 +25,7 @@ record IsolationRules(int stage) implements Rules {
     static final String COMMIT = "commit";
     static final String ABORT = "abort";
 
-    /// In stage 4, a transaction is over after so many milliseconds.
+    /// In stage 4, a transaction expires after this many milliseconds.
     static final int LIFETIME = 5_000;
 
     /// The statement says 20 ms.
@@ -48,7 +48,7 @@ record IsolationRules(int stage) implements Rules {
         return new Story(1, seed, deletes() ? inTime(requests) : requests, List.of(), List.of());
     }
 
-    /// Without the requests that may come after the end of their transaction's lifetime.
+    /// Drops the requests that could arrive after their transaction has expired.
     private static List<Request> inTime(List<Request> requests) {
         var began = new HashMap<String, Integer>();
         var kept = new ArrayList<Request>();
@@ -71,7 +71,7 @@ record IsolationRules(int stage) implements Rules {
                 && (!deletes() || inTime(story.requests()).equals(story.requests()));
     }
 
-    /// A shortened story may have lost a transaction's `begin`.
+    /// Skips a request whose transaction lost its `begin` through shrinking.
     @Override
     public Optional<Request> completed(Request planned, List<Answer> earlier) {
         boolean begun = planned.method().equals(BEGIN)
@@ -94,8 +94,8 @@ record IsolationRules(int stage) implements Rules {
         return PATIENCE;
     }
 
-    /// Requests that merely overlapped could take effect in either order, which would excuse a
-    /// server that orders them by its clock.
+    /// Zero latency, because overlapping requests could take effect in either order, which would excuse a server that
+    /// orders them by its clock.
     @Override
     public int clientDistance() {
         return 0;

@@ -9,9 +9,9 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import onsite.labs.world.Request;
 
-/// Interleaves transactions on a few keys. For one story.
+/// Generates one story's requests for [IsolationRules]: interleaved transactions on a few keys.
 final class IsolationStories {
-    /// What values look like. No program has a reason to make up such a word.
+    /// Matches the generated values, which no program would produce by accident.
     static final Pattern VALUE = Pattern.compile("(?:plum|pear|lime|kiwi)\\d+");
 
     private static final List<String> FRUITS = List.of("plum", "pear", "lime", "kiwi");
@@ -34,7 +34,7 @@ final class IsolationStories {
     }
 
     List<Request> any(int size) {
-        // Shrinking can't turn a long ring into a short one, so the first stories have a short one.
+        // Shrinking can't shorten a dependency cycle, so the first stories have a short one.
         boolean pair = size <= 3;
         int style = pair ? 29 : random.nextInt(40);
         repeatsValues = style >= 36;
@@ -73,7 +73,7 @@ final class IsolationStories {
         return requests;
     }
 
-    /// Each reads a key that the next one writes.
+    /// Adds a dependency cycle: each transaction reads a key that the next one writes.
     private void ring(List<String> keys) {
         var all = new ArrayList<Deque<Request>>();
         for (int i = 0; i < keys.size(); i++) {
@@ -84,7 +84,7 @@ final class IsolationStories {
         play(all, all.size());
     }
 
-    /// One stays open while many others come and go.
+    /// Adds a long-running transaction that stays open while many others commit.
     private void outlasting(List<String> keys) {
         pauses = false;
         String first = keys.getFirst();
@@ -108,7 +108,7 @@ final class IsolationStories {
         return steps;
     }
 
-    /// It may be aborted, or never end.
+    /// Returns a random transaction, which may abort or never end.
     private Deque<Request> mixed(List<String> keys) {
         String name = "T" + ++transactions;
         var steps = new ArrayDeque<>(List.of(step(IsolationRules.BEGIN, name)));
@@ -135,7 +135,9 @@ final class IsolationStories {
         return Request.of(0, 1, "n1", method, arguments);
     }
 
-    /// @param together how many are under way at a time
+    /// Interleaves the transactions' steps.
+    ///
+    /// @param together how many are open at a time
     private void play(List<Deque<Request>> all, int together) {
         var left = new ArrayList<>(all);
         int turn = 0;

@@ -12,16 +12,16 @@ import onsite.labs.world.Answer;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Values;
 
-/// What a right scheduler may reply. Its state is the jobs by name.
+/// The model of a correct job scheduler, which defines the allowed replies. Its state is the jobs by name.
 ///
-/// Only n1 knows exactly when it handled a request, and how much jitter it added. So each time is a
-/// range, and a job whose attempt may be over stays as it is until a response settles that.
+/// Only n1 knows exactly when it handled a request, and how much jitter it added. So each time is a range, and a job
+/// whose attempt may have expired keeps its state until a response settles that.
 ///
 /// @param retries false if every job that a worker takes succeeds
 record JobQueueModel(Downtime downtime, boolean retries) {
     static final int ATTEMPTS = 4;
 
-    /// Milliseconds for one attempt.
+    /// The visibility timeout of one attempt, in milliseconds.
     static final int HOLD = 2_000;
 
     /// How many milliseconds n1 may be late.
@@ -35,9 +35,9 @@ record JobQueueModel(Downtime downtime, boolean retries) {
         DEAD
     }
 
-    /// @param attempts that have begun
-    /// @param worker who had it last
-    /// @param earliest with `latest`: when it's due, or when its attempt is over
+    /// @param attempts the number started so far
+    /// @param worker the last one that held it
+    /// @param earliest with `latest`: the range in which it's due, or in which its attempt expires
     record Job(Phase phase, int attempts, String worker, int earliest, int latest) {
         Job in(Phase other) {
             return new Job(other, attempts, worker, 0, 0);
@@ -72,7 +72,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
         return changed;
     }
 
-    /// By when n1 has to act on something that happens at this time.
+    /// Returns the deadline for n1 to act on an event at this time, allowing for crashes.
     private int noticed(int time) {
         int by = time + SLACK;
         for (Fault crash : downtime.crashes()) {
@@ -89,12 +89,12 @@ record JobQueueModel(Downtime downtime, boolean retries) {
                 && downtime.crashes().stream().noneMatch(it -> it.overlaps(answer.start() - SLACK, answer.end()));
     }
 
-    /// The job, if a worker may still hold it.
+    /// Returns the job if a worker may still hold it.
     private Optional<Job> held(Job job, Answer answer) {
         return Optional.of(job).filter(it -> it.phase == Phase.HELD && !isOverdue(it.latest, answer));
     }
 
-    /// What the job is if nobody holds it anymore. Empty if somebody must.
+    /// Returns the job's state after its attempt has expired; empty if a worker must still hold it.
     private Optional<Job> released(Job job, Answer answer) {
         if (job.phase != Phase.HELD) {
             return Optional.of(job);
@@ -134,7 +134,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
                 .orElse(Next.of(jobs));
     }
 
-    /// Of the jobs that n1 must know are due.
+    /// Returns the job that has been due longest, among those that n1 must know are due.
     private Optional<Map.Entry<String, Job>> longestDue(Map<String, Job> jobs, Answer answer) {
         var due = new ArrayList<Map.Entry<String, Job>>();
         jobs.forEach((name, job) -> released(job, answer, Phase.WAITING)

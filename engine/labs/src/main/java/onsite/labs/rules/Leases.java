@@ -19,12 +19,12 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 
-/// Who had the lock when in a run of [OnlyOneWriterRules], as far as the workers can tell.
+/// Checks the lock's leases in a run of [OnlyOneWriterRules], from the workers' point of view.
 final class Leases {
-    /// A lease lasts at least so many milliseconds from the request.
+    /// The minimum lease length, in milliseconds from the request.
     static final int LEASE = 1_000;
 
-    /// It's over at most so many milliseconds after the response.
+    /// The maximum lease length, in milliseconds from the response.
     static final int FREE = 1_500;
 
     private final Run run;
@@ -57,12 +57,12 @@ final class Leases {
         return byWorker.getOrDefault(worker(answer), List.of()).stream();
     }
 
-    /// How the worker who sent this request got its token.
+    /// Returns the request that granted this worker its token.
     Answer grant(Answer answer) {
         return own(answer).filter(Leases::isGrant).findFirst().orElseThrow();
     }
 
-    /// The request that started the lease of a worker, if that still lasts when `moment` ends.
+    /// Returns the request that started a worker's lease, if the lease still holds when `moment` ends.
     ///
     /// @param worker any of its requests
     Optional<Answer> lasting(Answer worker, Answer moment) {
@@ -82,7 +82,7 @@ final class Leases {
         return repeatedToken().or(() -> first(this::wrong));
     }
 
-    /// The mistake in the earliest response that has one.
+    /// Returns the mistake in the earliest response that has one.
     Optional<Mistake> first(Function<Answer, Optional<Mistake>> check) {
         return run.answers().stream()
                 .filter(Answer::isOk)
@@ -114,7 +114,7 @@ final class Leases {
         return Optional.empty();
     }
 
-    /// Only the previous holder matters: the one before it was checked when that got the lock.
+    /// Checks mutual exclusion. Only the previous holder matters: the one before it was checked at the previous grant.
     private Optional<Mistake> secondHolder(Answer grant) {
         int place = grants.indexOf(grant);
         return place == 0
@@ -126,7 +126,7 @@ final class Leases {
                                         .formatted(worker(grant), worker(lease), lease.start() + LEASE - grant.end())));
     }
 
-    /// If it overlaps with the next grant, that one has a [#secondHolder].
+    /// Finds a renewal after the lock went to another worker. [#secondHolder] catches one that overlaps the next grant.
     private Optional<Mistake> lateRenewal(Answer renewal) {
         int next = grants.indexOf(grant(renewal)) + 1;
         if (next == grants.size() || !grants.get(next).before(renewal)) {
@@ -178,7 +178,7 @@ final class Leases {
                                         denied.start() - lease.end()))));
     }
 
-    /// Unless its worker released the lock, or somebody else got it afterward.
+    /// Whether a lease may still be held: its worker didn't release the lock, and nobody else got it afterward.
     private boolean mayHold(Answer lease, Answer denied) {
         return !lease.isOk()
                 || (release(lease, denied).isEmpty()

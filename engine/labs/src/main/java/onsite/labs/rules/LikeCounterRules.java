@@ -16,7 +16,7 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// Clients like a video, and read how many likes it has.
+/// The replicated counter lab: clients like a video, and read its like count.
 record LikeCounterRules(int stage) implements Rules {
     private static final String LIKE = "like";
     private static final String TOTAL = "total";
@@ -74,7 +74,7 @@ record LikeCounterRules(int stage) implements Rules {
                 .or(() -> isExact() ? backward(run).or(() -> outOfOrder(run)) : Optional.empty());
     }
 
-    /// No total has more likes than were sent. At the end, every server has to know every like.
+    /// Checks that no total exceeds the likes sent, and that every server eventually counts every confirmed like.
     private Optional<Mistake> wrongTotal(Run run) {
         for (Answer read : run.answers()) {
             if (!read.is(TOTAL) || !read.isOk()) {
@@ -100,7 +100,7 @@ record LikeCounterRules(int stage) implements Rules {
         return disagreement(run);
     }
 
-    /// A like without a response may count or not, but in the end, it's the same everywhere.
+    /// Checks convergence: an unanswered like may count or not, but all servers must agree in the end.
     private Optional<Mistake> disagreement(Run run) {
         List<Answer> last =
                 run.answers().stream().filter(it -> it.last() && it.isOk()).toList();
@@ -119,7 +119,7 @@ record LikeCounterRules(int stage) implements Rules {
                                         other.result())));
     }
 
-    /// The most common way not to be linearizable, which deserves a plain sentence.
+    /// Finds a total that decreases: the most common linearizability violation, so it gets its own message.
     private static Optional<Mistake> backward(Run run) {
         List<Answer> reads =
                 run.answers().stream().filter(it -> it.is(TOTAL) && it.isOk()).toList();

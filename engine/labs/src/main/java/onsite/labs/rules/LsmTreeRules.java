@@ -12,7 +12,7 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// A store whose files only grow. Stage 1 needs sorted files, stage 2 merges, and stage 3 has
+/// The LSM tree lab: a store with append-only files. Stage 1 needs sorted files, stage 2 compaction, and stage 3 has
 /// crashes in the middle of both.
 record LsmTreeRules(int stage) implements StoreRules {
     @Override
@@ -46,7 +46,7 @@ record LsmTreeRules(int stage) implements StoreRules {
         return stage < 3 ? 120 : 240;
     }
 
-    /// Without merges, the load is too much.
+    /// Stage 1 has none, because the workload is too large without compaction.
     @Override
     public List<Measurement> measurements() {
         return stage == 1 ? List.of() : Amplification.all();

@@ -4,11 +4,11 @@ import onsite.labs.world.Answer;
 import onsite.labs.world.Measurement;
 import onsite.labs.world.Story;
 
-/// Grades that several labs give.
+/// Performance measurements that several labs share.
 final class Measurements {
     private Measurements() {}
 
-    /// All messages of the run, routine ones included.
+    /// Counts all messages of the run, including heartbeats and other background traffic.
     static Measurement messagesPerRequest(Story story) {
         return new Measurement(
                 "Messages per request",
@@ -17,7 +17,7 @@ final class Measurements {
                 run -> (double) run.network().messages() / run.answers().size());
     }
 
-    /// The mean.
+    /// Measures the mean response time.
     static Measurement responseTime(Story story) {
         return new Measurement(
                 "Response time",

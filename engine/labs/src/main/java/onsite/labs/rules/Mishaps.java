@@ -9,27 +9,27 @@ import onsite.labs.world.Network;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Faults in the middle of a transaction. Some last for many seconds, unlike those that
-/// [onsite.labs.world.Chaos] adds, because code that gives up only shows after its timeout.
+/// Generates faults in the middle of a transaction. Some last for many seconds, unlike those that
+/// [onsite.labs.world.Chaos] adds, because code that gives up only shows that after its timeout.
 final class Mishaps {
-    /// How many milliseconds a message may be late, so that it takes less than 2 seconds.
+    /// The maximum message delay in milliseconds, so that delivery takes less than 2 seconds.
     static final int LATE_MAX = 1_990;
 
     private static final int LENGTH_MAX = 12_000;
 
-    /// Longer than the timeouts that people take for forever.
+    /// Milliseconds that exceed the timeouts that people treat as infinite.
     static final int AGES = 65_000;
 
     private Mishaps() {}
 
-    /// A time at which a server may work on a request. Messages and syncs take multiples of 5 ms.
+    /// Picks a time at which a server may be working on a request. Messages and syncs take multiples of 5 ms.
     ///
     /// @param within milliseconds after the request
     static int moment(Random random, int request, int within) {
         return request + 1 + Network.MILLISECONDS * random.nextInt(within / Network.MILLISECONDS);
     }
 
-    /// Enough for a few messages, for a few retries, or for any timeout.
+    /// Picks a fault duration: long enough for a few messages, for a few retries, or for any timeout.
     static int length(Random random) {
         return switch (random.nextInt(3)) {
             case 0 -> Requests.between(random, 1, 60);
@@ -46,7 +46,7 @@ final class Mishaps {
         return random.nextBoolean() ? Requests.between(random, 5, LATE_MAX) : longDelay(random);
     }
 
-    /// Often, it's the maximum.
+    /// Picks a long delay, often the maximum.
     static int longDelay(Random random) {
         return random.nextInt(3) == 0 ? LATE_MAX : random.nextInt(300, LATE_MAX);
     }
@@ -55,7 +55,7 @@ final class Mishaps {
         return random.nextBoolean() ? Fault.Kind.LATE : Fault.Kind.TWICE;
     }
 
-    /// A link keeps changing for a few seconds, so old messages arrive while new ones get lost.
+    /// Makes a link flaky for a few seconds, so that old messages arrive while new ones get lost.
     static List<Fault> flaky(Random random, int start, String from, String to) {
         var faults = new ArrayList<Fault>();
         int at = start;
@@ -71,8 +71,8 @@ final class Mishaps {
         return faults;
     }
 
-    /// When the network works again and all late messages have arrived, if that's after the last
-    /// request. A story needs one more request then, because its faults end with the last one.
+    /// Returns when the network has healed and all delayed messages have arrived, if that's after the last request. A
+    /// story then needs one more request, because its faults end with the last one.
     static OptionalInt outlasting(List<Fault> faults, List<Request> requests) {
         int last = requests.stream().mapToInt(Request::at).max().orElse(0);
         return faults.stream()
@@ -82,7 +82,7 @@ final class Mishaps {
                 .max();
     }
 
-    /// The server may get to do only a part of what it does in that millisecond.
+    /// Returns a crash that may interrupt the server partway through that millisecond's actions.
     static Fault crash(Random random, int at, int until, String server) {
         int done = random.nextBoolean() ? Fault.AFTER_EVERYTHING : random.nextInt(4);
         int kept = random.nextInt(4) == 0 ? 1 : 0;
@@ -93,7 +93,7 @@ final class Mishaps {
         return all.get(random.nextInt(all.size()));
     }
 
-    /// Whether no message is later than [#LATE_MAX], although delays add up.
+    /// Whether no message is delayed by more than [#LATE_MAX], even where delays add up.
     static boolean arePunctual(Story story) {
         List<Fault> delays =
                 story.faults().stream().filter(it -> it.kind().hitsLink()).toList();

@@ -16,7 +16,7 @@ import onsite.labs.world.Script;
 import onsite.labs.world.Service;
 import onsite.labs.world.Story;
 
-/// Three shops read prices through a cache, and change them in a database.
+/// The cache invalidation lab: three shops read prices through a cache, and change them in a database.
 record OldPriceRules(int stage) implements Rules {
     static final String PRICE = "price";
     static final String CHANGE = "change";

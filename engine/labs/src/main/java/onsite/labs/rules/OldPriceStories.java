@@ -9,7 +9,7 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Readers and writers who meet at one product. For one story.
+/// Generates one story (test scenario) for [OldPriceRules]: readers and writers that race on one product.
 final class OldPriceStories {
     private static final String DB = PriceDatabase.NAME;
     private static final String CACHE = PriceCache.NAME;
@@ -59,7 +59,8 @@ final class OldPriceStories {
         return story();
     }
 
-    /// 1,000 reads in 40 seconds, three in four of them for tea, and a change every four seconds.
+    /// Returns the benchmark workload: 1,000 reads in 40 seconds, three in four of them for tea, and a change every
+    /// four seconds.
     Story load() {
         for (int i = 0; i < 1_000; i++) {
             at += 40;
@@ -84,7 +85,7 @@ final class OldPriceStories {
         }
     }
 
-    /// Several readers at once, for long enough that the price expires.
+    /// Adds concurrent readers, for long enough that the cached price expires.
     private void crowds() {
         int gap = Requests.between(random, 150, 2_000);
         for (int round = 0; round < 7; round++) {
@@ -101,7 +102,7 @@ final class OldPriceStories {
         }
     }
 
-    /// A few requests at about the same time, some of them with a slow message.
+    /// Adds a few concurrent requests, some of them with a delayed message.
     private void tangle() {
         maybeFill();
         for (int left = 3 + random.nextInt(5); left > 0; left--) {
@@ -128,7 +129,7 @@ final class OldPriceStories {
         watch(Math.max(0, over - at) + 200);
     }
 
-    /// While the old price is on its way, it changes, and others may begin to load the new one.
+    /// Changes the price while a read of the old one is in flight; others may begin to load the new one.
     private void slowReader() {
         int by = random.nextBoolean() ? random.nextInt(200, 700) : Mishaps.longDelay(random);
         String reader = servers.get(0);
@@ -163,7 +164,7 @@ final class OldPriceStories {
         watch(800);
     }
 
-    /// Readers keep coming, in case they keep the old price alive.
+    /// Crashes a writer. Readers keep coming, in case they keep the old price cached.
     private void writerCrashes() {
         read(servers.get(1));
         at += random.nextInt(100, 400);
@@ -176,7 +177,7 @@ final class OldPriceStories {
         }
     }
 
-    /// The old price reaches the cache late, so its time to live begins long after the change.
+    /// The old price reaches the cache late, so its TTL starts long after the change.
     private void lateFillAndNoDelete() {
         String reader = servers.get(1);
         read(reader);
@@ -193,7 +194,7 @@ final class OldPriceStories {
         read(anyServer());
     }
 
-    /// The old price is still on its way when its reader has restarted, and loads the new one.
+    /// The old price is still in flight when its reader has restarted and loads the new one.
     private void fillFromBeforeTheCrash() {
         String reader = servers.get(0);
         int first = at;
@@ -226,7 +227,7 @@ final class OldPriceStories {
         }
     }
 
-    /// Holds up what the server sends or gets next, or the server itself.
+    /// Delays the server's next outgoing or incoming message, or pauses the server.
     private void delay(String server, int from, int by) {
         int until = from + Mishaps.any(random, List.of(15, 50, 100, 100));
         Fault fault = switch (stage == 1 ? 0 : random.nextInt(7)) {

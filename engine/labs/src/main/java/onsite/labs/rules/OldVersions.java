@@ -15,13 +15,14 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Looks in the server's fields for values that nobody can read anymore.
+/// Checks garbage collection of old versions, by searching the server's fields and files for values that no transaction
+/// can read anymore.
 final class OldVersions {
-    /// A second, and a little for a timer that runs once a second.
+    /// Milliseconds: one second, plus slack for a timer that runs once a second.
     static final int GRACE = 1_050;
 
-    /// @param since when it became useless
-    /// @param how that happened, such as `T2 overwrote it`
+    /// @param since when it became obsolete
+    /// @param how the reason, such as `T2 overwrote it`
     private record Dead(String value, int since, String how) {}
 
     private OldVersions() {}
@@ -75,7 +76,7 @@ final class OldVersions {
         return dead.stream();
     }
 
-    /// When all transactions that were open at this time have ended.
+    /// Returns when all transactions that were open at this time have ended.
     private static int unneeded(int time, List<Transaction> all) {
         return all.stream()
                 .filter(it -> it.begin.start() <= time)

@@ -16,8 +16,8 @@ import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 import org.jspecify.annotations.Nullable;
 
-/// Clients are workers. They lease a lock from n1, and from stage 2 on, write a report on n2. Each
-/// gets the lock at most once, and a worker that falls asleep is one whose next request comes late.
+/// The leases and fencing lab. Clients are workers that lease a lock from n1, and from stage 2 on, write a report on
+/// n2. Each gets the lock at most once, and a paused worker is one whose next request comes late.
 record OnlyOneWriterRules(int stage) implements Rules {
     static final String ACQUIRE = "acquire";
     static final String RENEW = "renew";

@@ -17,11 +17,11 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Writes one story for [OnlyOneWriterRules]. Workers take turns with the lock, while rivals try to
-/// get it and former holders wake up. It follows what a right program would do, to aim at the ends
-/// of leases; the checks don't rely on that.
+/// Generates one story (test scenario) for [OnlyOneWriterRules]. Workers take turns with the lock, while rivals try to
+/// get it and former holders wake up. It tracks what a correct program would do, to aim at lease expiries; the checks
+/// don't rely on that.
 final class OnlyOneWriterStories {
-    /// The sizes of stories with many holders, and with one that renews many times.
+    /// Size values that select special stories: many holders, and one holder that renews many times.
     private static final int MANY = 13;
 
     private static final int LONG = 12;
@@ -154,7 +154,7 @@ final class OnlyOneWriterStories {
             rival();
         }
         if (random.nextInt(4) == 0) {
-            // The lease is over, but the worker may get it back, and then nobody else may.
+            // The lease has expired, but the worker may renew it, and then nobody else may get the lock.
             at = Math.max(at, leasedAt + LEASE + random.nextInt(LEASE));
             renew();
             at += random.nextInt(RESPONSE);

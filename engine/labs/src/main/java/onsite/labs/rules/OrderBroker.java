@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Service;
 
-/// The message queue between shop and warehouse. It confirms what it has stored, and delivers each
-/// message until it's acknowledged.
+/// The simulated message broker between shop and warehouse. It confirms stored messages, and redelivers each until it's
+/// acknowledged.
 final class OrderBroker implements Service {
     static final String NAME = "broker";
     static final String WAREHOUSE = "n2";
 
-    /// What a story's clients ask for, to keep it going: how many messages there are.
+    /// A request for the number of messages, which stories use to keep a run going.
     static final String SIZE = "size";
 
     private static final int ACK_MILLISECONDS_MAX = 1_000;
@@ -37,19 +37,19 @@ final class OrderBroker implements Service {
     private final Optional<Fault> outage;
     private final List<Event> events = new ArrayList<>();
 
-    /// The orders that aren't acknowledged, by the ID of their message.
+    /// The unacknowledged orders, by message ID.
     private final Map<Long, String> open = new TreeMap<>();
 
-    /// The ID of the message, by tag.
+    /// Message IDs by delivery tag.
     private final Map<Long, Long> tags = new HashMap<>();
 
-    /// The tag of the latest delivery, by the ID of the message.
+    /// The latest delivery tag, by message ID.
     private final Map<Long, Long> latest = new HashMap<>();
 
     private long messages;
 
-    /// @param outage a crash of the warehouse that closes its connection. Of other crashes, the
-    ///   broker only notices that no acknowledgment comes
+    /// @param outage a warehouse crash that closes its connection. In other crashes, the broker only notices the
+    ///     missing acknowledgment
     OrderBroker(OrderQueue queue, Optional<Fault> outage) {
         this.queue = queue;
         this.outage = outage;
@@ -59,7 +59,7 @@ final class OrderBroker implements Service {
         return Collections.unmodifiableList(events);
     }
 
-    /// While it was down, it has lost its timers.
+    /// Requeues unacknowledged messages on a restart, because a crash loses the timers.
     @Override
     public void start(Turn turn) {
         if (turn.now() == 0 && outage.isPresent()) {

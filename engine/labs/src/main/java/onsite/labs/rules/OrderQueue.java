@@ -2,8 +2,8 @@ package onsite.labs.rules;
 
 import java.util.List;
 
-/// Where the broker of Ship once keeps its messages: in memory, or in a real RabbitMQ. It has one
-/// consumer, which is connected at first. The caller numbers the messages.
+/// The message store behind the "Ship once" lab's broker: in memory, or a real RabbitMQ. It has one consumer, which is
+/// connected at first. The caller numbers the messages.
 public interface OrderQueue extends AutoCloseable {
     /// @param redelivered whether the queue has delivered this message before
     record Delivery(long id, String body, boolean redelivered) {}
@@ -11,7 +11,7 @@ public interface OrderQueue extends AutoCloseable {
     /// Returns once the message is stored.
     void publish(long id, String body);
 
-    /// Every message that waits for the consumer; none while it isn't connected.
+    /// Delivers all waiting messages; none while the consumer is disconnected.
     List<Delivery> deliveries();
 
     /// Deletes a message that was delivered.
@@ -22,7 +22,7 @@ public interface OrderQueue extends AutoCloseable {
     /// Takes a message back from the consumer, to deliver it again.
     void requeue(long id);
 
-    /// The consumer dies, so the queue takes back all that it hasn't acknowledged.
+    /// Disconnects the consumer, and requeues its unacknowledged messages.
     void disconnect();
 
     void connect();

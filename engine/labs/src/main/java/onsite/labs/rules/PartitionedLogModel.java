@@ -14,13 +14,13 @@ import onsite.labs.rules.PossibleStates.Next;
 import onsite.labs.world.Answer;
 import onsite.labs.world.Values;
 
-/// What a right broker may reply. It chooses the partition of each key and of each consumer, so the
-/// model learns both from its replies.
+/// The model of a correct broker, which defines the allowed replies. The broker chooses the partition of each key and
+/// of each consumer, so the model learns both from its replies.
 record PartitionedLogModel(Downtime downtime, int stage) {
-    /// Milliseconds for which a poll keeps a consumer in its group.
+    /// The session timeout: the milliseconds for which a poll keeps a consumer in its group.
     static final int SESSION = 2_000;
 
-    /// How many milliseconds n1 may be late in ending that.
+    /// How many milliseconds n1 may be late in expiring a session.
     static final int SLACK = 250;
 
     static final State EMPTY = new State(Collections.nCopies(Fetched.PARTITIONS, List.of()), Map.of(), Map.of());
@@ -82,7 +82,8 @@ record PartitionedLogModel(Downtime downtime, int stage) {
                         .formatted(Values.text(value), position.offset(), partition, Checks.count(length, "value")));
     }
 
-    /// Also for a poll that a crash interrupts: it may have taken the consumer's partitions.
+    /// Removes a consumer from its group. Also used for a poll that a crash interrupts, which may have revoked the
+    /// consumer's partitions.
     private static Next<State> leave(State state, Answer answer) {
         String consumer = Replies.argument(answer, 1);
         return Next.of(state.with(answer, state.group(answer).without(consumer)));
@@ -97,7 +98,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         return (stage > 2 && answer.start() > member.end() + SESSION + SLACK) || hasCrashedSince(member, answer);
     }
 
-    /// A reply takes a millisecond, and so does a request.
+    /// Whether n1 crashed since the member's last poll. Requests and replies each take a millisecond.
     private boolean hasCrashedSince(Member member, Answer answer) {
         return downtime.firstCrash(member.end() - 1, answer.start()).isPresent();
     }

@@ -7,12 +7,12 @@ import onsite.labs.world.Request;
 import onsite.labs.world.Script;
 import onsite.labs.world.Story;
 
-/// Plays a finished story through a [Script], so that [Chaos] adds little or nothing to it. Checks
-/// that wait for seconds of calm need such stories.
+/// Plays a prepared story through a [Script], so that [Chaos] adds few faults or none. Checks that need several
+/// fault-free seconds require such stories.
 final class Playback {
     private Playback() {}
 
-    /// @param story with at least one request, and none before 3 ms. Idle clients make them
+    /// @param story with at least one request, and none before 3 ms. Idle clients send them
     static Consumer<Script> of(Story story) {
         List<Request> requests = story.requests().stream()
                 .sorted(Comparator.comparingInt(Request::at))

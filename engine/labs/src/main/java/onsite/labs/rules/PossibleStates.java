@@ -13,20 +13,20 @@ import onsite.labs.world.Answer;
 import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 
-/// Follows every state that a right n1 could be in, and finds the first response that fits none.
+/// An online linearizability check: tracks every state that a correct n1 could be in, and finds the first response that
+/// fits none.
 ///
-/// Requests that overlap may take effect in any order, and one that a crash interrupts may take
-/// effect or not. A request is only applied early if a later one needs that (Lowe, "Testing for
-/// Linearizability", 2017). Unlike [Checks#linearizable], the model sees when things happened, and
-/// says in its own words what's wrong.
+/// Concurrent requests may take effect in any order, and one that a crash interrupts may take effect or not. A request
+/// is only applied early if a later one needs that (Lowe, "Testing for Linearizability", 2017). Unlike in
+/// [Checks#linearizable], the model sees timestamps, and writes its own error messages.
 ///
 /// @param <S> an immutable value
 final class PossibleStates<S> {
     private static final int CASES_MAX = 5_000;
 
-    /// What a request can lead to.
+    /// The possible states after a request.
     ///
-    /// @param objection why there are no states
+    /// @param objection the error message if there are none
     record Next<S>(List<S> states, String objection) {
         static <S> Next<S> of(S state) {
             return new Next<>(List.of(state), "");
@@ -41,7 +41,7 @@ final class PossibleStates<S> {
         }
     }
 
-    /// @param applied the start positions of open requests that have already taken effect
+    /// @param applied the start positions of pending requests that have already taken effect
     private record Case<S>(S state, Set<Integer> applied) {}
 
     private final BiFunction<S, Answer, Next<S>> model;
@@ -53,7 +53,7 @@ final class PossibleStates<S> {
         cases.add(new Case<>(first, Set.of()));
     }
 
-    /// @param model also gets requests without a response, and returns what they may have done
+    /// @param model also gets requests without a response, and returns their possible effects
     static <S> Optional<Mistake> check(Run run, S first, BiFunction<S, Answer, Next<S>> model) {
         List<Answer> answers = run.answers().stream()
                 .filter(it -> it.outcome() != Answer.Outcome.REFUSED)

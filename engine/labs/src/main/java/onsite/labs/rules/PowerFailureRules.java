@@ -16,14 +16,14 @@ import onsite.labs.world.Request;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// A write-ahead log. Stage 1 has crashes, stage 2 torn writes, stage 3 a limit for space, stage 4
-/// a full disk, and stage 5 a crowd in front of a slow one.
+/// The write-ahead log lab. Stage 1 has crashes, stage 2 torn writes, stage 3 a space limit, stage 4 a full disk, and
+/// stage 5 many clients and a slow disk.
 record PowerFailureRules(int stage) implements StoreRules {
     private static final int KEYS = 12;
     private static final int FEW_CLIENTS = 3;
     private static final int CROWD = 40;
 
-    /// With it, a sync takes 100 ms.
+    /// The extra latency that makes a sync take 100 ms.
     private static final int SLOWEST = 100 - Run.SYNC_MILLISECONDS;
 
     @Override
@@ -56,7 +56,7 @@ record PowerFailureRules(int stage) implements StoreRules {
         return story.story();
     }
 
-    /// Often with room for some more records, but not for a copy of everything.
+    /// Adds periods with a full disk, often with room for some more records, but not for a copy of everything.
     private static void fill(StoreStory story, Random random, int end) {
         int at = 1 + random.nextInt(end);
         while (at < end) {
@@ -96,7 +96,7 @@ record PowerFailureRules(int stage) implements StoreRules {
         }
     }
 
-    /// Keys come and go, so whatever is kept of removed ones adds up.
+    /// Puts and removes many short-lived keys, so that leftovers of removed ones add up.
     private static void sessions(StoreStory story, Random random) {
         int open = 2 + random.nextInt(6);
         for (int i = 100; i < 400; i++) {
@@ -105,8 +105,8 @@ record PowerFailureRules(int stage) implements StoreRules {
         }
     }
 
-    /// Removed keys never return, and somebody soon looks for each after a restart. So it shows if
-    /// a cleanup uses what an interrupted one left behind. The end is long enough to check space.
+    /// Removes keys for good, and reads each soon after a restart, to catch a cleanup that reuses an interrupted one's
+    /// leftovers. The end is long enough to check space.
     private static void turnover(StoreStory story, Random random) {
         int batch = Mishaps.any(random, List.of(1, 2, 3, 6, 6));
         int keys = 5 * KEYS;
@@ -173,7 +173,7 @@ record PowerFailureRules(int stage) implements StoreRules {
         return all;
     }
 
-    /// Each client writes as fast as it gets its replies.
+    /// Returns a workload in which each client writes as fast as it gets replies.
     private Story steady() {
         var story = new StoreStory(new Random(1));
         int clients = stage >= 5 ? CROWD : FEW_CLIENTS;

@@ -5,11 +5,11 @@ import java.util.TreeMap;
 import onsite.labs.world.Misuse;
 import onsite.labs.world.Service;
 
-/// A cache of strings, like Redis or Memcached. The empty string stands for no entry.
+/// A simulated string cache, like Redis or Memcached. The empty string means no entry.
 final class PriceCache implements Service {
     static final String NAME = "cache";
 
-    /// What a story's clients ask for. The cache loses all entries.
+    /// A request that stories use to make the cache lose all entries.
     static final String RESTART = "restart";
 
     private record Entry(String value, long expires) {}

@@ -11,14 +11,14 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// What the shops' customers saw in a run, and what the database had to bear.
+/// Checks a run of [OldPriceRules] for stale prices, missing responses and unnecessary database load.
 final class PriceChecks {
-    /// In stage 3, a price may be read for so many milliseconds after an unconfirmed change.
+    /// In stage 3, the old price may be read for this many milliseconds after an unconfirmed change.
     static final int STALE_MAX = 10_000;
 
     private static final int SECOND = 1_000;
 
-    /// Before stage 3, readers who miss within so many milliseconds may all ask the database.
+    /// Before stage 3, cache misses within this many milliseconds may all query the database.
     private static final int TOGETHER = 200;
 
     private static final int AFTER_CHANGE = 200;
@@ -63,7 +63,8 @@ final class PriceChecks {
                 .toList();
     }
 
-    /// No two changes of a story have the same price.
+    /// Finds a database update that's repeated, or that nobody requested. No two changes in a story have the same
+    /// price.
     private Optional<Mistake> strayUpdate(String product) {
         List<PriceDatabase.Version> all = database.versions(product);
         var seen = new HashSet<String>();
@@ -101,7 +102,7 @@ final class PriceChecks {
                                 .formatted(answer.server(), Values.text(price(answer)))));
     }
 
-    /// One crash of another server is no excuse.
+    /// Checks availability. A single crash of another server doesn't excuse a missing response.
     private Optional<Mistake> unanswered(Answer answer) {
         boolean excused = disruptions.stream()
                 .filter(it -> !it.is(Kind.CRASH) || it.fault().server().equals(answer.server()))

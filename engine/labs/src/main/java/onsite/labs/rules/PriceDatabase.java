@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import onsite.labs.world.Service;
 
-/// Has the prices. It reads or writes as soon as a message arrives, and takes a while to respond.
+/// A simulated price database. It reads or writes as soon as a message arrives, and responds after a delay.
 final class PriceDatabase implements Service {
     static final String NAME = "db";
     static final int SELECT_MILLISECONDS = 50;
 
-    /// Longer than a select. So while its responses are on time, a reader with the old price fills
-    /// the cache before the writer empties it.
+    /// Longer than a select, so that without message delays, a reader with the old price fills the cache before the
+    /// writer invalidates it.
     static final int UPDATE_MILLISECONDS = 60;
 
     private static final Map<String, String> FIRST_PRICES = Map.of("tea", "3.00", "jam", "4.00");
@@ -25,7 +25,7 @@ final class PriceDatabase implements Service {
     private final Map<String, List<Version>> versions = new TreeMap<>();
     private final List<Select> selects = new ArrayList<>();
 
-    /// The oldest first. Its place in the list is a version's number.
+    /// Returns a product's versions, oldest first. The index is the version number.
     List<Version> versions(String product) {
         return versions.computeIfAbsent(
                 product, _ -> new ArrayList<>(List.of(new Version(0, FIRST_PRICES.getOrDefault(product, "")))));

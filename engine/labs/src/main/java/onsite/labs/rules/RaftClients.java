@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import onsite.labs.world.Request;
 
-/// What the clients of one Raft story ask for. No two puts have the same value.
+/// Generates the client requests of one Raft story. No two puts have the same value.
 final class RaftClients {
     static final String WHO_LEADS = "whoLeads";
     static final String PUT = "put";
@@ -15,7 +15,7 @@ final class RaftClients {
     static final String APPEND = "append";
     static final String COMPACT = "compact";
 
-    /// Never gets an append.
+    /// The key that never gets an append.
     static final String KEY = "x";
 
     static final Wish QUESTION = new Wish(WHO_LEADS, List.of());
@@ -58,7 +58,7 @@ final class RaftClients {
         return random.nextInt(3) == 0 ? read() : write();
     }
 
-    /// Mostly of the key that was written last.
+    /// Returns a read, mostly of the key that was written last.
     Wish read() {
         return stage < RaftRules.STORE ? QUESTION : get(random.nextInt(4) == 0 ? anyKey() : written);
     }
@@ -84,7 +84,7 @@ final class RaftClients {
         return new Wish(PUT, List.of(key, value));
     }
 
-    /// Sometimes, it has the text of the append before it, or the number of another user's.
+    /// Returns an append that sometimes reuses the previous one's text, or another user's sequence number.
     private Wish append() {
         String user = USERS.get(random.nextInt(USERS.size()));
         boolean isTaken =
@@ -101,8 +101,8 @@ final class RaftClients {
         return wish;
     }
 
-    /// The questions after the trouble. Some stories ask again a second later, to see that the
-    /// leader stays.
+    /// Returns the requests that follow the faults. Some stories ask again a second later, to check that the leader is
+    /// stable.
     List<Request> last() {
         var last = new ArrayList<>(Requests.toEach(RaftRules.SERVERS, 1, WHO_LEADS));
         var wishes = new ArrayList<Wish>();

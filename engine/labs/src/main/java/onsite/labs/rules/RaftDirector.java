@@ -7,10 +7,10 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Request;
 import onsite.labs.world.Script;
 
-/// Writes a story in which one leader after another is elected, gets a little done, and falls.
+/// Scripts a Raft story in which one leader after another is elected, makes a little progress, and fails.
 ///
-/// Mostly, exactly three servers are left for the next election, among them former leaders with
-/// entries that nobody else has. All three have to vote, so the one with the best log wins.
+/// Usually, exactly three servers are left for the next election, including former leaders with entries that nobody
+/// else has. All three have to vote, so the one with the most up-to-date log wins.
 final class RaftDirector {
     private final int stage;
     private final Random random;
@@ -19,7 +19,7 @@ final class RaftDirector {
     private final RaftScene scene;
     private final RaftTrouble trouble;
 
-    /// How likely each is. Stories with a few kinds of faults find more than stories with all of
+    /// The probability of each kind of disturbance. Stories with a few kinds find more bugs than stories with all of
     /// them.
     private final double crashes;
 
@@ -84,7 +84,7 @@ final class RaftDirector {
         scene.elect(this::reign);
     }
 
-    /// For a while, no three servers reach each other.
+    /// Partitions the servers so that there's no majority for a while.
     private void stalemate(int rounds) {
         List<String> mixed = trouble.shuffled(servers);
         scene.cutOff(mixed.subList(0, 2));
@@ -120,7 +120,7 @@ final class RaftDirector {
         }
     }
 
-    /// @param sparesMessages whether what's on its way still arrives when the leader falls
+    /// @param sparesMessages whether messages in flight still arrive when the leader fails
     private void serve(int requests, boolean sparesMessages) {
         if (scene.chance(crashes / 3)) {
             trouble.shuffled(servers)
@@ -141,8 +141,8 @@ final class RaftDirector {
         });
     }
 
-    /// Those who were out return when the entries that they need are gone, and the leader needs
-    /// them.
+    /// Reconnects the partitioned servers after the entries they need are compacted, when the leader needs them for a
+    /// majority.
     private void catchUp() {
         List<String> behind = scene.out;
         scene.write(1 + random.nextInt(3));
@@ -168,7 +168,7 @@ final class RaftDirector {
     private void fall(boolean sparesMessages) {
         String leader = scene.leader;
         if (scene.chance(0.12)) {
-            // The leader stays after all, and needs those who are behind.
+            // The leader survives, but needs the lagging followers for a majority.
             scene.cutOff(followers().subList(0, 2));
             if (scene.chance(0.5)) {
                 trouble.weather(leader);
@@ -199,7 +199,7 @@ final class RaftDirector {
         }
     }
 
-    /// At least two, because at most two are out.
+    /// Returns the connected followers: at least two, because at most two servers are cut off.
     private List<String> followers() {
         return trouble.shuffled(trouble.others(scene.out)).stream()
                 .filter(it -> !it.equals(scene.leader))
@@ -227,7 +227,7 @@ final class RaftDirector {
                 .forEach(it -> scene.ask(it, scene.clients.read()));
     }
 
-    /// Waiting for the servers to settle down takes as long as the rest, so only some stories do.
+    /// Ends the story. Only some wait for convergence, which takes as long as all the rest.
     private void finish() {
         boolean settles = reignsLeft == 0 || scene.chance(0.5);
         scene.whenEnded(scene.ask(scene.leader, scene.clients.read()), 150, () -> {

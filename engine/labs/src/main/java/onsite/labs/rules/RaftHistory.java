@@ -14,10 +14,10 @@ import onsite.labs.world.Values;
 import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
 
-/// Checks what the clients of Raft's store saw. All copies of an append are one operation, from the
-/// start of the first copy to the first response that its user waited for.
+/// Checks the client-visible history of the Raft store. All retries of an append count as one operation, from the start
+/// of the first to the first response that its user waited for.
 record RaftHistory(Run run) {
-    /// A string whose `append` returns the new value, unlike that of the model `kv`.
+    /// A string model whose `append` returns the new value, unlike that of the model `kv`.
     private static final class Text implements Model<String> {
         @Override
         public String start() {
@@ -57,7 +57,7 @@ record RaftHistory(Run run) {
                 .or(() -> outOfOrder(reads));
     }
 
-    /// Whether its user had gone on to a higher number before it ended.
+    /// Whether its user moved on to a higher sequence number before it ended.
     boolean isStale(Answer append) {
         return appendsOfUser(append).stream()
                 .anyMatch(it -> number(it) > number(append) && it.startPosition() < append.endPosition());
@@ -108,7 +108,7 @@ record RaftHistory(Run run) {
                                         Values.text(copy.result()))));
     }
 
-    /// Appends have capital letters and puts don't, so most mistakes can be told by counting.
+    /// Finds lost or duplicated appends by counting letters: appends use capital letters, and puts don't.
     private Optional<Mistake> miscounted(Answer read) {
         List<Answer> earlier = run.answers().stream()
                 .filter(it -> key(it).equals(key(read)) && !read.before(it))
@@ -168,7 +168,7 @@ record RaftHistory(Run run) {
                 .map(this::retold);
     }
 
-    /// With the requests as clients made them, and a missing value as the statement writes it.
+    /// Rewrites a mistake with the original requests, and with a missing value as the statement writes it.
     private Mistake retold(Mistake mistake) {
         return Mistake.in(
                 mistake.answers().stream().map(this::original).toList(),
@@ -221,7 +221,7 @@ record RaftHistory(Run run) {
         return Long.parseLong(argument(append, 3));
     }
 
-    /// Empty if the request has fewer.
+    /// Returns an argument, or an empty string if the request has too few.
     private static String argument(Answer answer, int place) {
         return place < answer.request().arguments().size()
                 ? String.valueOf(answer.request().arguments().get(place))

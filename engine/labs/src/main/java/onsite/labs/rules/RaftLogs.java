@@ -17,14 +17,14 @@ import onsite.labs.world.Note;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Checks what Raft's servers log about themselves: who leads, and what they apply. Most mistakes
-/// show here long before a client notices.
+/// Checks Raft's safety properties from the events that servers log: who leads, and what they apply. Most bugs show
+/// here long before a client notices.
 record RaftLogs(Run run) {
     static final String LEADS = "leads";
     static final String APPLIES = "applies";
     static final String RESTORES = "restores";
 
-    /// A server may need so many milliseconds to count the votes that reached it before a cut.
+    /// Milliseconds that a server may need to count the votes that reached it before a partition.
     private static final int COUNTING = 250;
 
     static List<Note> notes(Run run, String... events) {
@@ -44,7 +44,7 @@ record RaftLogs(Run run) {
                 : note.details().subList(1, note.details().size());
     }
 
-    /// The earliest mistake, which is closest to its cause.
+    /// Returns the earliest mistake, which is closest to its cause.
     Optional<Mistake> wrong() {
         return malformed()
                 .or(() -> Stream.of(wrongLeader(), differentEntries(), outOfOrder(), tooFewCopies(), appliedTwice())
@@ -153,7 +153,8 @@ record RaftLogs(Run run) {
         return Optional.empty();
     }
 
-    /// Only if nothing goes wrong, because then no old entry can come back from another server.
+    /// Checks that compaction removes overwritten values from disk. Only in runs without faults, where no old entry can
+    /// come back from another server.
     Optional<Mistake> leftOnDisk() {
         for (Answer compact : run.answers()) {
             if (!compact.is(RaftClients.COMPACT)
@@ -175,7 +176,7 @@ record RaftLogs(Run run) {
         return Optional.empty();
     }
 
-    /// Of the key without appends, whose responses contain old values.
+    /// Returns the overwritten values of the key without appends. The other key's append responses contain old values.
     private List<String> overwritten(String server, int before) {
         var values = new ArrayList<String>();
         for (Note note : notes(run, APPLIES)) {
@@ -201,7 +202,7 @@ record RaftLogs(Run run) {
         return run.answers().stream().filter(it -> it.is(RaftClients.PUT)).toList();
     }
 
-    /// How many servers its messages can get to, even through others, and including itself.
+    /// Counts the servers that its messages can reach, directly or not, including itself.
     private int reached(String server, BiPredicate<String, String> blocked) {
         var reached = new ArrayList<>(List.of(server));
         for (int i = 0; i < reached.size() && reached.size() < RaftRules.MAJORITY; i++) {

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Run;
 
-/// Openings of Raft stories that need too many steps in the right order to come up by chance.
+/// Scripted openings of Raft stories, which need too many steps in the right order to come up by chance.
 ///
-/// @param then what follows, when it's time for another election
+/// @param then the continuation, run when it's time for another election
 record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
     /// Figure 8 of the paper. Two leaders each keep an entry to themselves. The first returns and
     /// copies its entry to a majority, and then the second returns.
@@ -31,9 +31,8 @@ record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
         scene.script.after(30, () -> next.accept(leader));
     }
 
-    /// A leader with a long log and one follower loses its entries, and leads again with a short
-    /// log. What it has heard from that follower is out of date now, and more of it may still
-    /// arrive.
+    /// A leader with a long log and one follower loses its entries, and leads again with a short log. Its replies from
+    /// that follower are stale now, and more of them may still arrive.
     void comeback() {
         scene.elect(() -> {
             String first = scene.leader;
@@ -59,8 +58,7 @@ record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
         });
     }
 
-    /// A leader hears from its followers only when it has long been replaced, and a client waits
-    /// for it to respond to a read.
+    /// A leader's followers' replies arrive long after it was deposed, while a client waits for it to answer a read.
     void oldNews() {
         scene.elect(() -> scene.script.after(80, () -> {
             String old = scene.leader;
@@ -78,8 +76,8 @@ record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
         }));
     }
 
-    /// The first candidate's requests are slow. Before they arrive, another one wins the same term,
-    /// and everybody else crashes.
+    /// The first candidate's vote requests are delayed. Before they arrive, another one wins the same term, and all
+    /// other servers crash.
     void rival(boolean compacts) {
         scene.cutOff(scene.chance(0.5) ? List.of(scene.anyBut()) : List.of());
         scene.script.after(

@@ -18,22 +18,22 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Script;
 import onsite.labs.world.Story;
 
-/// Five servers elect a leader, and act like one key-value store.
+/// The Raft lab: five servers elect a leader, and act as one key-value store.
 record RaftRules(int stage) implements Rules {
     static final int SERVERS = 5;
     static final int MAJORITY = 3;
 
-    /// The stages that bring something new.
+    /// The stage at which each feature is introduced.
     static final int STORE = 2;
 
     static final int RESTARTS = 3;
     static final int APPENDS = 4;
     static final int SNAPSHOTS = 5;
 
-    /// For so many milliseconds, nobody hears a server whose replacement is measured.
+    /// Milliseconds for which a server's messages are dropped, to measure leader failover.
     private static final int SILENCE = 2_000;
 
-    /// Every fourth story begins when servers have to be settled, unless something goes wrong.
+    /// In every fourth story, requests begin at the time by which a fault-free cluster must be stable.
     @Override
     public Story story(Random random, int size) {
         var clients = new RaftClients(stage, random);
@@ -123,7 +123,7 @@ record RaftRules(int stage) implements Rules {
                 : List.of(recovery, Measurements.messagesPerRequest(story), Measurements.responseTime(story));
     }
 
-    /// One server after the other isn't heard, so it's the leader's turn at least once.
+    /// Returns a story that silences each server in turn, so the leader is hit at least once.
     private static Story silences() {
         var faults = new ArrayList<Fault>();
         int at = RaftSettling.AFTER_THE_START;
@@ -138,7 +138,7 @@ record RaftRules(int stage) implements Rules {
         return new Story(SERVERS, 1, List.of(RaftClients.QUESTION.request(at, 1, "n1")), faults, List.of());
     }
 
-    /// The mean time from the start of a leader's silence to the next leader.
+    /// Returns the mean failover time, from the start of a leader's silence to the next leader.
     private static double replacement(Run run) {
         List<Note> leaders = RaftLogs.notes(run, RaftLogs.LEADS);
         var times = new ArrayList<Integer>();

@@ -8,8 +8,8 @@ import onsite.labs.world.Request;
 import onsite.labs.world.Run;
 import onsite.labs.world.Script;
 
-/// Where a directed Raft story stands: who leads, who has led, and who is out. It follows what the
-/// servers log instead of the clock, so a story fits any timeouts.
+/// The state of a scripted Raft story: the leader, former leaders, and partitioned servers. It follows the servers' log
+/// events instead of the clock, so a story works with any timeouts.
 final class RaftScene {
     static final int ELECTION_MAX = 3_000;
 
@@ -19,7 +19,7 @@ final class RaftScene {
     final RaftClients clients;
     final List<String> fallen = new ArrayList<>();
 
-    /// Those that can't take part in the next election.
+    /// The servers that can't take part in the next election.
     List<String> out = List.of();
 
     String leader = "n1";
@@ -27,7 +27,7 @@ final class RaftScene {
     private final Random random;
     private int notesSeen;
 
-    /// About how many milliseconds the servers wait before an election.
+    /// The estimated election timeout, in milliseconds.
     private int timeout = 150;
 
     RaftScene(int stage, Random random, Script script) {
@@ -38,12 +38,12 @@ final class RaftScene {
         this.clients = new RaftClients(stage, random);
     }
 
-    /// The first message tells how long servers wait.
+    /// Estimates the election timeout from the time of the first message.
     void learnTimeout() {
         script.when(() -> run.network().messages() > 0, ELECTION_MAX, () -> timeout = Math.max(timeout, run.now()));
     }
 
-    /// Goes on with the old leader if no new one comes.
+    /// Waits for a new leader, and continues with the old one if none is elected.
     void elect(Runnable then) {
         int since = run.now();
         script.when(() -> hasNewLeader() || (!fallen.isEmpty() && run.now() > since + 5 * timeout), ELECTION_MAX, then);
@@ -61,7 +61,7 @@ final class RaftScene {
         return found;
     }
 
-    /// Such as that a server applies its first entry.
+    /// Waits for the next log event, such as a server applying its first entry.
     void whenLogged(Runnable then) {
         int notes = run.notes().size();
         script.when(() -> run.notes().size() > notes, 150, then);
@@ -71,7 +71,7 @@ final class RaftScene {
         script.when(() -> script.hasEnded(request), limit, then);
     }
 
-    /// Everything else works again.
+    /// Heals the network, then partitions these servers from the rest.
     void cutOff(List<String> servers) {
         trouble.heal();
         out = List.copyOf(servers);
@@ -97,12 +97,12 @@ final class RaftScene {
         return script.ask(server, wish.method(), wish.arguments());
     }
 
-    /// In milliseconds.
+    /// Returns a random multiple of the election timeout, in milliseconds.
     int timeouts(double min, double max) {
         return (int) (timeout * (min + (max - min) * random.nextDouble()));
     }
 
-    /// Any server if there's none to choose from.
+    /// Picks one of these servers, or any server if the list is empty.
     String anyOf(List<String> servers) {
         return servers.isEmpty() ? anyOf(run.servers()) : servers.get(random.nextInt(servers.size()));
     }

@@ -9,15 +9,15 @@ import onsite.labs.world.Note;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Checks that Raft's servers settle down: they agree on a leader, respond, and apply everything.
+/// Checks Raft's liveness: the servers eventually agree on a leader, respond, and apply everything.
 ///
-/// An election can fail several times by bad luck, so the limit after trouble is long. Clients
-/// repeat their last requests until the servers are settled or the time is up.
+/// An election can fail several times by bad luck, so the deadline after faults is long. Clients repeat their last
+/// requests until the servers have converged or the time is up.
 record RaftSettling(Run run) {
-    /// Milliseconds, if nothing goes wrong.
+    /// The deadline for a stable leader in a run without faults, in milliseconds.
     static final int AFTER_THE_START = 2_000;
 
-    /// So many milliseconds after one server has applied an entry, all have.
+    /// Milliseconds within which all servers must apply an entry that one has applied.
     static final int LAG = 500;
 
     private static final int AFTER_TROUBLE = 10_000;
@@ -144,7 +144,7 @@ record RaftSettling(Run run) {
                 : "nobody";
     }
 
-    /// A new leader may need a request before it can commit what its predecessors left, so this
+    /// Finds a server that lags. A new leader may need a request before it can commit earlier terms' entries, so this
     /// waits for a round that has one.
     private Optional<Mistake> behind(List<Answer> round) {
         if (round.stream().noneMatch(it -> it.is(RaftClients.PUT) || it.is(RaftClients.GET))) {

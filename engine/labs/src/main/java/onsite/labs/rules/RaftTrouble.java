@@ -18,7 +18,7 @@ import onsite.labs.world.Script;
 
 /// The faults that a [RaftDirector] chooses from. They begin in the next millisecond.
 final class RaftTrouble {
-    /// Of a fault that lasts until the network is [healed][#heal].
+    /// The duration of a fault that lasts until the network is [healed][#heal].
     private static final int OPEN = 10_000;
 
     private static final int DELAY_MAX = 2_000;
@@ -39,7 +39,7 @@ final class RaftTrouble {
         open.clear();
     }
 
-    /// They can still reach each other. If two hear each other twice, they may take that for a
+    /// Partitions these servers from the rest. A pair may also get duplicate messages, in case they count those as a
     /// majority.
     void cutOff(Collection<String> servers) {
         List<String> part = List.copyOf(new TreeSet<>(servers));
@@ -50,7 +50,7 @@ final class RaftTrouble {
         }
     }
 
-    /// Unlike a cut, this spares messages that are on their way.
+    /// Drops these servers' outgoing messages. Unlike a partition, this spares those in flight.
     void mute(List<String> servers) {
         servers.forEach(from -> others(servers).forEach(to -> link(Kind.LOST, 0, from, to)));
     }
@@ -67,7 +67,7 @@ final class RaftTrouble {
         others(List.of(server)).forEach(to -> open.add(add(kind, milliseconds, delay, List.of(server, to))));
     }
 
-    /// Messages to or from the server are late, or arrive twice.
+    /// Delays or duplicates the messages to or from a server.
     void weather(String server) {
         Kind kind = random.nextInt(3) == 0 ? Kind.LATE : Kind.TWICE;
         if (random.nextBoolean()) {
@@ -77,7 +77,7 @@ final class RaftTrouble {
         }
     }
 
-    /// The next candidate is cut off as soon as it has asked for votes, and gets them much later.
+    /// Cuts off the next candidate as soon as it has requested votes, and delivers them much later.
     void delayVotes(List<String> among, int delay, int patience) {
         int rounds = random.nextInt(4) == 0 ? 2 : 1; // some programs ask before they run
         watch(
@@ -91,8 +91,7 @@ final class RaftTrouble {
                 }));
     }
 
-    /// Waits for the first servers whose number changes by so much. Goes on with none if it takes
-    /// too long.
+    /// Waits for the first servers whose counter changes by at least `by`. Continues with none after a timeout.
     private void watch(
             List<String> servers, ToIntFunction<String> number, int by, int patience, Consumer<List<String>> then) {
         Map<String, Integer> before = servers.stream().collect(Collectors.toMap(it -> it, number::applyAsInt));
@@ -109,7 +108,7 @@ final class RaftTrouble {
         servers.forEach(it -> script.add(Fault.crash(at, at + milliseconds, it).with(Fault.AFTER_EVERYTHING, kept)));
     }
 
-    /// The next server that writes to its disk crashes before it's done, or soon after.
+    /// Crashes the next server that writes to its disk, during the write or soon after.
     void crashWriter(List<String> among, int patience) {
         whenWriting(among, patience, writers -> script.after(some(1, 60) - 1, () -> crash(writers, some(5, 100))));
     }
@@ -139,7 +138,7 @@ final class RaftTrouble {
         return copy;
     }
 
-    /// Small numbers are as likely as large ones.
+    /// Log-uniform between min and max.
     int some(int min, int max) {
         return Requests.between(random, min, max);
     }

@@ -20,18 +20,18 @@ import onsite.labs.world.Script;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// Users may make ten requests a second, on whichever server.
+/// The distributed rate limiter lab: each user may make ten requests a second, across all servers.
 record RateLimiterRules(int stage) implements Rules {
     static final String ALLOW = "allow";
 
-    /// For so many milliseconds, the network has to stay as it is before refusals are judged.
+    /// Milliseconds for which the network must be stable before refusals are checked.
     static final int SETTLING = 3_000;
 
     private static final int LIMIT = 10;
     private static final int SECOND = 1_000;
     private static final int RESPONSE_MAX = 500;
 
-    /// How far back the allowed requests that justify a refusal may lie.
+    /// How many milliseconds back the allowed requests that justify a refusal may be.
     private static final int LOOKBACK = 1_200;
 
     private static final int SHARED_MIN = 8;
@@ -72,7 +72,7 @@ record RateLimiterRules(int stage) implements Rules {
         return stage == 1 ? 800 : 500;
     }
 
-    /// Stage 2 may reply late in bad times, and such a `true` counts, too.
+    /// Stage 2 may reply late during faults, and a late `true` counts, too.
     @Override
     public int patience() {
         return stage == 2 ? 2 * Mishaps.LATE_MAX + RESPONSE_MAX : RESPONSE_MAX;
@@ -120,8 +120,8 @@ record RateLimiterRules(int stage) implements Rules {
         return Boolean.TRUE.equals(answer.result());
     }
 
-    /// A server may decide at any time between a request's arrival and its reply. So a request that
-    /// waits may fit into either of two seconds, but those two together have room for only 20.
+    /// Checks the limit. A server may decide at any time between a request's arrival and its reply, so a slow request
+    /// may count toward either of two seconds, but those two together allow only 20.
     private static Optional<Mistake> overTheLimit(List<Answer> own) {
         List<Answer> allowed = own.stream().filter(RateLimiterRules::isAllowed).toList();
         return allowed.stream()
@@ -133,7 +133,7 @@ record RateLimiterRules(int stage) implements Rules {
                                 .formatted(user(all.getFirst()), all.size(), Math.max(1, span(all)))));
     }
 
-    /// The fewest requests from `first` on that are more than their time has room for.
+    /// Returns the fewest requests, from `first` on, that exceed the limit for their time span.
     ///
     /// @param allowed in the order in which they ended
     private static Optional<List<Answer>> tooMany(Answer first, List<Answer> allowed) {
@@ -155,7 +155,7 @@ record RateLimiterRules(int stage) implements Rules {
                 all.getLast().end());
     }
 
-    /// As servers see it: the way from and to a client takes a millisecond each.
+    /// Returns the time span as servers see it: a request and its reply each take a millisecond.
     private static int span(int start, int end) {
         return end - start - 2;
     }
@@ -164,7 +164,7 @@ record RateLimiterRules(int stage) implements Rules {
         return answer.outcome() == Answer.Outcome.UNKNOWN || answer.end() - answer.start() >= RESPONSE_MAX;
     }
 
-    /// When it ended, or should have.
+    /// Returns when it ended, or should have.
     private static int due(Answer answer) {
         return Math.min(answer.end(), answer.start() + RESPONSE_MAX);
     }

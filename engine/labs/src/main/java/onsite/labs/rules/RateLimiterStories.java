@@ -11,7 +11,8 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Users who test the limit in bursts, steadily, or at the edge of a second. For one story.
+/// Generates one story (test scenario) for [RateLimiterRules]: users who test the limit in bursts, steadily, or at a
+/// window boundary.
 final class RateLimiterStories {
     private static final String ANN = "Ann";
 
@@ -49,7 +50,7 @@ final class RateLimiterStories {
         return story();
     }
 
-    /// Nine requests a second, half of them on n1.
+    /// Returns the benchmark workload: nine requests a second, half of them on n1.
     Story load() {
         for (int i = 0; i < 100; i++) {
             at += 110;
@@ -78,7 +79,7 @@ final class RateLimiterStories {
         }
     }
 
-    /// Two bursts use up two seconds. What's asked during the first is held up until it's over.
+    /// Two bursts use up two seconds. Messages about requests in the first are delayed until it's over.
     private void stragglers() {
         int first = at;
         volley(anyServers(), 10);
@@ -97,7 +98,7 @@ final class RateLimiterStories {
         volley(anyServers(), 10);
     }
 
-    /// Users press as it begins, once it has settled, and as it ends.
+    /// Adds a partition, with traffic as it begins, once it has settled, and as it ends.
     private void partition() {
         if (random.nextBoolean()) {
             burst(ANN, anyServers(), random.nextInt(4, 12));

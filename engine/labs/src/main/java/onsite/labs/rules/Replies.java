@@ -7,11 +7,11 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Reads requests and what they got.
+/// Accessors and type checks for a request's arguments and its reply.
 final class Replies {
     private Replies() {}
 
-    /// @param index without the client
+    /// @param index not counting the client's address
     static String argument(Answer answer, int index) {
         return String.valueOf(answer.request().arguments().get(index));
     }
@@ -24,7 +24,7 @@ final class Replies {
         return Boolean.TRUE.equals(answer.result());
     }
 
-    /// The first reply of the wrong type.
+    /// Finds the first reply of the wrong type.
     ///
     /// @param expected such as `true or false`; empty if the reply has the right type
     static Optional<Mistake> malformed(Run run, Function<Answer, String> expected) {

@@ -5,17 +5,17 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import onsite.labs.world.Request;
 
-/// Parts of random stories.
+/// Random times, servers and requests for story generators.
 final class Requests {
     private Requests() {}
 
-    /// The time between two requests: 1 to 300 ms, as often below 17 as above, because most
-    /// requests have to meet others.
+    /// Picks the gap between two requests: log-uniform from 1 to 300 ms, with a median of 17, so that most requests
+    /// overlap others.
     static int pause(Random random) {
         return (int) StrictMath.pow(300, random.nextDouble());
     }
 
-    /// From `min` to `max`. Small numbers are as likely as large ones.
+    /// Log-uniform between `min` and `max`.
     static int between(Random random, int min, int max) {
         return (int) (min * StrictMath.pow((double) max / min, random.nextDouble()));
     }
@@ -28,7 +28,7 @@ final class Requests {
         return random.nextInt(1_000_000);
     }
 
-    /// The same request to every server, each from another client.
+    /// Returns the same request for every server, each from a different client.
     static List<Request> toEach(int servers, int firstClient, String method, Object... arguments) {
         return IntStream.range(0, servers)
                 .mapToObj(i -> Request.of(0, firstClient + i, "n" + (i + 1), method, arguments))

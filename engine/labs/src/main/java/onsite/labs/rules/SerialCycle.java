@@ -12,12 +12,12 @@ import onsite.labs.rules.IsolationHistory.Transaction;
 import onsite.labs.world.Answer;
 import onsite.labs.world.Mistake;
 
-/// Finds committed transactions that each have to come before the next, in a cycle. Then no serial
-/// order explains them (Adya, "Weak Consistency", 1999).
+/// Finds a cycle in the serialization graph of the committed transactions, which means that they aren't serializable
+/// (Adya, "Weak Consistency", 1999).
 final class SerialCycle {
     private final List<Transaction> committed;
 
-    /// @param committed in order. There was no cycle without the last one
+    /// @param committed in commit order; there was no cycle without the last one
     SerialCycle(List<Transaction> committed) {
         this.committed = committed;
     }
@@ -41,7 +41,7 @@ final class SerialCycle {
         return Optional.empty();
     }
 
-    /// Why the first has to come before the second, if it has to.
+    /// Describes the dependency that orders the first before the second, if there is one.
     private Optional<String> reason(Transaction first, Transaction second) {
         if (first.number == second.number) {
             return Optional.empty();

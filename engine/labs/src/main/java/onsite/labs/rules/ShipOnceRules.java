@@ -19,13 +19,14 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Service;
 import onsite.labs.world.Story;
 
-/// Customers order at n1, and n2 ships what the [OrderBroker] delivers. [Shipments] checks that.
+/// The exactly-once delivery lab: customers order at n1, and n2 ships what the [OrderBroker] delivers. [Shipments]
+/// checks the result.
 ///
 /// @param brokers a new one for each run
 record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules {
     static final String ORDER = "order";
 
-    /// So many milliseconds after the last fault and request, all has to be over.
+    /// Milliseconds after the last fault and request by which all work must be finished.
     static final int SETTLING = 5_000;
 
     ShipOnceRules(int stage) {
@@ -79,7 +80,7 @@ record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules 
         return 1_100;
     }
 
-    /// A little longer, to see whether messages never end.
+    /// Longer than [#SETTLING], to detect messages that never stop.
     @Override
     public int recovery() {
         return SETTLING + 2_100;

@@ -15,15 +15,15 @@ import onsite.labs.world.Request;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Plays a program for Ship once with any [OrderQueue]: once without faults, and then with each of
-/// the two crashes that make a broker deliver an order twice.
+/// Demonstrates a "Ship once" program on any [OrderQueue]: once without faults, and then with each of the two crashes
+/// that make a broker deliver an order twice.
 ///
-/// A rehearsal shows when this program publishes and acknowledges, so that the crashes hit it at
-/// those moments. The servers' clocks and disks are simulated, and wait for the queue.
+/// A dry run finds when the program publishes and acknowledges, so that the crashes hit those moments. The servers'
+/// clocks and disks are simulated, and wait for the queue.
 public final class ShipOnceScenes {
     public static final String LAB = "ship-once";
 
-    /// The one that promises exactly one parcel.
+    /// The stage that guarantees exactly one shipment.
     private static final int STAGE = 3;
 
     private static final int DOWNTIME = 200;
@@ -46,7 +46,7 @@ public final class ShipOnceScenes {
     private final String broker;
     private final Supplier<OrderQueue> queues;
 
-    /// @param broker what to call it, such as `RabbitMQ`
+    /// @param broker its display name, such as `RabbitMQ`
     /// @param queues an empty one for each scene
     public ShipOnceScenes(Program program, String broker, Supplier<OrderQueue> queues) {
         this.program = program;
@@ -54,7 +54,7 @@ public final class ShipOnceScenes {
         this.queues = queues;
     }
 
-    /// Leaves out a crash if the program never gets to its moment.
+    /// Plays the scenes, skipping a crash if the program never reaches its moment.
     public List<Scene> play() throws IOException, InterruptedException, Rejected {
         Run rehearsal = played(new SimulatedOrderQueue(), List.of(TEA), List.of());
         var scenes = new ArrayList<Scene>();
@@ -100,7 +100,7 @@ public final class ShipOnceScenes {
         try {
             program.play(List.of(run).iterator(), _ -> {});
         } catch (Program.Halted _) {
-            // The run has failed, and says how.
+            // The run has recorded its failure.
         }
         return run;
     }

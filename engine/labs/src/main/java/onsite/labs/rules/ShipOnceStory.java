@@ -11,17 +11,17 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Makes up one story for [ShipOnceRules]: a few purchases, repeated clicks, and trouble while one
-/// is on its way to the warehouse.
+/// Generates one story (test scenario) for [ShipOnceRules]: a few purchases, repeated clicks, and faults while one is
+/// on its way to the warehouse.
 final class ShipOnceStory {
     private static final String SHOP = Downtime.SERVER;
     private static final String BROKER = OrderBroker.NAME;
     private static final List<String> CUSTOMERS = List.of("ann", "ben");
 
-    /// One is a part of another, for programs that search their files for it.
+    /// One name is a prefix of another, to catch programs that search their files by substring.
     private static final List<String> ITEMS = List.of("tea", "tea", "jam", "teapot");
 
-    /// A customer and a key, and then another pair that sloppy code takes for the same.
+    /// Two customer and key pairs per entry, which sloppy code treats as the same.
     private static final List<String> LOOK_ALIKES = List.of(
             "ann 12 ann1 2", // glued together
             "joann k1 ann k1jo", // glued, the key first
@@ -32,7 +32,7 @@ final class ShipOnceStory {
             "ann Aa ann BB", // by Java's hashCode
             "ann 7c9e6679742540de944be07fc1f90ae7 ann 7c9e6679742540de944be07fc1f90ae8");
 
-    /// Milliseconds between the orders of a crowd: enough for each one's syncs.
+    /// Milliseconds between the orders of a batch: enough for each one's syncs.
     private static final int SPACING = 60;
 
     private final Random random;
@@ -102,7 +102,7 @@ final class ShipOnceStory {
         return requests.getLast();
     }
 
-    /// Many orders come between the first one and its copy, or overtake it, or pile up.
+    /// Adds many orders that come between the first one and its duplicate, overtake it, or pile up.
     private void crowd() {
         Request first = purchases.getFirst();
         int plot = stage == 1 ? -1 : random.nextInt(stage == 2 ? 4 : 5);
@@ -144,7 +144,7 @@ final class ShipOnceStory {
         clickAgain(random.nextBoolean() ? first : second, second.at() + gap());
     }
 
-    /// A click, a copy or the broker comes after a minute.
+    /// Delays a repeated click, a duplicate or the broker's recovery by a minute.
     private void ages() {
         Request first = purchases.getFirst();
         int end = first.at() + Mishaps.AGES;
@@ -161,7 +161,7 @@ final class ShipOnceStory {
 
     private void trouble(Request victim) {
         if (stage == 3 && random.nextInt(12) == 0) {
-            // A copy arrives while the first delivery may not be on the disk yet.
+            // A duplicate arrives while the first delivery may not be on disk yet.
             int at = victim.at();
             faults.add(Fault.of(Kind.TWICE, at, at + 500, 1, BROKER, WAREHOUSE));
             faults.add(Fault.crash(at + 10 + Requests.between(random, 5, 200), at + 300, WAREHOUSE));
@@ -182,7 +182,7 @@ final class ShipOnceStory {
         int at = random.nextBoolean() ? victim.at() : moment(victim.at());
         String server = random.nextBoolean() ? SHOP : WAREHOUSE;
         String[] link = random.nextBoolean() ? new String[] {server, BROKER} : new String[] {BROKER, server};
-        // Each retry without a confirmation is another copy that n2 has to work off.
+        // Each unconfirmed retry is another duplicate that n2 has to process.
         int until = at + Math.min(2_500, Mishaps.length(random));
         switch (random.nextInt(5)) {
             case 0 -> faults.add(Fault.crash(at, at + Mishaps.length(random), BROKER));
@@ -196,7 +196,7 @@ final class ShipOnceStory {
         }
     }
 
-    /// While the order is on its way, or later, and maybe again during the recovery.
+    /// Crashes a server while the order is in flight or later, and maybe again during recovery.
     private void crash(Request victim, String server) {
         int at = moment(victim.at()) + (random.nextInt(3) > 0 ? 0 : random.nextInt(3_000));
         int until = at + Requests.between(random, 1, random.nextInt(4) > 0 ? 1_000 : 8_000);

@@ -18,7 +18,7 @@ import onsite.labs.world.Network;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Compares what customers were told with what the warehouse has shipped.
+/// Checks the confirmed orders against the warehouse's shipments.
 final class Shipments {
     private static final Pattern LINE = Pattern.compile("\\d+ \\w+");
 
@@ -36,7 +36,7 @@ final class Shipments {
     /// The first reply for each key.
     private final Map<Key, Answer> confirmed = new LinkedHashMap<>();
 
-    /// @param run every reply to an order is a number
+    /// @param run one in which every reply to an order is a number
     Shipments(Run run, boolean exactlyOnce) {
         this.run = run;
         this.exactlyOnce = exactlyOnce;
@@ -71,7 +71,7 @@ final class Shipments {
                 .or(this::restless);
     }
 
-    /// Whether n1 may know the key for another item.
+    /// Whether n1 may have seen this idempotency key with another item.
     private boolean reusesKey(Answer refused) {
         Answer first = confirmed.get(Key.of(refused));
         if (first != null && first.before(refused)) {
@@ -160,7 +160,7 @@ final class Shipments {
         return Optional.empty();
     }
 
-    /// Whether enough customers never heard what became of their orders to explain these items.
+    /// Whether there are enough unanswered orders to explain these items.
     private boolean areUnanswered(List<String> items) {
         List<Answer> open = orders.stream()
                 .filter(it -> it.outcome() == Answer.Outcome.UNKNOWN)

@@ -18,15 +18,15 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Producers and consumers use one broker. A consumer that dies or pauses is one whose next request
-/// never comes, or comes late. [PartitionedLogModel] knows what a right broker may reply.
+/// The Kafka lab: producers and consumers use one broker. A dead or paused consumer is one whose next request never
+/// comes, or comes late. [PartitionedLogModel] defines the allowed replies.
 record SmallKafkaRules(int stage) implements Rules {
     static final String PUBLISH = "publish";
     static final String POLL = "poll";
     static final String DONE = "done";
     static final String LEAVE = "leave";
 
-    /// So many keys use every partition. A fair hash misses one in 2 of a million tries.
+    /// This many keys must use every partition. A uniform hash misses one in 2 of a million tries.
     static final int MANY_KEYS = 50;
 
     @Override
@@ -34,8 +34,8 @@ record SmallKafkaRules(int stage) implements Rules {
         return new SmallKafkaStory(random, stage).of(size);
     }
 
-    /// A story plans `done` with the group, the consumer, how many of its polls with values to go
-    /// back, and which of that poll's values is the last that it has processed.
+    /// Resolves a planned `done` to a partition and an offset. The plan has the group, the consumer, how many nonempty
+    /// polls to go back, and which of that poll's values it processed last.
     @Override
     public Optional<Request> completed(Request planned, List<Answer> earlier) {
         if (!planned.method().equals(DONE)) {
@@ -131,7 +131,7 @@ record SmallKafkaRules(int stage) implements Rules {
                 .findFirst();
     }
 
-    /// Four consumers join one after the other, and each time, the group settles.
+    /// Four consumers join in turn, and the group rebalances each time.
     @Override
     public List<Measurement> measurements() {
         List<String> consumers = SmallKafkaStory.CONSUMERS.subList(0, stage == 1 ? 1 : 4);

@@ -16,7 +16,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Makes up one story for [SmallKafkaRules]: values arrive while consumers come and go.
+/// Generates one story (test scenario) for [SmallKafkaRules]: values arrive while consumers join and leave.
 final class SmallKafkaStory {
     static final List<String> CONSUMERS = List.of("ann", "ben", "cat", "dan", "eve", "fay");
 
@@ -125,7 +125,7 @@ final class SmallKafkaStory {
         }
     }
 
-    /// The owner reports while its partitions are about to move, and after they have.
+    /// The owner commits offsets just before its partitions move, and after they have.
     private void handOver(Consumer owner) {
         poll(owner);
         join();
@@ -134,7 +134,7 @@ final class SmallKafkaStory {
         ask(owner, DONE, owner.group, owner.name, 1 + random.nextInt(2), random.nextInt(20));
     }
 
-    /// Others poll just before its time is up, and just after. Several may stop at once.
+    /// A consumer stops polling. Others poll just before and just after its session expires. Several may stop at once.
     private void fallSilent(Consumer sleeper) {
         rounds(random.nextInt(3));
         poll(sleeper);
@@ -164,7 +164,7 @@ final class SmallKafkaStory {
         done(sleeper);
     }
 
-    /// During a request that changes something, or right after it.
+    /// Adds a crash during a request that changes state, or right after it.
     private void crash() {
         if (active.isEmpty() || random.nextBoolean()) {
             publish(1);
@@ -207,7 +207,7 @@ final class SmallKafkaStory {
         ask(PRODUCER + 1 + place, method, arguments);
     }
 
-    /// Now and then, two requests come at once.
+    /// Adds a request, occasionally concurrent with the next one.
     private void ask(int client, String method, Object... arguments) {
         requests.add(Request.of(at, client, Downtime.SERVER, method, arguments));
         at += random.nextInt(8) == 0 ? random.nextInt(3) : RESPONSE;

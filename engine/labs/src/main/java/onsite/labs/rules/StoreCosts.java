@@ -22,16 +22,15 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Request;
 import onsite.labs.world.Run;
 
-/// How much a store has read, written and kept in a run, and whether that's too much. All sizes are
-/// in bytes.
+/// Measures a store's disk reads, writes and space in a run, and checks them against limits. All sizes are in bytes.
 record StoreCosts(Run run) {
-    /// A scan is small if no more keys have ever been put into its range.
+    /// A scan is small if at most this many keys were ever put into its range.
     private static final int SMALL_SCAN = 5;
 
-    /// After a fault, a store has so many writes to get back under its limit for space.
+    /// After a fault, a store gets this many writes to get back under its space limit.
     private static final int GRACE = 20;
 
-    /// Of the key, and of the value if it has one.
+    /// Returns the size of the key, plus that of the value if there is one.
     static int size(Request write) {
         return write.arguments().stream()
                 .mapToInt(it -> String.valueOf(it).length())
@@ -62,8 +61,8 @@ record StoreCosts(Run run) {
                 .sum();
     }
 
-    /// For each request's address, what its own call reads, and timers until it has its reply. That
-    /// assumes one request at a time.
+    /// Returns the bytes read for each request's address, including reads by timers before its reply. Assumes one
+    /// request at a time.
     Map<String, Long> readByRequest() {
         var read = new HashMap<String, Long>();
         String open = "";
@@ -79,7 +78,7 @@ record StoreCosts(Run run) {
         return read;
     }
 
-    /// When the server has had its rest, before the last requests.
+    /// Returns the bytes on disk after the idle period that precedes the last requests.
     int storedAtRest() {
         return run.diskUses().stream()
                 .takeWhile(it -> it.at() <= rested())
@@ -92,9 +91,9 @@ record StoreCosts(Run run) {
         return (long) run.calmSince() + StoreRules.REST;
     }
 
-    /// The most that the store has had to hold at once.
+    /// Returns the peak amount of live data.
     ///
-    /// @param weight of the `put` that a key has its value from
+    /// @param weight a key's size, from the `put` that set its value
     int peak(ToIntFunction<Request> weight) {
         var weights = new HashMap<String, Integer>();
         int total = 0;
@@ -148,7 +147,8 @@ record StoreCosts(Run run) {
                         <= SMALL_SCAN;
     }
 
-    /// Recovering may take any number of writes and files.
+    /// Returns the disk operations before the first crash or full disk, because recovery may take any number of writes
+    /// and files.
     private List<DiskUse> beforeAnyTrouble() {
         int full = fullDisks().mapToInt(Fault::at).min().orElse(Fault.FOREVER);
         return run.diskUses().stream()
@@ -160,7 +160,7 @@ record StoreCosts(Run run) {
         return run.faults().stream().filter(it -> it.kind() == Fault.Kind.FULL_DISK);
     }
 
-    /// @param each for each `put` and `remove` so far, and `extra` on top of that
+    /// @param each the bytes allowed for each `put` and `remove` so far, with `extra` on top
     Optional<Mistake> writes(int each, int extra) {
         Set<String> writers = run.answers().stream()
                 .filter(it -> StoreRules.writes(it.request()))
@@ -205,7 +205,7 @@ record StoreCosts(Run run) {
                         mistake(it, "n1 throws away a file of %,d bytes instead of changing it in place.", it.bytes()));
     }
 
-    /// @param factor for each byte of keys and values
+    /// @param factor the bytes allowed for each byte of keys and values
     Optional<Mistake> spaceByBytes(int factor, int extra) {
         int peak = peak(StoreCosts::size);
         return space(factor * peak + extra, text("%,d bytes of keys and values", peak));

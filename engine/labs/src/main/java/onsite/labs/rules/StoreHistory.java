@@ -20,15 +20,14 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the responses of a store: they come in time, and each key has its latest value.
+/// Checks a store's responses: they come in time, and each key has its latest value.
 ///
-/// A read is right if some write of that value began before the read ended, and nothing that lies
-/// entirely between the two wrote or saw another value. A write that a crash interrupts has taken
-/// effect by then, or never does.
+/// A read is correct if some write of that value began before the read ended, and no request entirely between the two
+/// wrote or saw another value. A write that a crash interrupts has taken effect by then, or never does.
 final class StoreHistory {
     private static final int SHOWN = 20;
 
-    /// A request wrote this to a key, or saw it there.
+    /// A read or write of one key.
     ///
     /// @param value null if the key has none
     private record Touch(Answer answer, @Nullable String value) {
@@ -52,7 +51,7 @@ final class StoreHistory {
         }
     }
 
-    /// The first mistake.
+    /// Returns the first mistake.
     static Optional<Mistake> wrong(Run run) {
         var history = new StoreHistory(run);
         for (Answer answer : run.answers()) {
@@ -165,7 +164,7 @@ final class StoreHistory {
         return write.outcome() != Answer.Outcome.REFUSED;
     }
 
-    /// The writes of what it saw that had begun by then.
+    /// Returns the writes of the value that a read saw, among those that began before it ended.
     private static List<Answer> sources(List<Touch> touches, Touch read) {
         return touches.stream()
                 .filter(it -> it.writes() && Objects.equals(it.value, read.value))
@@ -200,7 +199,7 @@ final class StoreHistory {
                                 told(key, read, latest.writes() ? "the older value " : "")));
     }
 
-    /// A restart between two requests isn't among the faults, so it isn't called a crash.
+    /// Describes what came between two requests. A planned restart isn't among the faults, so it isn't called a crash.
     private String meanwhile(Answer earlier, Answer later) {
         List<Fault> stops = run.crashes().stream()
                 .filter(it -> it.at() >= earlier.end() - 1 && it.at() <= later.start() + 1)
@@ -211,7 +210,7 @@ final class StoreHistory {
         return stops.stream().anyMatch(run.faults()::contains) ? "after a crash, " : "after a restart, ";
     }
 
-    /// A broken promise is easier to understand than two reads that disagree.
+    /// Prefers a confirmed write as evidence, which is easier to understand than two reads that disagree.
     private Touch confirmedWrite(String key, Touch other, List<Answer> sources) {
         int after = sources.stream()
                 .filter(StoreHistory::isAccepted)
@@ -262,7 +261,7 @@ final class StoreHistory {
                 .collect(Collectors.joining(", ", answer.request().method() + "(", ")"));
     }
 
-    /// Both ends stay, because a wrong value may differ from the right one at either.
+    /// Quotes a value, eliding the middle of a long one, because a wrong value may differ at either end.
     private static String quoted(String text) {
         return Values.json(
                 text.length() <= SHOWN ? text : text.substring(0, 8) + "…" + text.substring(text.length() - 6));

@@ -16,7 +16,7 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// What the labs about storage share: one server keeps keys and values on its disk.
+/// Shared rules of the storage labs, in which one server keeps keys and values on its disk.
 interface StoreRules extends Rules {
     String SERVER = "n1";
     int PATIENCE = 2_000;
@@ -27,10 +27,10 @@ interface StoreRules extends Rules {
 
     Pattern WORD = Pattern.compile("[a-z0-9-]{1,100}");
 
-    /// The limits of this stage that the run exceeds.
+    /// Checks the run against this stage's resource limits.
     Stream<Optional<Mistake>> excesses(StoreCosts costs);
 
-    /// Whether the statement of this stage mentions it.
+    /// Whether this stage's statement allows the request.
     boolean allows(Request request);
 
     default boolean allows(Fault fault) {
@@ -67,8 +67,8 @@ interface StoreRules extends Rules {
         return String.valueOf(request.arguments().get(place));
     }
 
-    /// A file is merged or a page is split only after many writes, so most stories can't lose any
-    /// of those. They can lose their end, their other reads, and all crashes but one.
+    /// Shrinks storage stories. A compaction or page split needs many writes, so most stories can't drop any. They can
+    /// drop their end, their other reads, and all crashes but one.
     @Override
     default List<Story> shorter(Run failed) {
         Mistake mistake = failed.mistake().orElseThrow();
@@ -113,7 +113,7 @@ interface StoreRules extends Rules {
                 story.last().stream().filter(kept).toList());
     }
 
-    /// Another program writes at other times, so moving a crash a little finds nothing.
+    /// Few variations: other programs write at other times, so shifting a crash slightly finds nothing.
     @Override
     default int variations() {
         return 2;

@@ -11,14 +11,14 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// A story for a store, while it's being written.
+/// Builds a story (test scenario) for a storage lab.
 final class StoreStory {
     /// Milliseconds after a write: enough for three syncs, so that most requests begin on time.
     static final int AFTER_A_WRITE = 40;
 
     private static final int AFTER_A_READ = 4;
 
-    /// What people use to mark a removed key.
+    /// Values that solutions commonly use as tombstones.
     private static final List<String> SPECIAL = List.of("-", "0", "null", "deleted", "remove");
 
     private final Random random;
@@ -26,7 +26,7 @@ final class StoreStory {
     private final List<Request> last = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
 
-    /// All that were ever put, in the order of their first `put`.
+    /// All keys that were ever put, in the order of their first `put`.
     private final List<String> keys = new ArrayList<>();
 
     private final NavigableSet<String> sorted = new TreeSet<>();
@@ -48,7 +48,7 @@ final class StoreStory {
         return List.copyOf(keys);
     }
 
-    /// The next request comes from this client, and the one after it so many milliseconds later.
+    /// Sets the client of the next request, and the delay after it.
     void next(int otherClient, int milliseconds) {
         client = otherClient;
         pause = milliseconds;
@@ -82,12 +82,12 @@ final class StoreStory {
         ask("put", key, text);
     }
 
-    /// One that was put, if there is one.
+    /// Picks a key that was put, if there is one.
     String anyKey() {
         return keys.isEmpty() ? "k0" : keys.get(random.nextInt(keys.size()));
     }
 
-    /// Mostly a key that was put, and sometimes one that sorts right beside it.
+    /// Adds a get, mostly of a key that was put, and sometimes of one that sorts right next to it.
     void getAny() {
         ask("get", random.nextInt(6) == 0 ? beside(anyKey()) : anyKey());
     }
@@ -96,7 +96,7 @@ final class StoreStory {
         return key.length() > 1 ? key.substring(0, key.length() - 1) : key + "0";
     }
 
-    /// Over up to so many of the keys that were put. Most ranges begin and end at a key.
+    /// Adds a scan over up to `count` keys that were put. Most ranges begin and end at a key.
     void scan(int count) {
         String start = random.nextInt(6) == 0 ? beside(anyKey()) : anyKey();
         String end = sorted.tailSet(start, true).stream()
@@ -119,7 +119,7 @@ final class StoreStory {
         faults.add(Fault.of(kind, at, until, amount, StoreRules.SERVER));
     }
 
-    /// The requests that follow are the last ones.
+    /// Adds an idle period; the requests that follow become the story's last ones.
     void rest() {
         rested = true;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import onsite.labs.world.Request;
 
-/// Money that goes from one bank to another.
+/// A money transfer from one bank to another.
 record Transfer(String source, String target, long amount) {
     static final String METHOD = "transfer";
 
@@ -23,7 +23,7 @@ record Transfer(String source, String target, long amount) {
         return List.of(source, target);
     }
 
-    /// What it adds to the balance of this bank.
+    /// Returns its effect on this bank's balance.
     long change(String bank) {
         return bank.equals(source) ? -amount : bank.equals(target) ? amount : 0;
     }

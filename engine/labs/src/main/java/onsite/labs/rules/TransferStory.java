@@ -12,7 +12,7 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Makes up one story for [TwoBanksRules]: a few transfers, and trouble in the middle of one.
+/// Generates one story (test scenario) for [TwoBanksRules]: a few transfers, and faults in the middle of one.
 final class TransferStory {
     static final List<String> BANKS = Story.names(3);
 
@@ -23,7 +23,7 @@ final class TransferStory {
     private final boolean crashes;
     private final Optional<String> gone;
 
-    /// Whether the bank that's gone has no part in any transfer, so that nobody may wait for it.
+    /// Whether the permanently crashed bank is only ever a coordinator, so that nobody may block on it.
     private final boolean onlyCoordinates;
 
     private final List<Request> requests = new ArrayList<>();
@@ -72,7 +72,7 @@ final class TransferStory {
         }
     }
 
-    /// Asks one bank, and right afterward the other.
+    /// Reads one bank's balance, and the other's right afterward.
     private void look(int at, Transfer transfer) {
         int first = random.nextInt(2);
         requests.add(Request.of(at, 1, transfer.banks().get(first), Balances.METHOD));
@@ -136,8 +136,8 @@ final class TransferStory {
         look(victim.at() + random.nextInt(4_000), Transfer.of(victim));
     }
 
-    /// Messages to or from a server arrive during its next transfer, maybe after a restart, and no
-    /// newer ones come before them.
+    /// Delays messages to or from a server until its next transfer, maybe after a restart, with no newer ones arriving
+    /// first.
     private void underWay(Request victim) {
         String server = random.nextInt(3) > 0 ? victim.server() : any(BANKS);
         int at = random.nextBoolean() ? victim.at() : moment(victim);
@@ -181,7 +181,7 @@ final class TransferStory {
         }
     }
 
-    /// Not for long, or the calls that pile up would use up the time to recover.
+    /// Returns a pause or a slow disk. It's short, or the backlog of calls would use up the recovery time.
     private Fault stall(int at, String server) {
         int until = at + random.nextInt(300, 3_000);
         return random.nextBoolean()
@@ -202,7 +202,7 @@ final class TransferStory {
         }
     }
 
-    /// The message may find its receiver in the next transfer, or after a restart.
+    /// Delays a message, so that it may arrive during the receiver's next transfer, or after a restart.
     private void delayed(Kind kind, Request victim, String[] link) {
         int at = random.nextBoolean() ? victim.at() : moment(victim);
         int delay = Mishaps.delay(random);
@@ -217,8 +217,7 @@ final class TransferStory {
         }
     }
 
-    /// The first message comes when the transfer is long over, and its receiver may have forgotten
-    /// it.
+    /// Delivers the first message long after the transfer is over, when its receiver may have forgotten it.
     private void echo(Request victim) {
         Transfer transfer = Transfer.of(victim);
         var banks = new ArrayList<>(transfer.banks());
@@ -233,13 +232,13 @@ final class TransferStory {
             faults.add(Fault.crash(arrival - BUSY, arrival - BUSY / 2, bank));
         }
         if (kind == Kind.TWICE && random.nextBoolean()) {
-            // A rival gets the lock first, so that the bank says no and could say yes later.
+            // A competing transfer gets the lock first, so that the bank votes no and could vote yes later.
             var rival = new Transfer(transfer.source(), transfer.target(), random.nextInt(1, 10));
             requests.add(rival.request(Math.max(1, victim.at() - 3), 1, victim.server()));
         }
     }
 
-    /// Every bank has to be unlocked, with all its money, and able to go on.
+    /// Returns the final requests, which check that every bank is unlocked, has all its money, and can make progress.
     private List<Request> last(int client) {
         int gap = TwoBanksRules.APART + 300;
         var last = new ArrayList<Request>();

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Random;
 import onsite.labs.world.Story;
 
-/// Random stories for the LSM tree and the B-tree, with one request at a time.
+/// Generates stories (test scenarios) for the LSM tree and B-tree labs, with one request at a time.
 final class TreeStories {
     private static final int KEYS_MAX = 1_200;
 
-    /// Writes between regular restarts. They take longer than a rest, so a timer gets its turn.
+    /// The minimum writes between planned restarts. They outlast an idle period, so timers get to run.
     private static final int LIFE_MIN = 40;
 
     private final Random random;
@@ -24,9 +24,8 @@ final class TreeStories {
         this.style = random.nextInt(4);
     }
 
-    /// @param removes whether clients do
-    /// @param unmerged whether the store may keep all that it ever wrote, which takes shorter
-    ///   stories
+    /// @param removes whether clients remove keys
+    /// @param unmerged whether the store may skip compaction, which requires shorter stories
     static Story of(Random random, int size, boolean removes, boolean unmerged) {
         var stories = new TreeStories(random, removes);
         if (size == 5 || (size == 4 && random.nextBoolean())) {
@@ -54,7 +53,7 @@ final class TreeStories {
         return stories.checked(size);
     }
 
-    /// Keys of one style share a long prefix, differ in length, or have no order.
+    /// Returns a key. Depending on the style, keys share a long prefix, differ in length, or are unordered.
     private String key(int number) {
         return style == 0 ? "k" + number : longKey(number);
     }
@@ -102,8 +101,8 @@ final class TreeStories {
         }
     }
 
-    /// Tiny entries lie beside huge ones, so that half of a page's keys can be nearly all of its
-    /// bytes. That takes about as many of each as huge ones fill a page, mostly one of 1,024 bytes.
+    /// Puts tiny entries next to huge ones, so that half of a page's keys can be nearly all of its bytes. That takes
+    /// about as many of each as huge ones fill a page, usually one of 1,024 bytes.
     private void uneven() {
         int count = random.nextInt(4) == 0 ? random.nextInt(4, 22) : random.nextInt(9, 13);
         List<String> tiny = "bcdefghijklmnopqrstuvwx"
@@ -123,7 +122,7 @@ final class TreeStories {
         }
     }
 
-    /// The store grows, and restarts too often for anything that it only counts in memory.
+    /// The store grows, and restarts too often to rely on in-memory counters.
     private void shortLives(int writes) {
         int life = random.nextBoolean() ? LIFE_MIN : 2 * LIFE_MIN;
         for (int i = 0; i < writes; i++) {
@@ -135,7 +134,7 @@ final class TreeStories {
         }
     }
 
-    /// The store fills, empties and restarts, so it has to find out again what it can get rid of.
+    /// The store fills, empties and restarts, so it has to rediscover which space it can reclaim.
     private void batches() {
         int batch = Mishaps.any(random, List.of(LIFE_MIN / 2, 50, 100));
         for (int first = 0; first < 500; first += batch) {
@@ -158,7 +157,7 @@ final class TreeStories {
         return "job-" + (1_000_000_000_000_000L + number);
     }
 
-    /// Too much to read after a restart, and too many keys to read just those.
+    /// Stores too much data to read after a restart, and too many keys to load just the keys.
     private void large(int keys) {
         int stride = random.nextBoolean() ? 1 : 517; // shares no factor with 800 or 1,200
         for (int i = 0; i < keys; i++) {
@@ -167,7 +166,7 @@ final class TreeStories {
         }
     }
 
-    /// Removals pass through several merges while the values they hide are still in old files.
+    /// Tombstones pass through several compactions while the values they hide are still in old files.
     private void thinOut(int keys) {
         for (int i = 0; i < keys; i++) {
             story.put(key(i), 90, 100);
@@ -182,8 +181,8 @@ final class TreeStories {
         }
     }
 
-    /// Keys get new values, or lose theirs, many files later: a dozen of the usual size, or a
-    /// hundred small ones. The store has to know their order after a restart, and continue it.
+    /// Keys are overwritten or removed many files later: a dozen of the usual size, or a hundred small ones. The store
+    /// has to recover the files' order after a restart, and continue it.
     private void revisions() {
         int writes = 640;
         int restart = random.nextBoolean() ? writes : random.nextInt(520, 580);
@@ -248,7 +247,7 @@ final class TreeStories {
         }
     }
 
-    /// A `get` and a `scan` each come right after a restart, when nothing can be in memory yet.
+    /// Ends the story with a `get` and a `scan` that each come right after a restart, with cold caches.
     private Story checked(int size) {
         story.rest();
         if (size > 8) {

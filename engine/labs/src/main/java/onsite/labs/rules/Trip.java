@@ -9,10 +9,10 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Compares what a customer was told about one trip with what the [Vendor]s hold for it.
+/// Checks a customer's responses about one trip against the [Vendor]s' orders for it.
 ///
-/// @param answers of all requests to book it; at least one
-/// @param settled when the time to recover was over
+/// @param answers all requests to book it; at least one
+/// @param settled the end of the recovery time
 record Trip(Run run, String name, List<Answer> answers, int settled) {
     static final String BOOK = "book";
 

@@ -10,11 +10,11 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Makes up one story for [BookATripRules]: a few trips, and trouble in the middle of one.
+/// Generates one story (test scenario) for [BookATripRules]: a few trips, and faults in the middle of one.
 final class TripStory {
     static final String AGENCY = "n1";
 
-    /// One name is a part of another, for programs that search their files for it.
+    /// One name is a prefix of another, to catch programs that search their files by substring.
     private final List<String> cities = new ArrayList<>(List.of("Rome", "Oslo", "Lima", "Porto", "Portofino"));
 
     private final Random random;
@@ -92,7 +92,7 @@ final class TripStory {
                 }
             }
         }
-        // A crash would spoil the timing of the first plots.
+        // A crash would spoil the timing of the first three cases.
         if (stage == 3 && random.nextInt(8) < (plot < 3 ? 1 : 6)) {
             crash(victim);
         }
@@ -151,8 +151,8 @@ final class TripStory {
         }
     }
 
-    /// Of all attempts to order, only a few arrive, and so late that a cancellation can overtake
-    /// them. n1 may crash while they're under way.
+    /// Only a few order attempts arrive, and so late that a cancellation can overtake them. n1 may crash while they're
+    /// in flight.
     private void straggler(Request victim, String vendor) {
         int from = victim.at() + (random.nextInt(3) == 0 ? 0 : random.nextInt(1, 2_000));
         int until = from + Requests.between(random, 100, 500);
@@ -179,7 +179,7 @@ final class TripStory {
         }
     }
 
-    /// "unknown" arrives when it's no longer true, and no later cancellation works before that.
+    /// Delivers "unknown" when it's no longer true, and no later cancellation works before that.
     private void staleResponses(String vendor, int from, int arrival) {
         int delay = Mishaps.longDelay(random);
         int until = arrival + delay + 600;
@@ -191,14 +191,14 @@ final class TripStory {
         }
     }
 
-    /// During the trip, during its cleanup, or when all is over.
+    /// Crashes n1 during the trip, during its compensation, or after everything is over.
     private void crash(Request victim) {
         int later = random.nextInt(3) > 0 ? 0 : random.nextInt(random.nextInt(3) > 0 ? 3_000 : 10_000);
         int at = moment(victim.at()) + later;
         int until = at + (random.nextInt(4) > 0 ? Requests.between(random, 1, 3_000) : Mishaps.length(random));
         faults.add(Mishaps.crash(random, at, until, AGENCY));
         if (random.nextInt(3) == 0) {
-            // What n1 hasn't saved, it can't find out again in time.
+            // A vendor is down, so n1 can't recover unsaved state from it in time.
             faults.add(Fault.crash(until, until + 2_500, random.nextBoolean() ? Vendor.CARD : anyVendor()));
         }
         for (int back = until; random.nextInt(3) == 0; back = faults.getLast().until()) {
@@ -213,7 +213,7 @@ final class TripStory {
         }
     }
 
-    /// They come a while after everything has settled, so that it shows if messages never end.
+    /// Returns the final requests, which come a while after everything has settled, to detect messages that never stop.
     private List<Request> last() {
         int client = ++clients;
         var last = new ArrayList<>(List.of(Request.of(1_500, client, AGENCY, Trip.BOOK, "Paris")));
@@ -228,12 +228,12 @@ final class TripStory {
         return Mishaps.any(random, Vendor.NAMES);
     }
 
-    /// In either direction.
+    /// Returns the link between n1 and a vendor, in a random direction.
     private String[] link(String vendor) {
         return random.nextBoolean() ? new String[] {AGENCY, vendor} : new String[] {vendor, AGENCY};
     }
 
-    /// With a sync for each step, a trip takes longer.
+    /// Picks a time during a trip, which takes longer when each step is synced.
     private int moment(int start) {
         return Mishaps.moment(random, start, stage == 3 ? 100 : 40);
     }

@@ -15,10 +15,10 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Clients transfer money between banks, and ask for balances. In stage 3, one bank may crash and
-/// never return.
+/// The distributed transactions lab: clients transfer money between banks, and read balances. In stage 3, one bank may
+/// crash permanently.
 record TwoBanksRules(int stage) implements Rules {
-    /// For so many milliseconds after its response, a transfer may be in the way of other requests.
+    /// Milliseconds after its response for which a transfer may still block other requests.
     static final int APART = 1_000;
 
     @Override
@@ -68,7 +68,7 @@ record TwoBanksRules(int stage) implements Rules {
                 .or(() -> Balances.outOfOrder(run, answer -> hasNoExcuse(run, answer)));
     }
 
-    /// Whether a refused transfer lacked the money is for [Balances] to say.
+    /// Finds a request that's blocked without reason. [Balances] decides whether a refused transfer lacked funds.
     private static Optional<Mistake> blocked(Run run) {
         for (Answer each : run.answers()) {
             boolean silent = each.outcome() == Answer.Outcome.UNKNOWN;
@@ -122,7 +122,8 @@ record TwoBanksRules(int stage) implements Rules {
         return gone.filter(banks::contains).isPresent() && banks.stream().anyMatch(needed::contains);
     }
 
-    /// A crash doesn't hit a server that's down already, so that one returns after all.
+    /// Returns the permanently crashed bank. A crash doesn't hit a server that's already down, so that one comes back
+    /// after all.
     private static Optional<String> gone(Run run) {
         return run.faults().stream()
                 .filter(it -> it.until() == Fault.FOREVER && !run.isUp(it.server()))
@@ -148,7 +149,7 @@ record TwoBanksRules(int stage) implements Rules {
         return all;
     }
 
-    /// n3 crashes a little later in each transfer, while clients keep asking n1 for its balance.
+    /// Returns a story in which n3 crashes a little later in each transfer, while clients keep reading n1's balance.
     private static Story outages() {
         var requests = new ArrayList<Request>();
         var faults = new ArrayList<Fault>();
@@ -163,7 +164,7 @@ record TwoBanksRules(int stage) implements Rules {
         return new Story(TransferStory.BANKS.size(), 1, requests, faults, List.of());
     }
 
-    /// From asking for a balance to the next one that a client gets.
+    /// Returns the longest time from a balance request to the next successful one.
     private static double longestLock(Run run) {
         int longest = 0;
         int next = run.now();

@@ -20,15 +20,15 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// Clients ask for IDs. No ID may repeat, and from stage 2 on, they sort by time.
+/// The unique IDs lab: no ID may repeat, and from stage 2 on, IDs sort by time.
 record UniqueIdsRules(int stage) implements Rules {
-    /// IDs that are further apart than so many milliseconds are sorted, whoever made them.
+    /// IDs issued more than this many milliseconds apart must be in order, across servers.
     static final int ROUGHLY = 10_000;
 
     static final int CRASHES_MAX = 5;
     private static final long ID_MAX = (1L << 53) - 1;
 
-    /// So many clients can't all find their own address in their ID by chance.
+    /// With this many clients, their addresses can't all appear in their IDs by chance.
     private static final int ADDRESSES = 4;
 
     private boolean isSorted() {
@@ -81,7 +81,7 @@ record UniqueIdsRules(int stage) implements Rules {
         return false;
     }
 
-    /// In March 2027, two seconds before the lowest 32 bits of the time start over.
+    /// In March 2027, two seconds before the lowest 32 bits of the time wrap around.
     @Override
     public long epoch() {
         return (420L << 32) - 2_000;
@@ -132,7 +132,7 @@ record UniqueIdsRules(int stage) implements Rules {
         return Optional.empty();
     }
 
-    /// Addresses are unique in a simulated run, but real ones aren't.
+    /// Finds IDs built from the client's address, which is unique in a simulation, but not in reality.
     private static Optional<Mistake> borrowed(List<Answer> ids) {
         if (!ids.stream().allMatch(it -> it.result() instanceof String id && id.contains(it.address()))
                 || ids.stream().map(it -> it.request().client()).distinct().count() < ADDRESSES) {
@@ -145,7 +145,7 @@ record UniqueIdsRules(int stage) implements Rules {
                         .formatted(last.server(), Values.text(last.result()))));
     }
 
-    /// Only a crash excuses a server.
+    /// Checks availability. Only a crash excuses a missing response.
     private static Optional<Mistake> closed(Run run) {
         return run.answers().stream()
                 .filter(it -> !it.isOk())

@@ -7,19 +7,19 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Writes one story for [UniqueIdsRules]. Most of it happens to one server, because an ID repeats
-/// when a burst, a crash and a jump of the clock come close together.
+/// Generates one story (test scenario) for [UniqueIdsRules]. Most of it targets one server, because an ID repeats when
+/// a burst, a crash and a clock jump come close together.
 final class UniqueIdsStories {
     static final String NEW_ID = "newId";
     static final int SERVERS = 3;
 
-    /// In milliseconds.
+    /// The maximum clock skew, in milliseconds.
     static final int BEHIND_MAX = 3_000;
 
     private static final int CLIENTS = 16;
     private static final int IDS_MAX = 2_000;
 
-    /// The size of stories with hundreds of IDs.
+    /// The size value that selects stories with hundreds of IDs.
     private static final int LONG = 13;
 
     private final Random random;
@@ -77,7 +77,7 @@ final class UniqueIdsStories {
         }
     }
 
-    /// Enough IDs to use up a counter's bits, a reserved block, or a small range of random numbers.
+    /// Requests enough IDs to exhaust a counter's bits, a reserved block, or a small range of random numbers.
     private void rush() {
         Story.names(SERVERS).forEach(this::ask);
         at += 20;

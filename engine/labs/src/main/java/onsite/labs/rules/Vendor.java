@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Set;
 import onsite.labs.world.Service;
 
-/// Sells one part of a trip. It takes one order for each key, and doesn't remember a cancellation
-/// that comes before its order.
+/// A simulated seller of one part of a trip. Orders are idempotent by key, and it forgets a cancellation that arrives
+/// before its order.
 final class Vendor implements Service {
     static final String FLIGHTS = "flights";
     static final String HOTEL = "hotel";
     static final String CARD = "card";
     static final List<String> NAMES = List.of(FLIGHTS, HOTEL, CARD);
 
-    /// What a story's clients ask for, with a trip. From then on, its orders are refused.
+    /// A request that stories use to make it refuse all further orders for a trip.
     static final String REJECT = "reject";
 
-    /// What a story's clients ask for, with true and later with false.
+    /// A request that stories use to turn failing cancellations on (true) and off (false).
     static final String FAIL_CANCELLATIONS = "failCancellations";
 
     static final int NEVER = Integer.MAX_VALUE;
@@ -40,7 +40,7 @@ final class Vendor implements Service {
     private final List<Contact> contacts = new ArrayList<>();
     private boolean failsCancellations;
 
-    /// In the order in which they arrived.
+    /// Returns the orders, in order of arrival.
     List<Order> orders() {
         return List.copyOf(orders.values());
     }
@@ -57,7 +57,7 @@ final class Vendor implements Service {
         return failsCancellations;
     }
 
-    /// It may have missed the request that ends the failures.
+    /// Resets the failures on a restart, because it may have missed the request that ends them.
     @Override
     public void start(Turn turn) {
         failsCancellations = false;

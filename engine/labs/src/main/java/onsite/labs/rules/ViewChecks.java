@@ -14,15 +14,15 @@ import onsite.labs.world.Mistake;
 import onsite.labs.world.Run;
 import onsite.labs.world.Values;
 
-/// Compares the views of a run with what the server and the database count.
+/// Checks a run of [WriteLaterRules]: compares the views sent with the server's and the database's counts.
 final class ViewChecks {
-    /// Milliseconds after a fault.
+    /// Milliseconds allowed for catching up after a fault.
     static final int CATCHING_UP = 5_000;
 
     private static final int LAG_MAX = 2_000;
     private static final int WRITES_MAX = 10;
 
-    /// A little less, because a sync may hold up one write of a steady timer and not the next.
+    /// Slightly under a second, because a sync may delay one write of a periodic timer and not the next.
     private static final int SECOND = 950;
 
     private static final int CHARACTERS_MAX = 2_000;
@@ -32,7 +32,7 @@ final class ViewChecks {
     private final ViewDatabase database;
     private final List<Disruption> disruptions;
 
-    /// Those that weren't refused, by video, in the order in which they ended.
+    /// The views that weren't refused, by video, in the order in which they ended.
     private final Map<String, List<Answer>> views = new TreeMap<>();
 
     ViewChecks(Run run) {
@@ -57,7 +57,7 @@ final class ViewChecks {
                 .min(Comparator.comparingInt(Mistake::at));
     }
 
-    /// From a view's confirmation until the database has as many.
+    /// Returns the longest time from a view's confirmation until the database counts it.
     double longestLag() {
         int longest = 0;
         for (String video : views.keySet()) {
@@ -162,7 +162,7 @@ final class ViewChecks {
         return Optional.empty();
     }
 
-    /// The first moment from then on when everything has worked for long enough.
+    /// Postpones a deadline until everything has worked for long enough.
     private int due(int time) {
         for (Disruption each : disruptions) {
             if (each.fault().at() <= time && time < each.over() + CATCHING_UP) {

@@ -10,7 +10,7 @@ import onsite.labs.world.Misuse;
 import onsite.labs.world.Service;
 import onsite.labs.world.Values;
 
-/// Adds batches of views to its counts, each batch only once.
+/// A simulated database that adds batches of views to its counts, idempotently by batch.
 final class ViewDatabase implements Service {
     static final String NAME = "db";
 

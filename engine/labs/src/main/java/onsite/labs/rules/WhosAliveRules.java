@@ -18,12 +18,12 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 import onsite.labs.world.Values;
 
-/// Clients ask which servers are up. Nobody can tell a dead server from a slow one unless trouble
-/// has limits, so all faults come from [WhosAliveStories].
+/// The failure detection lab: clients ask which servers are up. Nobody can tell a dead server from a slow one unless
+/// faults are bounded, so all of them come from [WhosAliveStories].
 record WhosAliveRules(int stage) implements Rules {
     private static final int MESSAGES_PER_SECOND_MAX = 50;
 
-    /// Servers that crash and links that break, together.
+    /// The maximum number of crashed servers and broken links, combined.
     private static final int BROKEN_MAX = 2;
 
     @Override
@@ -51,7 +51,7 @@ record WhosAliveRules(int stage) implements Rules {
         return false;
     }
 
-    /// Later than any clock is behind.
+    /// Larger than any clock skew, so that no clock goes negative.
     @Override
     public long epoch() {
         return 1_000_000;
@@ -84,7 +84,7 @@ record WhosAliveRules(int stage) implements Rules {
         return broken.size() <= BROKEN_MAX && Hiccups.explain(passing);
     }
 
-    /// Those that keep the server down at some time from `from` to `to`.
+    /// Returns the crashes that keep the server down at some time from `from` to `to`.
     private static List<Fault> crashes(List<Fault> faults, String server, int from, int to) {
         return faults.stream()
                 .filter(it -> it.hits(Kind.CRASH, server) && it.at() <= to && from < it.until())
@@ -126,7 +126,7 @@ record WhosAliveRules(int stage) implements Rules {
                 .findFirst();
     }
 
-    /// Why the server shouldn't be on the list.
+    /// Explains why the server shouldn't be on the list.
     private static Optional<String> dead(Run run, Answer answer, String server) {
         return crashes(run.faults(), server, answer.end(), answer.end()).stream()
                 .filter(crash -> crash.at() <= answer.start() - WhosAliveStories.NOTICE)
@@ -135,7 +135,7 @@ record WhosAliveRules(int stage) implements Rules {
                         .formatted(server, seconds(answer.start() - crash.at()), answer.server()));
     }
 
-    /// Why the server should be on the list.
+    /// Explains why the server should be on the list.
     private static Optional<String> alive(Run run, Answer answer, String server) {
         int back = crashes(run.faults(), server, 0, answer.end()).stream()
                 .mapToInt(Fault::until)
@@ -151,7 +151,7 @@ record WhosAliveRules(int stage) implements Rules {
         return Optional.of("%s %s, but %s doesn't list it.".formatted(server, state, answer.server()));
     }
 
-    /// Servers get one second's worth on top, because a story may end right after a burst.
+    /// Checks the message rate, with one extra second's allowance, because a story may end right after a burst.
     private static Optional<Mistake> tooManyMessages(Run run) {
         double allowed = MESSAGES_PER_SECOND_MAX * (1 + run.now() / 1_000.0);
         return run.servers().stream()
@@ -194,7 +194,7 @@ record WhosAliveRules(int stage) implements Rules {
                 new Measurement("Time to notice a crash", "ms", story, run -> noticed(run, crash) - crash.at()));
     }
 
-    /// When the first round of requests began from which on nobody listed the server.
+    /// Returns the start of the first round of requests from which on nobody listed the server.
     private static int noticed(Run run, Fault crash) {
         return run.answers().stream()
                 .filter(it -> it.result() instanceof List<?> listed && listed.contains(crash.server()))

@@ -11,15 +11,15 @@ import onsite.labs.world.Network;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Writes one story for [WhosAliveRules]. Gossip never rests, so every second costs hundreds of
-/// calls. Stories are few, and clients ask when a list is most likely wrong: at the end of a
-/// hiccup, and as soon as a change must be known.
+/// Generates one story (test scenario) for [WhosAliveRules]. Gossip never stops, so every second costs hundreds of
+/// calls. Stories are few, and clients ask when a list is most likely wrong: at the end of a network fault, and as soon
+/// as a change must be known.
 final class WhosAliveStories {
     static final String LIST = "listMembers";
     static final int FEW = 5;
     static final int MANY = 20;
 
-    /// So many milliseconds after a crash or a restart, every server has to know.
+    /// Milliseconds after a crash or a restart by which every server has to know.
     static final int NOTICE = 4_000;
 
     /// Milliseconds after which programs may have forgotten a server.
@@ -28,17 +28,17 @@ final class WhosAliveStories {
     private final int stage;
     private final Random random;
 
-    /// Whether the story goes on long after a death. Some programs forget the dead after a while,
-    /// and then believe rumors again.
+    /// Whether the story continues long after a crash. Some programs forget dead servers after a while, and then
+    /// believe stale gossip again.
     private final boolean lingers;
 
-    /// The first three get into trouble.
+    /// All servers; the first three get the faults.
     private final List<String> servers;
 
     private final List<Fault> faults = new ArrayList<>();
     private final List<Request> requests = new ArrayList<>();
 
-    /// When a server crashes or returns, or a link breaks.
+    /// The times at which a server crashes or returns, or a link breaks.
     private final List<Integer> changes = new ArrayList<>();
 
     WhosAliveStories(int stage, Random random, int size) {
@@ -100,7 +100,7 @@ final class WhosAliveStories {
         }
     }
 
-    /// Sometimes before the first heartbeat.
+    /// Picks a time for a fault, sometimes before the first heartbeat.
     private int anyTime() {
         return switch (random.nextInt(10)) {
             case 0 -> 1;
@@ -109,7 +109,7 @@ final class WhosAliveStories {
         };
     }
 
-    /// A count that starts over needs more than [#NOTICE] to catch up.
+    /// Picks an uptime so long that a heartbeat counter that restarts from zero needs more than [#NOTICE] to catch up.
     private int longLife() {
         return NOTICE + 500 + random.nextInt(1_500);
     }
@@ -119,7 +119,7 @@ final class WhosAliveStories {
         changes.add(at);
     }
 
-    /// Too soon to be missed, while the news spreads, or when everybody knows.
+    /// Restarts a server before anybody notices the crash, while the news spreads, or after everybody knows.
     private void crashAndReturn(String server, int at) {
         boolean isFirst = changes.isEmpty();
         int down = random.nextBoolean() ? Requests.between(random, 2, 1_000) : 10 + random.nextInt(NOTICE + 2_000);
@@ -146,8 +146,8 @@ final class WhosAliveStories {
         changes.add(at);
     }
 
-    /// One of them is aimed at a crash, or at the time after a change. Often, they all hit the same
-    /// server, as soon as they may.
+    /// Adds bursts of network faults. One is aimed at a crash, or at the time after a change. Often, they all hit the
+    /// same server, as frequently as allowed.
     private void addHiccups(int end) {
         int period = Hiccups.LENGTH + Hiccups.QUIET + (random.nextBoolean() ? 0 : random.nextInt(1_000));
         Fault target = faults.get(random.nextInt(faults.size()));
@@ -168,7 +168,7 @@ final class WhosAliveStories {
         }
     }
 
-    /// They make the server look alive for as long as possible.
+    /// Delays a crashed server's last messages, so that it looks alive for as long as possible.
     private void delayLastWords(int at, Fault crash) {
         Kind kind = random.nextBoolean() ? Kind.LATE : Kind.TWICE;
         int delay = at + Hiccups.LENGTH - crash.at() - 1 - Network.MILLISECONDS;

@@ -16,7 +16,7 @@ import onsite.labs.world.Script;
 import onsite.labs.world.Service;
 import onsite.labs.world.Story;
 
-/// One server collects views, and writes them to a database in batches.
+/// The write-behind lab: one server counts views, and writes them to a database in batches.
 record WriteLaterRules(int stage) implements Rules {
     static final String VIEW = "view";
     static final String VIEWS = "views";

@@ -8,7 +8,8 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 
-/// Views that come in bursts or trickle in, while the database is hard to reach. For one story.
+/// Generates one story (test scenario) for [WriteLaterRules]: views that come in bursts or trickle in, while the
+/// database is hard to reach.
 final class WriteLaterStories {
     private static final String DB = ViewDatabase.NAME;
     private static final List<String> VIDEOS =
@@ -63,7 +64,7 @@ final class WriteLaterStories {
         return story();
     }
 
-    /// 1,000 views a second, for two seconds.
+    /// Returns the benchmark workload: 1,000 views a second, for two seconds.
     Story load() {
         videos = VIDEOS;
         views(2_000, 1);
@@ -109,7 +110,7 @@ final class WriteLaterStories {
         lookAfterASecond();
     }
 
-    /// Several in a row, each soon after a view, while writes or their responses may get lost.
+    /// Adds several crashes in a row, each soon after a view, while writes or their responses may get lost.
     private void crashes() {
         int from = at;
         for (int left = 1 + random.nextInt(3); left > 0; left--) {

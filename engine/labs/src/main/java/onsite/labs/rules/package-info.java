@@ -1,7 +1,7 @@
-/// The rules of each lab: what its clients ask, what may go wrong, and what has to be true anyway.
+/// Each lab's rules: its workload, the faults to inject, and the invariants to check.
 ///
-/// [AllRules] has them by the name of the lab's folder. [Checks], [Requests] and [Measurements]
-/// have what several labs need. To add a lab, read `content/labs/README.md`.
+/// [AllRules] looks them up by the name of the lab's folder. [Checks], [Requests] and [Measurements] are shared by
+/// several labs. To add a lab, read `content/labs/README.md`.
 @NullMarked
 package onsite.labs.rules;
 

@@ -19,20 +19,19 @@ import onsite.labs.world.Run;
 import onsite.labs.world.Script;
 import onsite.labs.world.Story;
 
-/// Looks for runs that go wrong: first without faults, then in stories like those that exposed
-/// other programs, and then at random.
+/// Searches for a failing run: first without faults, then with variations of known failing stories, and then at random.
 public final class Search {
-    /// Stories without added faults.
+    /// The number of stories without injected faults.
     public static final int CALM = 12;
 
-    /// A program that needs more than this for every 1,000 stories gets no verdict.
+    /// A program that needs more CPU time than this for every 1,000 stories gets no verdict.
     private static final Duration CPU_MAX = Duration.ofMinutes(2);
 
-    /// @param known the shortest stories of broken versions
-    /// @param stories how many random ones
-    /// @param order another one tries other stories
+    /// @param known the shortest failing stories of the broken versions
+    /// @param stories the number of random ones
+    /// @param order a seed; a different one tries different stories
     public record Plan(List<Story> known, int stories, long order) {
-        /// Only the stories without added faults.
+        /// Only the stories without injected faults.
         public static final Plan CALM_ONLY = new Plan(List.of(), 0, 0);
 
         public Plan {
@@ -54,7 +53,7 @@ public final class Search {
     private int undecided;
     private boolean tooSlow;
 
-    /// @param progress hears how many stories have passed
+    /// @param progress gets the number of stories that have passed
     public Search(Rules rules, Program program, Plan plan, IntConsumer progress) {
         this.rules = rules;
         this.program = program;
@@ -62,12 +61,12 @@ public final class Search {
         this.progress = progress;
     }
 
-    /// Before the first one that failed.
+    /// The number of stories that passed before the first failure.
     public int passed() {
         return passed;
     }
 
-    /// How many of those a check gave up on.
+    /// The number of passed stories on which a checker gave up.
     public int undecided() {
         return undecided;
     }
@@ -77,7 +76,7 @@ public final class Search {
         return tooSlow;
     }
 
-    /// The simplest of the first runs that fail.
+    /// Runs the search, and returns the simplest of the first failing runs.
     public Optional<Run> run() throws IOException, InterruptedException, Rejected, Program.Halted {
         play(CALM, this::calm);
         play(rules.variations() * plan.known().size(), this::varied);
@@ -85,7 +84,7 @@ public final class Search {
         return simplest;
     }
 
-    /// After a failure, the runs that have begun still end. A simpler one shrinks faster.
+    /// Plays `count` runs. After a failure, those in progress still finish, because a simpler one shrinks faster.
     private void play(int count, IntFunction<Run> each)
             throws IOException, InterruptedException, Rejected, Program.Halted {
         Iterator<Run> runs = new Iterator<>() {
@@ -133,7 +132,7 @@ public final class Search {
         return Run.of(rules, rules.story(random(0, number), 2 + number));
     }
 
-    /// Each known story as it is, and then variations. Half of them get one or two more faults.
+    /// Returns each known story unchanged, and then variations. Half of them get one or two more faults.
     private Run varied(int number) {
         Story known = plan.known().get(number % plan.known().size());
         int round = number / plan.known().size();
@@ -156,7 +155,7 @@ public final class Search {
         return Run.of(rules, chaos.prepared(story), chaos);
     }
 
-    /// Neighboring seeds begin with nearly the same numbers, so they're spread out.
+    /// Scrambles the seed, because adjacent seeds give nearly the same first numbers.
     private Random random(int part, int number) {
         return new Random(((plan.order() * 3 + part) * 1_000_003 + number) * 0x9E3779B97F4A7C15L >>> 16);
     }

@@ -17,14 +17,14 @@ import onsite.labs.world.Rules;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Makes a story as short as possible: tries several [Simpler] ones at once, continues with the
-/// simplest that still goes wrong, and stops when none does.
+/// Shrinks a failing story: tries several [Simpler] ones at once, continues with the simplest that still fails, and
+/// stops when none does.
 ///
-/// The number of servers stays. With fewer, code that waits for three of five would be stuck.
+/// The number of servers never shrinks. With fewer, code that waits for three of five would be stuck.
 public final class Shrinking {
     private static final int AT_ONCE = 16;
 
-    /// What people have to read, most important first.
+    /// How hard a story is to read, most important criterion first.
     private record Cost(int things, int details, int messages, long time) implements Comparable<Cost> {
         private static final Comparator<Cost> ORDER = Comparator.comparingInt(Cost::things)
                 .thenComparingInt(Cost::details)
@@ -80,12 +80,12 @@ public final class Shrinking {
         try {
             shrinking.shrink();
         } catch (Program.Halted _) {
-            // A simpler story has an endless loop. One mistake at a time is enough.
+            // A simpler story has an infinite loop. One bug at a time is enough.
         }
         return shrinking.best;
     }
 
-    /// The story without what was planned for after its end, which needs no run.
+    /// Drops everything planned for after the run's end. Needs no new run.
     public static Story untilItsEnd(Run run) {
         Story story = run.told();
         return new Story(

@@ -13,18 +13,18 @@ import onsite.labs.world.Request;
 import onsite.labs.world.Run;
 import onsite.labs.world.Story;
 
-/// Stories that are simpler than a given one, the boldest first.
+/// Generates simpler versions of a story for shrinking, the most aggressive first.
 final class Simpler {
     private static final int[] EARLIER = {3_000, 1_000, 700, 500, 300, 200, 100, 50}; // milliseconds
     private static final int SEEDS = 8;
 
-    /// In longer stories, it isn't worth trying each pair of things, or moving each one.
+    /// Above this size, it isn't worth trying to drop each pair of events, or to move each one.
     private static final int SHORT = 24;
 
     private Simpler() {}
 
-    /// Without a half of it, a quarter, and so on (Zeller and Hildebrandt, "Simplifying and
-    /// Isolating Failure-Inducing Input", 2002).
+    /// Drops a half of the story, then a quarter, and so on (Zeller and Hildebrandt, "Simplifying and Isolating
+    /// Failure-Inducing Input", 2002).
     static Stream<Story> fewer(Story story) {
         int size = story.size();
         return IntStream.iterate((size + 1) / 2, part -> part > 0, part -> part / 2)
@@ -33,8 +33,8 @@ final class Simpler {
                         .mapToObj(from -> without(story, it -> it >= from && it < from + part)));
     }
 
-    /// With clients who ask the right server at once, without two things that need each other, or
-    /// without one thing and with other luck.
+    /// Sends requests straight to the right server, drops two events that depend on each other, or drops one and
+    /// changes the seed.
     static Stream<Story> shorter(Run run) {
         Story story = run.story();
         Story direct = atActualTimes(run);
@@ -58,7 +58,7 @@ final class Simpler {
         return stories.stream();
     }
 
-    /// The same things happen, but earlier or for a shorter time.
+    /// Keeps the same events, but makes them earlier or shorter.
     static Stream<Story> milder(Story story) {
         List<Request> requests = story.requests();
         List<Fault> faults = story.faults();
@@ -85,8 +85,8 @@ final class Simpler {
         return stories.stream();
     }
 
-    /// When a client asks depends on when its last request ended, and whom on who refused it.
-    /// Without that, a story can lose one request and keep the others as they are.
+    /// Pins each request to its actual time and server, which otherwise depend on the client's previous request and on
+    /// refusals. Then one request can be dropped without changing the others.
     static Story atActualTimes(Run run) {
         Map<Request, Answer> answers = new HashMap<>();
         run.answers().forEach(each -> answers.putIfAbsent(each.request(), each));
@@ -98,7 +98,7 @@ final class Simpler {
         return run.story().with(requests, run.story().faults());
     }
 
-    /// Everything that begins at this time or later begins earlier.
+    /// Moves everything that begins at `from` or later earlier.
     private static Story earlier(Story story, int from, int by) {
         return story.with(
                 story.requests().stream()
@@ -133,7 +133,7 @@ final class Simpler {
                 .distinct();
     }
 
-    /// @param gone by the numbers of requests, faults and last requests, in this order
+    /// @param gone tests indices into the requests, faults and last requests, in this order
     static Story without(Story story, IntPredicate gone) {
         int faults = story.requests().size();
         int last = faults + story.faults().size();

@@ -8,8 +8,8 @@ import java.util.function.IntUnaryOperator;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Story;
 
-/// Stories like one that exposed a bug before: other servers, other luck, and everything a little
-/// earlier or later. They find the same bug in other people's code.
+/// Mutates a story that exposed a bug before: other servers, another seed, and slightly shifted times. The variations
+/// find the same bug in other solutions.
 final class Variations {
     private Variations() {}
 

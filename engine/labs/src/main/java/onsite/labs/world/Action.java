@@ -1,42 +1,42 @@
 package onsite.labs.world;
 
-/// One thing that a server did during a call. Programs print it as a line with tabs.
+/// One side effect of a server's handler, such as a send or a disk write. Programs print it as a tab-separated line.
 ///
-/// @param target whom or what it's about: see [Kind]
-/// @param method empty unless it calls one, or is a place in a file
+/// @param target depends on the [Kind]
+/// @param method the method to call, or a file offset; otherwise empty
 /// @param value JSON
 public record Action(Kind kind, String target, String method, String value) {
     public enum Kind {
-        /// To a server.
+        /// Sends a message. The target is a server.
         SEND,
-        /// So many milliseconds.
+        /// Sets a timer. The target is the delay in milliseconds.
         AFTER,
-        /// To a client.
+        /// Replies to a request. The target is a client.
         REPLY,
         REFUSE,
-        /// To a file.
+        /// Appends to the target file.
         APPEND,
-        /// To a file, at the offset in `method`.
+        /// Writes to the target file, at the offset in `method`.
         WRITE,
-        /// A file for which so many bytes didn't fit on the disk.
+        /// A write to the target file failed, because its bytes didn't fit on the disk.
         FULL,
-        /// So many bytes, in the whole call.
+        /// Reports disk reads. The target is the total bytes read in this call.
         READ,
         SYNC,
         /// The value is the file's new name.
         RENAME,
         DELETE,
-        /// An event.
+        /// Logs an event. The target is its name.
         LOG,
-        /// Only in replays. The target is a field, and the value what it holds now.
+        /// Only in replays. The target is a field, and the value is its current content.
         KNOWS,
-        /// Only in replays.
+        /// Printed output; only in replays.
         PRINT,
-        /// The call threw at a line, or at 0 if that isn't known. The value says what.
+        /// The call threw. The target is the line, or 0 if it's unknown; the value is the error.
         FAIL
     }
 
-    /// Such as `SEND vote`. Faults hit each of these equally often.
+    /// Returns its category, such as `SEND vote`. Faults hit each category equally often.
     String family() {
         return switch (kind) {
             case SEND -> "SEND " + method;

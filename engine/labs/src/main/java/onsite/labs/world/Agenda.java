@@ -2,9 +2,9 @@ package onsite.labs.world;
 
 import java.util.PriorityQueue;
 
-/// The simulated time, and what happens next.
+/// The simulation's clock and event queue.
 final class Agenda {
-    /// Within a millisecond, these come before everything else, in this order.
+    /// Event kinds that run first within a millisecond, in this order.
     enum Early {
         CALM,
         PAUSE,
@@ -46,12 +46,12 @@ final class Agenda {
         add(time, kind == Early.CALM ? -3 : kind == Early.PAUSE ? -2 : -1, what);
     }
 
-    /// After everything else in that millisecond.
+    /// Schedules an event after all others in that millisecond.
     void late(int time, String server, Runnable what) {
         add(time, Long.MAX_VALUE - (server.hashCode() & Integer.MAX_VALUE), what);
     }
 
-    /// Of the messages that arrive at the same time on different links, any may be the first.
+    /// Schedules a delivery. Messages that arrive at the same time on different links get a pseudo-random order.
     void inAnyOrder(int time, int link, Runnable what) {
         add(time, 1 + Luck.ofMessage(link, time, seed), what);
     }

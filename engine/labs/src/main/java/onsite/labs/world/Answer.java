@@ -2,9 +2,9 @@ package onsite.labs.world;
 
 import org.jspecify.annotations.Nullable;
 
-/// How a request ended.
+/// A finished client request, with its outcome.
 ///
-/// @param address what the handler got as its client
+/// @param address the client address passed to the handler
 /// @param last whether it's one of the story's [last][Story#last] requests
 /// @param server the one that was asked last
 /// @param result null unless it's [Outcome#OK]

@@ -2,7 +2,7 @@ package onsite.labs.world;
 
 import java.util.Map;
 
-/// What something else yields under the load that a candidate's program is measured with.
+/// Another system's results on the same workload, for comparison with a candidate's.
 ///
 /// @param name such as `SQLite`
 /// @param measured by the label of each [Measurement]

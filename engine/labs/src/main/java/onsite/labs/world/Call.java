@@ -4,14 +4,13 @@ import java.util.OptionalInt;
 
 /// One call of a server's handler.
 ///
-/// @param clock what the server's own clock shows
+/// @param clock the server's local time
 /// @param luck the seed for its random numbers
 /// @param method [#START] for the constructor
 /// @param arguments a JSON list
-/// @param room how many more bytes fit on its disk; empty unless that's
-///   [full][Fault.Kind#FULL_DISK]
+/// @param room the free bytes on its disk; empty unless that's [full][Fault.Kind#FULL_DISK]
 public record Call(String server, long clock, long luck, String method, String arguments, OptionalInt room) {
-    /// Its arguments are the server's name, the names of the others, and its files.
+    /// The constructor call. Its arguments are the server's name, the names of the others, and its files.
     public static final String START = "(start)";
 
     public Call(String server, long clock, long luck, String method, String arguments) {

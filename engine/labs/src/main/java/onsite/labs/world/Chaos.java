@@ -11,17 +11,16 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import onsite.labs.world.Fault.Kind;
 
-/// Lets things go wrong at random, but mostly at moments when a server does something: right before
-/// or after it sends, writes or responds. For one run.
+/// Injects random faults into one run, mostly right before or after a server sends, writes or responds.
 ///
-/// Most bugs need two or three faults that fit together. So the network may be bad all the time,
-/// and the other faults have a target.
+/// Most bugs need two or three faults that fit together. So the network may be bad all the time, while the other faults
+/// are targeted.
 public final class Chaos {
     public static final Set<Kind> NETWORK = Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE);
     public static final Set<Kind> NETWORK_AND_SERVERS =
             Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH, Kind.PAUSE, Kind.SLOW_DISK);
 
-    /// For so many milliseconds after a fault, another one is so many times as likely.
+    /// Faults cluster: 30 times as likely for 60 ms after another one.
     private static final int TROUBLE = 60;
 
     private static final int MORE_LIKELY = 30;
@@ -30,16 +29,16 @@ public final class Chaos {
     private static final int ELECTION = 400;
 
     private enum Target {
-        /// Most of what servers do is routine, such as heartbeats. So every kind of action gets the
-        /// same share of the faults, however rare it is. And trouble attracts trouble.
+        /// Gives every kind of action the same share of the faults, however rare it is, because most actions are
+        /// routine, such as heartbeats. Faults also cluster in time.
         RARE_ACTIONS,
 
-        /// Whoever accepts a request gets into trouble with it, until shortly after the next
-        /// request. So every leader leaves something unfinished, and comes back when another does.
+        /// Targets the server that accepts a request, until shortly after the next request. So every leader leaves
+        /// something unfinished, and comes back when the next one fails.
         LEADERS
     }
 
-    /// What a server is about to do.
+    /// An action that a server is about to take.
     ///
     /// @param mayLose whether it sends a message that can be lost
     record Moment(int at, Server server, Action action, boolean mayLose) {}
@@ -55,8 +54,8 @@ public final class Chaos {
     private int left;
     private int last = -ELECTION;
 
-    /// @param faults how many at most, beside those that [#prepared] adds
-    /// @param habits how often servers do each kind of thing in a run without faults
+    /// @param faults the maximum number, besides those that [#prepared] adds
+    /// @param habits how often each kind of action occurs in a run without faults
     public Chaos(Rules rules, Random random, int faults, Map<String, Double> habits) {
         this.rules = rules;
         this.random = random;
@@ -76,7 +75,7 @@ public final class Chaos {
         favorite = random.nextBoolean() || actions.isEmpty() ? "" : any(actions);
     }
 
-    /// The story with the faults that don't wait for a server to do something.
+    /// Adds the faults that are scheduled in advance, rather than triggered by a server's action.
     public Story prepared(Story story) {
         List<Request> later = story.requests();
         if (target == Target.LEADERS && rules.maySpreadRequests()) {
@@ -110,8 +109,8 @@ public final class Chaos {
         return story.with(later, all);
     }
 
-    /// From one request to the next, other servers can't reach each other, so every majority is
-    /// another one; and one server is slow to reach, so that new messages overtake old ones.
+    /// Returns the faults between two requests: a new partition, so that every majority is different, and one server
+    /// that's slow to reach, so that new messages overtake old ones.
     private List<Fault> between(int at, int until, List<String> names) {
         var found = new ArrayList<Fault>();
         if (names.size() < 2) {
@@ -163,7 +162,7 @@ public final class Chaos {
         return faults(kind, moment, servers);
     }
 
-    /// Whether the server tells others something while its disk could still forget it.
+    /// Whether the server sends or replies while it has unsynced writes.
     private boolean isExposed(Moment moment) {
         Action.Kind doing = moment.action().kind();
         return (doing == Action.Kind.SEND || doing == Action.Kind.REPLY)
@@ -189,7 +188,7 @@ public final class Chaos {
         };
     }
 
-    /// Half of the time, the power fails for everybody.
+    /// Crashes the server, and half of the time all the others, too.
     private List<Fault> crashes(Moment moment, List<String> servers) {
         // A server that crashes before it replies has confirmed nothing.
         boolean after = moment.action().kind() == Action.Kind.REPLY || random.nextBoolean();
@@ -232,12 +231,12 @@ public final class Chaos {
                 .orElse(at + milliseconds);
     }
 
-    /// Small numbers are as likely as large ones.
+    /// Log-uniform between min and max.
     private int some(int min, int max) {
         return (int) (min * StrictMath.pow((double) max / min, random.nextDouble()));
     }
 
-    /// Half of the time, only one message is hit.
+    /// Picks a link fault's duration. Half of the time, it hits only one message.
     private int often() {
         return random.nextBoolean() ? 1 : some(2, 800);
     }
@@ -246,7 +245,7 @@ public final class Chaos {
         return all.get(random.nextInt(all.size()));
     }
 
-    /// The server, and maybe others, but never a majority.
+    /// Picks one side of a partition: the server and maybe others, but never a majority.
     private List<String> part(String server, List<String> servers) {
         var part = new TreeSet<>(List.of(server));
         for (String each : servers) {

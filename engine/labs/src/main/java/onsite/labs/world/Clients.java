@@ -11,8 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Those who use the servers. Each client makes one request at a time. Faults of the network spare
-/// them.
+/// The simulated clients. Each makes one request at a time, and network faults don't affect them.
 final class Clients {
     private static final int RETRY = 10;
     private static final Pattern ADDRESS = Pattern.compile("c\\d+\\.\\d+");
@@ -60,7 +59,7 @@ final class Clients {
         List.copyOf(open.keySet()).forEach(this::next);
     }
 
-    /// While a [Script] may add requests, the run goes on without any.
+    /// Keeps the run going without pending requests, while a [Script] may still add some.
     void expectMore(boolean more) {
         expectsMore = more;
     }
@@ -155,7 +154,7 @@ final class Clients {
         }
     }
 
-    /// The server promises that the request had no effect.
+    /// Handles a refusal, by which the server promises that the request had no effect.
     void refuse(String address, String server, String reason) {
         Waiting client = waiting.get(address);
         if (!isWaiting(address) || client == null || !client.asked) {
@@ -181,7 +180,7 @@ final class Clients {
         return waiting.containsKey(address);
     }
 
-    /// Those who wait for a server notice that it has crashed. A reply that's on its way arrives.
+    /// Fails the requests pending on a crashed server. A reply that's already in flight still arrives.
     void disconnect(String server) {
         waiting.forEach((address, client) -> {
             if (client.asked && client.server.equals(server)) {
@@ -190,7 +189,7 @@ final class Clients {
         });
     }
 
-    /// Nobody who still waits gets a response, because a server ended the run.
+    /// Abandons all pending requests, because a server ended the run.
     void giveUp() {
         open.clear();
         List.copyOf(waiting.keySet()).forEach(address -> end(address, Answer.Outcome.UNKNOWN, null));

@@ -8,12 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The servers of a run: gives each one call at a time, carries out what it did, and stops it when
-/// a fault says so.
+/// The servers of a run: dispatches one call at a time to each, applies its actions, and stops it when a fault says so.
 final class Cluster {
     private static final int TIMER_MAX = 1 << 30;
 
-    /// Why a handler is called.
+    /// The trigger of a handler call.
     ///
     /// @param request the client's address, or empty
     /// @param message its number in the replay, or -1
@@ -29,7 +28,7 @@ final class Cluster {
         }
     }
 
-    /// Of the servers with the candidate's code.
+    /// The names of the servers that run the candidate's code.
     final List<String> names;
 
     final List<Note> notes = new ArrayList<>();
@@ -54,7 +53,7 @@ final class Cluster {
         servers.values().forEach(server -> agenda.at(0, () -> start(server)));
     }
 
-    /// The call that the candidate's code has to handle before time goes on.
+    /// Returns the call that the candidate's code has to handle before time advances.
     Optional<Call> waiting() {
         return waiting;
     }
@@ -89,7 +88,7 @@ final class Cluster {
         return servers.containsKey(server);
     }
 
-    /// Calls a method as soon as the server has time for it.
+    /// Calls a method as soon as the server is free.
     void call(String name, Cause cause, String method, String arguments) {
         Server server = server(name);
         whenFree(server, () -> begin(server, cause, method, arguments));
@@ -157,7 +156,7 @@ final class Cluster {
         }
     }
 
-    /// Unless the server crashes before.
+    /// Schedules a task, which is dropped if the server crashes first.
     private void later(Server server, int time, Runnable what) {
         int life = server.life;
         agenda.at(time, () -> {
@@ -184,14 +183,14 @@ final class Cluster {
         carryOn(server);
     }
 
-    /// Sorted, because a loop over one of Go's maps has another order each time.
+    /// Queues the sends sorted by target, because Go's map iteration order is random.
     private static void queue(Server server, List<Action> sends) {
         sends.sort(Comparator.comparing(Action::target));
         server.todo.addAll(sends);
         sends.clear();
     }
 
-    /// Syncs take time, and a crash can come between any two things that a server does.
+    /// Applies the pending actions one by one. Syncs take time, and a crash can come between any two actions.
     private void carryOn(Server server) {
         while (!server.todo.isEmpty() && !run.hasFailed()) {
             run.strikes.before(server, server.todo.element());

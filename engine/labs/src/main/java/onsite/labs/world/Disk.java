@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 
-/// What a server has written, and what of it would survive a crash.
+/// A server's simulated disk, which tracks the writes that would survive a crash.
 final class Disk {
     private static final int BYTES_MAX = 2 << 20;
 
-    /// A write that a crash has taken, or the end of it.
+    /// A write that a crash lost, fully or partly.
     ///
-    /// @param saved how many of its `bytes` have reached the disk
+    /// @param saved how many of its `bytes` reached the disk
     record Loss(String file, int saved, int bytes) {}
 
     private static final class File {
         final StringBuilder synced = new StringBuilder();
         String name;
 
-        /// With what isn't synced.
+        /// Includes unsynced writes.
         int length;
 
         File(String name) {
@@ -31,14 +31,14 @@ final class Disk {
     }
 
     private record Write(File file, int offset, String text, boolean appends) {
-        /// A gap before it reads as spaces.
+        /// Applies the write. A gap before it is filled with spaces.
         void copyTo(StringBuilder content, int bytes) {
             content.repeat(' ', Math.max(0, offset - content.length()));
             content.replace(offset, offset + bytes, text.substring(0, bytes));
         }
 
-        /// How many bytes survive if it's torn. The tear is in the part that it changes, because
-        /// anywhere else, nobody would notice.
+        /// Returns how many bytes survive a torn write. The tear falls within the changed bytes, because it would be
+        /// invisible anywhere else.
         int torn(int thousandths) {
             int first = 0;
             int last = text.length() - 1;
@@ -87,9 +87,9 @@ final class Disk {
         unsynced.clear();
     }
 
-    /// @param kept how many writes survive although they weren't synced: the first ones of each
-    ///   file, or the last ones of all if they're `reordered`
-    /// @param torn how many thousandths survive of one more write
+    /// @param kept how many unsynced writes survive: the first ones of each file, or the last ones overall if
+    ///     `reordered`
+    /// @param torn how many thousandths of one more write survive
     List<Loss> crash(int kept, boolean reordered, OptionalInt torn) {
         int[] saved = reordered ? lastOnes(kept, torn) : firstOnes(kept, torn);
         var losses = new ArrayList<Loss>();
@@ -118,7 +118,7 @@ final class Disk {
         return saved;
     }
 
-    /// An append never survives without the appends to that file before it.
+    /// Keeps the last writes, except that an append never survives without the earlier appends to its file.
     private int[] lastOnes(int kept, OptionalInt torn) {
         int[] saved = new int[unsynced.size()];
         var continued = new HashSet<File>();
@@ -142,7 +142,7 @@ final class Disk {
         return place < kept ? write.text.length() : 0;
     }
 
-    /// The new name survives a crash. What wasn't synced before may not.
+    /// Renames a file. The new name survives a crash, but earlier unsynced writes may not.
     void rename(String name, String to) {
         File file = files.remove(name);
         if (file == null) {

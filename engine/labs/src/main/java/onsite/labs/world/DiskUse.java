@@ -1,22 +1,22 @@
 package onsite.labs.world;
 
-/// Something that a server did in a lab [about disks][Rules#isAboutDisks].
+/// One recorded operation of a server in a [storage lab][Rules#isAboutDisks].
 ///
 /// @param cause the address of a client, [Call#START], or empty for a timer
-/// @param stored how many bytes all `files` have afterward
+/// @param stored the total bytes in all `files` afterward
 public record DiskUse(int at, Kind kind, String cause, int bytes, int stored, int files) {
     public enum Kind {
         /// A call begins.
         CALL,
-        /// All that the call reads, before anything else that it does.
+        /// All of a call's reads, recorded before its other operations.
         READ,
         APPEND,
-        /// At a place of the server's choice.
+        /// A write at an offset.
         WRITE,
         SYNC,
-        /// A file of so many bytes is deleted, or replaced by another one.
+        /// A file is deleted or replaced; `bytes` is its size.
         DISCARD,
-        /// The `cause` is the client that gets it.
+        /// A reply; `cause` is the client that gets it.
         REPLY,
         CRASH
     }

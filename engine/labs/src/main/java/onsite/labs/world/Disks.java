@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/// Carries out what servers do to their disks, and what faults do to them. In a lab [about
-/// disks][Rules#isAboutDisks], it also counts every byte.
+/// Applies the servers' disk operations and the disk faults. In a [storage lab][Rules#isAboutDisks], it also counts
+/// every byte.
 final class Disks {
     private static final Pattern OFFSET = Pattern.compile("\\d{1,8}");
 
@@ -17,7 +17,7 @@ final class Disks {
     private final Run run;
     private final boolean counts;
 
-    /// How many bytes fit on a disk while it's full.
+    /// The disk's capacity in bytes during each full-disk fault.
     private final Map<Fault, Integer> capacities = new HashMap<>();
 
     Disks(Run run) {
@@ -25,7 +25,7 @@ final class Disks {
         this.counts = run.rules.isAboutDisks();
     }
 
-    /// How many more bytes the call that begins now may store; empty if the disk isn't full.
+    /// Returns the free bytes for the call that begins now; empty if the disk isn't full.
     OptionalInt room(Server server) {
         Optional<Fault> full = active(Fault.Kind.FULL_DISK, server);
         if (full.isEmpty()) {
@@ -51,7 +51,7 @@ final class Disks {
         }
     }
 
-    /// The driver has a copy of the files, and only reports how much a call has read.
+    /// Records a read. The driver has a copy of the files, and only reports how many bytes a call has read.
     void read(Server server, Action action) {
         if (counts) {
             count(server, DiskUse.Kind.READ, server.cause, Integer.parseInt(action.target()));
@@ -74,7 +74,7 @@ final class Disks {
         count(server, DiskUse.Kind.WRITE, server.cause, text.length());
     }
 
-    /// Each language counts other characters in its own way.
+    /// Requires ASCII, because the languages count other characters differently.
     private static String ascii(Action action) {
         String text = action.text();
         for (int i = 0; i < text.length(); i++) {

@@ -3,40 +3,39 @@ package onsite.labs.world;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Something that goes wrong from `at` to just before `until`.
+/// An injected fault, active from `at` to just before `until`.
 ///
-/// @param until [#FOREVER] if it doesn't even end when all other faults do
-/// @param servers whom it hits, and `amount` how much: see [Kind]
-/// @param kept for a crash: how many writes to each file survive although they weren't synced
+/// @param until [#FOREVER] if it's permanent, even after all other faults have ended
+/// @param servers the targets; see [Kind] for their meaning and that of `amount`
+/// @param kept for a crash: how many unsynced writes to each file survive
 public record Fault(Kind kind, int at, int until, List<String> servers, int amount, int kept) {
     public static final int FOREVER = Integer.MAX_VALUE;
 
-    /// The `amount` of a crash that lets the server finish what it does in this millisecond.
+    /// The `amount` of a crash that lets the server finish its actions in this millisecond.
     public static final int AFTER_EVERYTHING = 999;
 
     public enum Kind {
-        /// The server first does `amount` more things in this millisecond.
+        /// The server crashes after `amount` more actions in this millisecond.
         CRASH,
-        /// The server stands still, such as for garbage collection, and doesn't notice.
+        /// The server freezes without noticing, as in a garbage collection pause.
         PAUSE,
-        /// No messages between these servers and the others.
+        /// A network partition between these servers and the others.
         CUT,
-        /// Messages from the first server to the second.
+        /// Messages from the first server to the second are dropped.
         LOST,
-        /// They take `amount` milliseconds longer.
+        /// Messages from the first server to the second take `amount` milliseconds longer.
         LATE,
-        /// They arrive again, `amount` milliseconds later.
+        /// Messages from the first server to the second arrive again, `amount` milliseconds later.
         TWICE,
         /// The server's syncs take `amount` milliseconds longer.
         SLOW_DISK,
         /// The server's clock is `amount` milliseconds behind. Its timers aren't affected.
         CLOCK,
-        /// All servers draw the same random numbers, so that their timeouts collide. Names nobody.
+        /// All servers draw the same random numbers, so that their timeouts collide. `servers` is empty.
         SAME_LUCK,
         /// Only `amount` more bytes fit on the server's disk than it holds when this begins.
         FULL_DISK,
-        /// A crash tears one more write than it keeps, after `amount` thousandths of what that
-        /// changes.
+        /// A crash tears the first write that it doesn't keep, after `amount` thousandths of its changed bytes.
         TORN,
         /// A crash keeps the server's last writes instead of the first ones to each file.
         REORDERED;
@@ -63,7 +62,7 @@ public record Fault(Kind kind, int at, int until, List<String> servers, int amou
         return of(Kind.CRASH, at, until, AFTER_EVERYTHING, server);
     }
 
-    /// The only one, or the sender.
+    /// Returns the affected server; for a link fault, the sender.
     public String server() {
         return servers.getFirst();
     }
@@ -76,12 +75,12 @@ public record Fault(Kind kind, int at, int until, List<String> servers, int amou
         return at <= time && time < until;
     }
 
-    /// Whether it lasts at any time from `from` to `to`, inclusive.
+    /// Whether it's active at any time from `from` to `to`, inclusive.
     public boolean overlaps(int from, int to) {
         return at <= to && from <= until;
     }
 
-    /// The same fault, for as long, at another time.
+    /// Returns the same fault moved to another start time.
     public Fault at(int time) {
         int from = Math.max(kind == Kind.SAME_LUCK ? 0 : 1, time);
         return during(from, until == FOREVER ? FOREVER : from + until - at);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The faults of one run, and when they're over.
+/// The faults of one run, and the time at which they all heal.
 final class Faults {
     private final List<Fault> all = new ArrayList<>();
     private final List<Fault> view = Collections.unmodifiableList(all);
@@ -14,7 +14,7 @@ final class Faults {
         all.add(fault);
     }
 
-    /// Leaves it out if it wouldn't have begun by then.
+    /// Ends a fault early, or removes it if it wouldn't have begun by then.
     void shorten(Fault fault, int until) {
         int place = all.indexOf(fault);
         if (place >= 0 && until <= fault.at()) {
@@ -40,7 +40,7 @@ final class Faults {
         return fault.lasts(now) && (now < calmSince || fault.until() == Fault.FOREVER);
     }
 
-    /// When every fault has begun, and every server runs that ever will.
+    /// Returns the time by which every fault has begun, and every temporary crash or pause has ended.
     int quiet() {
         int quiet = 0;
         for (Fault fault : all) {
@@ -50,7 +50,7 @@ final class Faults {
         return quiet;
     }
 
-    /// The sum of the amounts of this kind that hit the server now.
+    /// Sums the amounts of the server's active faults of this kind.
     int amount(Fault.Kind kind, String server, int now) {
         int amount = 0;
         for (Fault fault : all) {

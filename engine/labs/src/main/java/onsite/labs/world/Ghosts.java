@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/// Messages from a server's previous life: it crashes in the middle of its first request, and the
-/// responses to that one arrive just when it waits for those to a later one.
+/// Generates stale replies from before a restart: a server crashes during its first request, and the responses to that
+/// one arrive just when it waits for those to a later one.
 final class Ghosts {
     private static final int DELAY_MAX = 1_400;
 
-    /// The messages of one request have been sent and answered by then.
+    /// Milliseconds for one request's messages to be sent and answered.
     private static final int ROUND = 40;
 
     private Ghosts() {}

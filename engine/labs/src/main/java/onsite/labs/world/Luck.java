@@ -1,18 +1,18 @@
 package onsite.labs.world;
 
-/// Random numbers that depend on nothing but the place and the time. So leaving one thing out of a
-/// story doesn't change all others.
+/// Seeds derived only from the server and the time, so that dropping one event from a story doesn't change the others'
+/// random numbers.
 final class Luck {
     private Luck() {}
 
-    /// The seed for the random numbers of a call, as 63 bits.
+    /// Returns the 63-bit seed for a call's random numbers.
     ///
     /// @param earlier how many calls the server has had in this millisecond
     static long ofCall(String server, int time, int earlier, long seed) {
         return mixed(mixed(mixed(mixed(seed) + time) + server.hashCode()) + earlier) >>> 1;
     }
 
-    /// Which of several messages arrives first, as 20 bits.
+    /// Returns a 20-bit rank that orders messages that arrive at the same time.
     static long ofMessage(int link, int time, long seed) {
         return mixed(mixed(seed + 31L * time) + link) >>> 44;
     }

@@ -2,7 +2,7 @@ package onsite.labs.world;
 
 import java.util.function.ToDoubleFunction;
 
-/// A grade beyond right and wrong: a number that one story yields. Less is better.
+/// A performance metric that's computed from one story's run. Lower is better.
 ///
 /// @param label such as `Messages per post`
 /// @param unit such as `ms`; may be empty

@@ -1,7 +1,6 @@
 package onsite.labs.world;
 
-/// What a server held on to after a call that the rules [inspect][Rules#inspects].
+/// A snapshot of a server's state after a call that the rules [inspect][Rules#inspects].
 ///
-/// @param fields the values of its object's fields as JSON, a line each. What's nested more than
-///   about five levels deep is left out
+/// @param fields the values of its object's fields as JSON, one per line, cut off at a depth of about five levels
 public record Memory(int at, String server, String fields, int diskBytes) {}

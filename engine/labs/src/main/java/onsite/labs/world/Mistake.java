@@ -2,12 +2,12 @@ package onsite.labs.world;
 
 import java.util.List;
 
-/// What's wrong with a run.
+/// A rule violation found in a run.
 ///
-/// @param sentence the headline of the story
-/// @param answers those that show it, the offending one last; none if no client noticed
-/// @param at when it was clear; replays end there
-/// @param line of the candidate's code, or 0
+/// @param sentence the headline of the failure
+/// @param answers the requests that show it, the offending one last; none if no client noticed
+/// @param at when it became clear; replays end there
+/// @param line in the candidate's code, or 0
 public record Mistake(String sentence, List<Answer> answers, int at, int line) {
     public Mistake {
         answers = List.copyOf(answers);

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Carries messages between servers, unless a fault hits them.
+/// The simulated network: delivers messages between servers, subject to faults.
 public final class Network {
-    /// How long a message takes.
+    /// The latency of a message without faults.
     public static final int MILLISECONDS = 5;
 
     private static final int BYTES_UNDER_WAY_MAX = 4 << 20;
@@ -34,17 +34,17 @@ public final class Network {
         return sentBy.getOrDefault(server, 0);
     }
 
-    /// When each message left, lost ones included.
+    /// Returns the send times on one link, including those of lost messages.
     public List<Integer> timesSent(String from, String to) {
         return Collections.unmodifiableList(timesSent.getOrDefault(from + to, List.of()));
     }
 
-    /// The length of all their arguments as JSON.
+    /// The total size of the messages' arguments as JSON.
     public long bytes() {
         return bytes;
     }
 
-    /// Of the largest one.
+    /// The size of the largest message's arguments.
     public int bytesMax() {
         return bytesMax;
     }
@@ -93,7 +93,7 @@ public final class Network {
         }
     }
 
-    /// What is on its way when the network breaks is lost, too.
+    /// Schedules a delivery. Messages in flight when a partition begins are lost, too.
     private void carry(Server from, Action message, int takes, int number) {
         String arguments = message.value();
         String to = message.target();

@@ -3,5 +3,5 @@ package onsite.labs.world;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a server logged, such as `leads [3, "n1"]`.
+/// An event that a server logged, such as `leads [3, "n1"]`.
 public record Note(int at, String server, String event, List<@Nullable Object> details) {}

@@ -8,33 +8,33 @@ import java.util.Random;
 import java.util.Set;
 import onsite.labs.world.Fault.Kind;
 
-/// Takes the place of [Chaos] in a lab [about disks][Rules#isAboutDisks]: crashes a server before
-/// or after any write, sync, rename or reply. For one run.
+/// Injects crashes into one run of a [storage lab][Rules#isAboutDisks], in place of [Chaos]: before or after any write,
+/// sync, rename or reply.
 ///
-/// The rarer a step is, the more likely it's hit. So the sync in a merge gets nearly as many
-/// crashes as the one after each `put`, whatever the program's design is.
+/// The rarer a step is, the more likely it's hit. So the sync in a compaction gets nearly as many crashes as the one
+/// after each `put`, whatever the program's design is.
 final class PowerCuts {
     /// So short that hardly any request finds the server down.
     static final int DOWN_MILLISECONDS = 2;
 
     private static final double[] CHANCES = {0.02, 0.05, 0.12};
 
-    /// A crash during a sync, or after a reply, while writes aren't synced.
+    /// The weight of a crash during a sync, or after a reply, while there are unsynced writes.
     private static final int MORE_LIKELY = 3;
 
-    /// So many crashes are kept for steps that have happened at most `RARE` times.
+    /// This many crashes are reserved for steps that have happened at most `RARE` times.
     private static final int RESERVE = 12;
 
     private static final int RARE = 4;
 
-    /// It makes no difference whether so many writes aren't synced, or more.
+    /// Counts of unsynced writes from this one up are treated alike.
     private static final int MANY = 5;
 
     private final Random random;
     private final Set<Kind> kinds;
     private final double chance;
 
-    /// Nothing happens before, so that some runs have their crashes left when they get far.
+    /// The time of the earliest crash, so that some runs still have crashes left late in the story.
     private final int from;
 
     private final Map<Integer, Integer> seen = new HashMap<>();
@@ -52,7 +52,7 @@ final class PowerCuts {
         this.left = kinds.contains(Kind.CRASH) ? 2 * faults + RESERVE : 0;
     }
 
-    /// @param action what the server is about to do
+    /// @param action the server's next action
     List<Fault> strike(int now, Server server, Action action) {
         int step = step(action);
         int unsynced = server.disk.unsyncedWrites();
@@ -73,7 +73,7 @@ final class PowerCuts {
         return cut(now, server.name, server.done(now) + (after ? 1 : 0), unsynced);
     }
 
-    /// The same for files whose names differ only in their numbers.
+    /// Hashes an action's kind and target, ignoring digits, so that numbered files count as the same.
     private static int step(Action action) {
         int step = action.kind().name().hashCode();
         for (int i = 0; i < action.target().length(); i++) {
@@ -91,7 +91,7 @@ final class PowerCuts {
             faults.add(Fault.of(Kind.REORDERED, now, now + 1, 0, server));
         }
         if (kinds.contains(Kind.TORN) && random.nextInt(3) < (reordered ? 1 : 2)) {
-            // A write of which only the last byte is missing looks the most like a whole one.
+            // A write that lacks only its last byte is the hardest to tell from a complete one.
             int thousandths = random.nextInt(4) == 0 ? 1_000 : random.nextInt(1_000);
             faults.add(Fault.of(Kind.TORN, now, now + 1, thousandths, server));
         }

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Writes down what happens in a run, for its [Replay]. Most runs aren't shown, and record nothing.
+/// Records a run's events for its [Replay]. Most runs aren't shown, and record nothing.
 final class Recording {
     private static final int ENTRIES_MAX = 3_000;
     private static final int TEXT_MAX = 300;
 
-    /// For the values of all fields, so that a replay still fits into an export.
+    /// The total limit for field values, so that a replay still fits into an export.
     private static final int KNOWN_CHARACTERS_MAX = 1 << 20;
 
     private record Open(int at, Call call, Cluster.Cause cause, Map<String, String> changed, StringBuilder printed) {}
@@ -110,7 +110,7 @@ final class Recording {
         add(now, server, kind, address, text);
     }
 
-    /// Keeps what the server did to its disk and its log.
+    /// Records a server's disk operation or log event.
     void stored(Server server, int now, Action action) {
         if (!on) {
             return;
@@ -147,7 +147,7 @@ final class Recording {
         }
     }
 
-    /// The end of a growing value is what changes.
+    /// Elides the middle, because a growing value changes at its end.
     private static String shortened(String json) {
         int half = TEXT_MAX / 2;
         return json.length() <= TEXT_MAX ? json : json.substring(0, half) + "…" + json.substring(json.length() - half);

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// One run with everything that people want to see of it. Times are in milliseconds, and values are
-/// JSON, of which the middle may be left out.
+/// The recording of one run, for display. Times are in milliseconds, and values are JSON, possibly with the middle
+/// elided.
 ///
-/// @param wrong the sentence that says what's wrong; empty if nothing is
-/// @param end when the mistake was clear, or the run was over
-/// @param recordedUntil less than `end` if too much happened to keep the rest
+/// @param wrong the failure message; empty if the run passed
+/// @param end when the mistake became clear, or the run ended
+/// @param recordedUntil less than `end` if the recording was truncated
 /// @param calmSince when all faults ended; [Fault#FOREVER] if they didn't, or a restart follows
-/// @param services the servers that belong to others
-/// @param faults those that began before the end, each until it really ended
+/// @param services the names of the simulated external services
+/// @param faults those that began before the end, each with its actual end
 public record Replay(
         String wrong,
         int end,
@@ -29,16 +29,18 @@ public record Replay(
         List<Step> steps,
         List<Message> messages,
         List<Event> events) {
-    /// When a message [arrived][Message#arrived].
+    /// Special values of [Message#arrived].
     public static final int LOST = -1;
 
     public static final int UNDER_WAY = -2;
 
-    /// @param address what the handler got as its client
+    /// A client request, with its outcome.
+    ///
+    /// @param address the client address passed to the handler
     /// @param server the one that was asked first
-    /// @param last whether it was asked after the servers had time to recover
-    /// @param wrong whether it shows the mistake
-    /// @param offending whether it's the response that can't be right
+    /// @param last whether it was sent after the servers had time to recover
+    /// @param wrong whether it's part of the evidence for the mistake
+    /// @param offending whether it's the response that can't be correct
     public record Asked(
             String address,
             int client,
@@ -53,12 +55,11 @@ public record Replay(
             boolean wrong,
             boolean offending) {}
 
-    /// One call of a handler. It's a timer or a [start][Call#START] if neither a request nor a
-    /// message caused it.
+    /// One call of a handler. It's a timer or a [start][Call#START] if neither a request nor a message caused it.
     ///
     /// @param request the address of the client that caused it, or empty
-    /// @param message the index of the one that caused it, or -1
-    /// @param changed the fields that hold something else afterward; all of them after a start
+    /// @param message the index of the message that caused it, or -1
+    /// @param changed the fields that it changed; all of them after a start
     public record Step(
             int at,
             String server,
@@ -73,9 +74,9 @@ public record Replay(
         }
     }
 
-    /// @param step the index of the one that sent it
+    /// @param step the index of the step that sent it
     /// @param arrived a time, [#LOST] or [#UNDER_WAY]
-    /// @param again whether it's the second copy of the message before it
+    /// @param again whether it's a duplicate of the previous message
     public record Message(
             int step, int sent, int arrived, String from, String to, String method, String arguments, boolean again) {
         Message arriving(int time) {
@@ -83,37 +84,37 @@ public record Replay(
         }
     }
 
-    /// Anything else that a server did, or that happened to it.
+    /// A reply, disk operation, log event or crash.
     ///
-    /// @param target what it's about, and `text` the details: see [Kind]
-    /// @param stepsBefore how many steps had begun, and `messagesBefore` how many messages had been
-    ///   sent; this orders things within a millisecond
+    /// @param target the subject, with details in `text`; see [Kind]
+    /// @param stepsBefore how many steps had begun, and `messagesBefore` how many messages had been sent; this orders
+    ///     events within a millisecond
     public record Event(
             Kind kind, int at, String server, String target, String text, int stepsBefore, int messagesBefore) {
         public enum Kind {
-            /// A client's address, and the value.
+            /// Target: a client's address. Text: the value.
             REPLY,
-            /// A client's address, and the reason as plain text. A server that's down refuses, too.
+            /// Target: a client's address. Text: the reason, not as JSON. A server that's down refuses, too.
             REFUSE,
-            /// A file, and a string.
+            /// Target: a file. Text: the appended string.
             APPEND,
-            /// A file, and an offset and a string with a space between them.
+            /// Target: a file. Text: an offset and a string, separated by a space.
             WRITE,
-            /// A file, and how many bytes didn't fit on the disk.
+            /// Target: a file. Text: how many bytes didn't fit on the disk.
             FULL,
-            /// How many bytes the call reads.
+            /// Target: the number of bytes that the call read.
             READ,
-            /// At the time when it's done.
+            /// Recorded when the sync completes.
             SYNC,
-            /// A file, and its new name.
+            /// Target: a file. Text: its new name.
             RENAME,
             DELETE,
-            /// An event, and a list of details.
+            /// Target: the event's name. Text: a list of details.
             LOG,
-            /// The time of the restart, and the files that survive.
+            /// Target: the time of the restart. Text: the files that survive.
             CRASH,
-            /// Follows a crash, for each write that it takes: the file, and how many of how many
-            /// bytes have reached the disk, with a space between them.
+            /// Follows a crash, once per lost write. Target: the file. Text: the saved and the total bytes, separated
+            /// by a space.
             LOSS
         }
     }
@@ -128,7 +129,7 @@ public record Replay(
         events = List.copyOf(events);
     }
 
-    /// Of a run that wasn't [shown][Run#shown], only requests and faults are known.
+    /// Builds a run's replay. Unless the run was [shown][Run#shown], it has only requests and faults.
     public static Replay of(Run run) {
         Optional<Mistake> mistake = run.mistake();
         int end = mistake.map(Mistake::at).orElse(run.now());

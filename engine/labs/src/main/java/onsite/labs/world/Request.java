@@ -3,15 +3,14 @@ package onsite.labs.world;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a client asks for, at this time or as soon as its previous request has ended.
+/// A planned client request, sent at `at` or as soon as the client's previous request has ended.
 ///
 /// @param client from 1
-/// @param server or a [Service]
-/// @param arguments without the client, which the handler gets first
+/// @param server the name of a server or a [Service]
+/// @param arguments without the client's address, which the handler gets first
 public record Request(int at, int client, String server, String method, List<@Nullable Object> arguments) {
-    /// Instead of a method: the server crashes between two calls, and the client's next request
-    /// arrives the moment it's back. Unlike a [Fault], this keeps its place among the requests,
-    /// however long they take.
+    /// A pseudo-method: the server crashes between two calls, and the client's next request arrives the moment it's
+    /// back. Unlike a [Fault], this keeps its place among the requests, however long they take.
     public static final String RESTART = "(restart)";
 
     public Request {

@@ -7,81 +7,80 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// What clients ask for in one stage of a lab, what may go wrong, and what has to be true anyway.
+/// Defines one stage of a lab: the workload, the faults to inject, and the invariants to check.
 public interface Rules {
-    /// A story with random requests. [Chaos] adds faults, and it may have some of its own.
+    /// Generates a story with random requests. It may have faults of its own, and [Chaos] adds more.
     ///
     /// @param size about how many requests: 2 to 13
     Story story(Random random, int size);
 
-    /// What [Chaos] may add.
+    /// The kinds of fault that [Chaos] may add.
     Set<Fault.Kind> faults();
 
-    /// Asked only if no server threw.
+    /// Checks a finished run. Called only if no server threw.
     ///
-    /// It must be right for every [fair][#isFair] story, not only for those from [#story]: to find
-    /// the shortest one, Onsite leaves out requests and faults, moves them, and swaps servers.
+    /// It must be correct for every [fair][#isFair] story, not only for those from [#story]: shrinking and mutation
+    /// drop requests and faults, move them, and swap servers.
     Optional<Mistake> wrong(Run run);
 
-    /// What a program that passes is graded by.
+    /// The performance metrics reported for a program that passes.
     List<Measurement> measurements();
 
-    /// Whether the statement allows this to happen. Other stories aren't judged.
+    /// Whether the statement allows this story. Other stories aren't judged.
     default boolean isFair(Story story) {
         return true;
     }
 
-    /// What a client really asks when its time has come, such as with a token from an earlier
-    /// response. Empty if it skips this request.
+    /// Completes a planned request when it's due, such as with a token from an earlier response. Returns empty to skip
+    /// it.
     ///
-    /// @param earlier of all clients, in the order in which they ended
+    /// @param earlier the finished requests of all clients, in the order in which they ended
     default Optional<Request> completed(Request planned, List<Answer> earlier) {
         return Optional.of(planned);
     }
 
-    /// Whether the server's [Memory] after this call goes into [Run#memories]. That slows the call
-    /// down.
+    /// Whether to add a [Memory] of the server to [Run#memories] after this call. That slows the call down.
     default boolean inspects(Call call) {
         return false;
     }
 
-    /// How many random stories a program has to survive.
+    /// How many random stories a program has to pass.
     default int stories() {
         return 400;
     }
 
-    /// How often each story of a broken version is played: once as it is, and then with changes.
+    /// How often each broken version's story is played: once unchanged, and then mutated.
     default int variations() {
         return 24;
     }
 
-    /// How many calls Onsite spends on making a story shorter: a few seconds.
+    /// The budget for shrinking a story, in handler calls: a few seconds.
     default int shrinkingCalls() {
         return 400_000;
     }
 
-    /// Shorter stories that probably go wrong, too. Shrinking tries them before its own.
+    /// Returns lab-specific shrink candidates, which are tried before the generic ones.
     default List<Story> shorter(Run failed) {
         return List.of();
     }
 
-    /// If so, files hold only ASCII, [Run#diskUses] counts every byte, [PowerCuts] takes the place
-    /// of [Chaos], and a client notices at once when its server crashes.
+    /// Whether this is a storage lab. If so, files hold only ASCII, [Run#diskUses] counts every byte, [PowerCuts]
+    /// replaces [Chaos], and a client notices at once when its server crashes.
     default boolean isAboutDisks() {
         return false;
     }
 
-    /// What real systems yield in the same [#measurements].
+    /// Real systems' results for the same [#measurements].
     default List<Benchmark> benchmarks() {
         return List.of();
     }
 
-    /// Servers that belong to others, by name. New ones for each run.
+    /// Creates the simulated external services, by name. Each run gets new ones.
     default Map<String, Service> services() {
         return Map.of();
     }
 
-    /// How many milliseconds a client waits for its response.
+    /// The client timeout, in milliseconds.
     default int patience() {
         return 500;
     }
@@ -96,19 +95,19 @@ public interface Rules {
         return !story.last().isEmpty();
     }
 
-    /// Whether the servers get that time again, and clients then repeat the last requests. So a
-    /// generous limit costs time only in the runs that need it.
+    /// Whether to wait another recovery period and repeat the last requests. That way, a generous deadline costs time
+    /// only in the runs that need it.
     default boolean repeatsLast(Run run) {
         return false;
     }
 
-    /// Who writes the next random story while it runs; empty to take one from [#story].
+    /// Returns a script that builds the next random story while it runs; empty to use [#story].
     default Optional<Consumer<Script>> director(Random random) {
         return Optional.empty();
     }
 
-    /// How many milliseconds a request takes to arrive, and so does its response. A client then
-    /// takes as long to make its next one. With 0, a server can get many in one millisecond.
+    /// The one-way latency between client and server in milliseconds, and a client's delay before its next request.
+    /// With 0, a server can get many requests in one millisecond.
     default int clientDistance() {
         return 1;
     }
@@ -123,8 +122,7 @@ public interface Rules {
         return true;
     }
 
-    /// What the servers' clocks show at the start. Not 0, or a time that a server has forgotten
-    /// would look recent.
+    /// The initial time on the servers' clocks. Not 0, or a timestamp that a server has forgotten would look recent.
     default long epoch() {
         return 1_000_000;
     }

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// One simulated run: servers with their disks, the network between them, and what goes wrong.
+/// One simulated run: servers with their disks, the network between them, and the faults.
 ///
-/// The candidate's code is somewhere else. Whoever has it asks for the [#next] call of a server,
-/// makes that call, and says what the server [#did]. A server handles one call at a time.
+/// It doesn't run the candidate's code. The caller gets the [#next] handler call, executes it, and reports what the
+/// server [#did]. A server handles one call at a time.
 public final class Run {
-    /// Longer than a message. Otherwise, whoever confirms too early is safe before anyone notices.
+    /// Longer than a message's latency. Otherwise, a server that confirms before syncing would be safe before anyone
+    /// noticed.
     public static final int SYNC_MILLISECONDS = 10;
 
     static final int EVENTS_MAX = 10_000;
@@ -54,12 +55,12 @@ public final class Run {
         return new Run(rules, story, Optional.empty(), false).begun();
     }
 
-    /// With more faults than the story has. [#told] has them all.
+    /// Starts a run that gets random faults on top of the story's. [#told] includes them.
     public static Run of(Rules rules, Story story, Chaos chaos) {
         return new Run(rules, story, Optional.of(chaos), false).begun();
     }
 
-    /// The director writes the story while it runs. [#told] has all of it.
+    /// Starts a run whose story the director builds as it goes. [#told] returns the complete story.
     public static Run directed(Rules rules, int servers, long seed, Chaos chaos, Consumer<Script> director) {
         var run = new Run(rules, new Story(servers, seed, List.of(), List.of(), List.of()), Optional.of(chaos), false);
         run.clients.expectMore(true);
@@ -67,18 +68,18 @@ public final class Run {
         return run;
     }
 
-    /// Records everything for a [Replay].
+    /// Starts a run that records everything for a [Replay].
     public static Run shown(Rules rules, Story story) {
         return new Run(rules, story, Optional.empty(), true).begun();
     }
 
-    // What checks may ask
+    // Queries for checkers
 
     public int now() {
         return agenda.now();
     }
 
-    /// Those with the candidate's code.
+    /// The names of the servers that run the candidate's code.
     public List<String> servers() {
         return cluster.names;
     }
@@ -87,7 +88,7 @@ public final class Run {
         return type.cast(cluster.server(name).service.orElseThrow());
     }
 
-    /// In the order in which they ended.
+    /// The finished requests, in the order in which they ended.
     public List<Answer> answers() {
         return Collections.unmodifiableList(clients.answers);
     }
@@ -96,17 +97,17 @@ public final class Run {
         return Collections.unmodifiableList(cluster.notes);
     }
 
-    /// Those that don't last [forever][Fault#FOREVER] end at [#calmSince] at the latest.
+    /// The run's faults. Those that aren't [permanent][Fault#FOREVER] end at [#calmSince] at the latest.
     public List<Fault> faults() {
         return faults.all();
     }
 
-    /// When the servers began to recover; [Fault#FOREVER] if the run didn't wait for that.
+    /// When the faults healed; [Fault#FOREVER] if the run didn't wait for that.
     public int calmSince() {
         return faults.calmSince();
     }
 
-    /// In the order of the calls that the rules [inspect][Rules#inspects].
+    /// The state snapshots of the calls that the rules [inspect][Rules#inspects], in order.
     public List<Memory> memories() {
         return Collections.unmodifiableList(memories);
     }
@@ -124,12 +125,12 @@ public final class Run {
         return cluster.server(server).disk.content();
     }
 
-    /// In order. Empty unless the lab is [about disks][Rules#isAboutDisks].
+    /// The disk events, in order. Empty unless this is a [storage lab][Rules#isAboutDisks].
     public List<DiskUse> diskUses() {
         return Collections.unmodifiableList(disks.uses);
     }
 
-    /// Those that stopped a running server, with the [restarts][Request#RESTART] of the story.
+    /// The crashes that stopped a running server, including the story's [restarts][Request#RESTART].
     public List<Fault> crashes() {
         return Collections.unmodifiableList(strikes.crashes);
     }
@@ -138,23 +139,23 @@ public final class Run {
         return cluster.server(server).up;
     }
 
-    /// A check gave up. The run accuses nobody, and the candidate hears how many there were.
+    /// Records that a checker gave up. The run doesn't fail, and the candidate is told how many were undecided.
     public void leaveUndecided() {
         undecided = true;
     }
 
-    // For whoever plays it
+    // Driving the run
 
     public Story story() {
         return story;
     }
 
-    /// The story that gives this run again, with the faults that came up.
+    /// Returns the story that reproduces this run, including the injected faults.
     public Story told() {
         return story.with(story.requests(), faults.all());
     }
 
-    /// What's wrong with the finished run. A story that isn't fair accuses nobody.
+    /// Checks the finished run. A story that isn't fair never fails.
     public Optional<Mistake> mistake() {
         return rules.isFair(told()) ? failure.or(() -> rules.wrong(this)) : Optional.empty();
     }
@@ -172,12 +173,12 @@ public final class Run {
         return isShown() || rules.inspects(call);
     }
 
-    /// How often servers did each [kind of thing][Action#family]. Only counted without [Chaos].
+    /// Counts the servers' actions by [category][Action#family]. Only counted without [Chaos].
     public Map<String, Integer> habits() {
         return Collections.unmodifiableMap(strikes.habits);
     }
 
-    /// Empty when the run is over.
+    /// Advances to the next handler call; empty when the run is over.
     public Optional<Call> next() {
         while (cluster.waiting().isEmpty() && failure.isEmpty() && !clients.areDone()) {
             agenda.advance();
@@ -202,10 +203,10 @@ public final class Run {
         cluster.did(actions);
     }
 
-    /// The [#next] call never ended.
+    /// Fails the run because the [#next] call never returned.
     ///
     /// @param how such as `doesn't return from`
-    /// @param line of the candidate's code, or 0
+    /// @param line in the candidate's code, or 0
     public void stuck(String how, int line) {
         Call last = cluster.waiting().orElseThrow();
         String method = last.method().equals(Call.START) ? "its constructor" : last.method();

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Writes a story while it runs, so that a fault or a request can wait for the right moment, such
-/// as an election. Afterward, [Run#told] is an ordinary story that gives the same run.
+/// Builds a story while it runs, so that a fault or a request can wait for the right moment, such as an election.
+/// Afterward, [Run#told] is an ordinary story that reproduces the run.
 ///
-/// Whatever waits here goes on at the end of a millisecond, and what it adds begins after that.
+/// Callbacks run at the end of a millisecond, and whatever they add begins after that.
 public final class Script {
     private final Run run;
     private boolean finished;
@@ -28,7 +28,7 @@ public final class Script {
         });
     }
 
-    /// Looks every millisecond, and goes on after `limit` milliseconds anyway.
+    /// Polls the condition every millisecond, and continues after `limit` milliseconds anyway.
     public void when(BooleanSupplier condition, int limit, Runnable then) {
         if (condition.getAsBoolean() || limit <= 0) {
             then.run();
@@ -42,13 +42,12 @@ public final class Script {
         run.strikes.add(fault);
     }
 
-    /// Ends a fault of the network after this millisecond, if it lasts that long.
+    /// Ends a network fault after this millisecond, if it lasts that long.
     public void end(Fault fault) {
         run.faults.shorten(fault, run.now() + 1);
     }
 
-    /// The first client that isn't waiting asks in 2 ms, so that it's after every response that's
-    /// on its way.
+    /// Sends a request from the first idle client in 2 ms, so that it follows every response in flight.
     public Request ask(String server, String method, List<?> arguments) {
         var request = Request.of(run.now() + 2, run.clients.firstIdle(), server, method, arguments.toArray());
         Story story = run.story();

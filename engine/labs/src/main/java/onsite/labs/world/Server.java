@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
-/// What the simulator knows about a server.
+/// The simulation's state for one server.
 final class Server {
     final String name;
 
@@ -13,22 +13,22 @@ final class Server {
 
     final Disk disk = new Disk();
 
-    /// Calls that wait until it has time.
+    /// Calls waiting for the server to become free.
     final Queue<Runnable> calls = new ArrayDeque<>();
 
-    /// What the running call does next.
+    /// The running call's remaining actions.
     final Queue<Action> todo = new ArrayDeque<>();
 
-    /// What waits for its next crash.
+    /// Callbacks to run at its next crash.
     final Queue<Runnable> afterCrash = new ArrayDeque<>();
 
     boolean up;
     boolean busy;
 
-    /// Of the running call: a client's address, [Call#START], or empty.
+    /// The trigger of the running call: a client's address, [Call#START], or empty.
     String cause = "";
 
-    /// How often it has crashed.
+    /// The incarnation number: how often it has crashed.
     int life;
 
     int pausedUntil;
@@ -36,7 +36,7 @@ final class Server {
     /// The number of the running call, in replays.
     int step = -1;
 
-    /// How many things it has done, and how many calls it has had, in the millisecond `countedAt`.
+    /// The numbers of actions and of calls in the millisecond `countedAt`.
     private int done;
 
     private int called;

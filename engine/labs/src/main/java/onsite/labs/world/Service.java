@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A server that belongs to somebody else, such as a bank. Its messages suffer like all others, but
-/// it forgets nothing: while it's down, it only misses messages and loses its timers.
+/// A simulated external service, such as a bank. Network faults affect its messages, but it keeps its state in a crash:
+/// it only misses messages and loses its timers.
 public interface Service {
     /// @throws Misuse if it has no such method, or the arguments don't fit
     void handle(Turn turn);
 
-    /// Called at the start, and after each time that it was down.
+    /// Called at the start, and after each crash.
     default void start(Turn turn) {}
 
-    /// What replays show of it, as JSON values in a fixed order.
+    /// Returns the state to show in replays, as JSON values in a fixed order.
     Map<String, Object> knows();
 
-    /// One call, and what the service does in it.
+    /// The context of one call: its arguments, and the actions that the service takes.
     final class Turn {
         private final Call call;
         private final int now;
@@ -81,7 +81,7 @@ public interface Service {
             return type.cast(value);
         }
 
-        /// To throw if no method [fits][#is].
+        /// Returns the exception to throw if no method [matches][#is].
         public Misuse unknown() {
             return new Misuse("%s has no method %s".formatted(me(), call.method()));
         }

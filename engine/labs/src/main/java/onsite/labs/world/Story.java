@@ -5,15 +5,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Everything that makes a run what it is: the same story always ends the same way.
+/// A test scenario: all the inputs that determine a run. The same story always ends the same way.
 ///
-/// Times are in milliseconds. Without faults, every message takes as long as every other one. So
-/// whatever is unusual about a run is in these lists, and can be left out, drawn and told.
+/// Times are in milliseconds. Without faults, all messages have the same latency, so everything unusual about a run is
+/// in these lists, where it can be shrunk, drawn and explained.
 ///
 /// @param servers how many run the candidate's code
-/// @param seed for the random numbers of the servers
-/// @param last what clients ask once all faults are over and the servers had time to recover; their
-///   times count from then
+/// @param seed for the servers' random numbers
+/// @param last the requests sent once all faults are over and the servers had time to recover; their times count from
+///     then
 public record Story(int servers, long seed, List<Request> requests, List<Fault> faults, List<Request> last) {
     private static final int SERVERS_MAX = 64;
 
@@ -31,7 +31,7 @@ public record Story(int servers, long seed, List<Request> requests, List<Fault> 
         return Values.read(json, Story.class);
     }
 
-    /// With a line for each request and fault.
+    /// Serializes it with one line for each request and fault.
     public String json() {
         return "{\"servers\":%d,\"seed\":%d,\n\"requests\":%s,\n\"faults\":%s,\n\"last\":%s}\n"
                 .formatted(servers, seed, lines(requests), lines(faults), lines(last));
@@ -46,7 +46,7 @@ public record Story(int servers, long seed, List<Request> requests, List<Fault> 
         return IntStream.rangeClosed(1, servers).mapToObj(i -> "n" + i).toList();
     }
 
-    /// How many things happen in it.
+    /// The total number of requests and faults.
     public int size() {
         return requests.size() + faults.size() + last.size();
     }
@@ -59,9 +59,9 @@ public record Story(int servers, long seed, List<Request> requests, List<Fault> 
         return new Story(servers, seed, otherRequests, otherFaults, last);
     }
 
-    /// The same with other servers.
+    /// Returns the same story with the servers renamed.
     ///
-    /// @param name the new name for each
+    /// @param name maps each old name to the new one
     public Story among(UnaryOperator<String> name) {
         return new Story(
                 servers,

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Adds faults to a run, and stops servers when a fault says so.
+/// Adds faults to a run, and crashes or pauses servers when a fault says so.
 final class Strikes {
     final Map<String, Integer> habits = new TreeMap<>();
 
-    /// Those that stopped a running server.
+    /// The crashes that stopped a running server.
     final List<Fault> crashes = new ArrayList<>();
 
     /// The crashes that were [requested][Request#RESTART]. They aren't among the story's faults.
@@ -26,7 +26,7 @@ final class Strikes {
         this.powerCuts = chaos.filter(_ -> run.rules.isAboutDisks()).map(it -> it.powerCuts(run.story()));
     }
 
-    /// Something may go wrong because the server is about to do this.
+    /// Gives the fault injectors a chance to strike before an action.
     void before(Server server, Action action) {
         int now = run.now();
         if (chaos.isEmpty()) {
@@ -46,7 +46,7 @@ final class Strikes {
     void add(Fault fault) {
         run.faults.add(fault);
         if (fault.kind() == Fault.Kind.CRASH) {
-            // If the server does less than expected at this time, it crashes all the same.
+            // Crash at the end of this millisecond, even if the server takes fewer actions than expected.
             run.agenda.late(fault.at(), fault.server(), () -> crash(run.cluster.server(fault.server()), fault));
         } else if (fault.kind() == Fault.Kind.PAUSE) {
             run.agenda.early(fault.at(), Agenda.Early.PAUSE, () -> pause(fault));
@@ -63,7 +63,7 @@ final class Strikes {
         }
     }
 
-    /// Whether the server crashes instead of doing the next thing.
+    /// Crashes the server if a crash is due before its next action, and returns whether it did.
     boolean crashes(Server server) {
         for (Fault fault : run.faults.all()) {
             if (fault.at() == run.now()

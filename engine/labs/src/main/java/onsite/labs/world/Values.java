@@ -9,8 +9,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What servers and clients tell each other: null, booleans, strings, lists, maps and numbers.
-/// Whole numbers are always `Long`s.
+/// JSON conversion for the values that servers and clients exchange: null, booleans, strings, lists, maps and numbers.
+/// Integers are always `Long`s.
 public final class Values {
     private static final int SHOWN = 60;
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -60,7 +60,7 @@ public final class Values {
         }
     }
 
-    /// For a sentence: strings have quotes, and long values are cut.
+    /// Formats a value for a message: strings are quoted, and long values truncated.
     public static String text(@Nullable Object value) {
         return cut(json(value), SHOWN);
     }

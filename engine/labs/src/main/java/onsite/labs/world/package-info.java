@@ -1,13 +1,10 @@
-/// The simulated world: clock, network, disks, clients and faults. It never runs a candidate's
-/// code.
+/// The deterministic simulation: clock, network, disks, clients and faults. It never runs a candidate's code itself.
 ///
-/// In: a [Story], and the [Rules] of a stage. A [Run] asks for one [Call] after another, and hears
-/// which [Action]s each one took. [Chaos] adds faults while it runs, and a [Script] requests, too.
-/// In labs about storage, [PowerCuts] does, and [Disks] counts every byte. Out: the [Answer]s that
-/// clients got, and a [Replay] for people to read.
+/// In: a [Story], and the [Rules] of a stage. A [Run] emits one [Call] after another, and is told which [Action]s each
+/// one took. [Chaos] injects faults during the run, and a [Script] adds requests, too. In storage labs, [PowerCuts]
+/// injects the faults, and [Disks] counts every byte. Out: the [Answer]s that clients got, and a [Replay] for display.
 ///
-/// Nothing here reads a real clock or depends on the order of a hash table, so a story gives the
-/// same run on any machine.
+/// Nothing here reads a real clock or depends on hash table order, so a story gives the same run on any machine.
 @NullMarked
 package onsite.labs.world;
 

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of its own object that a method changes. `hands…` stands for a collection within the
-/// collection `hands`.
+/// Finds the fields of its own object that a method mutates. `hands…` stands for a collection nested in the collection
+/// `hands`.
 final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
     private static final String WITHIN = "…";
     private static final Set<String> LOOKUPS = Set.of("get", "getOrDefault", "computeIfAbsent");
@@ -55,7 +55,7 @@ final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
         scan(method, null);
     }
 
-    /// Fields that get another value, and collections that get other elements.
+    /// Returns the fields that the method assigns, and the collections that it modifies.
     static Set<String> in(MethodTree method) {
         var changes = new Changes(method);
         var all = new HashSet<>(changes.assigned);
@@ -63,7 +63,7 @@ final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
         return all;
     }
 
-    /// Collections that any method or constructor of the type gives other elements.
+    /// Returns the collections that any method or constructor of the type modifies.
     static Set<String> filled(SourceType type) {
         var all = new HashSet<String>();
         type.constructors().forEach(each -> all.addAll(new Changes(each).filled));
@@ -71,7 +71,7 @@ final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
         return all;
     }
 
-    /// The names of parameters and variables, which hide fields.
+    /// Returns the names of parameters and local variables, which shadow fields.
     static Set<String> locals(MethodTree method) {
         var locals = new HashSet<String>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {

@@ -14,8 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Fields that have a concrete type, although the candidate wrote an interface with everything that
-/// is called.
+/// Flags fields with a concrete type, although one of the candidate's interfaces has every method called on them.
 final class ConcreteTypes implements Rule {
 
     @Override
@@ -62,7 +61,7 @@ final class ConcreteTypes implements Rule {
                 .findFirst();
     }
 
-    /// What a class does with one of its fields.
+    /// Collects a class's uses of one of its fields.
     private static final class Uses extends TreeScanner<@Nullable Void, @Nullable Void> {
         private final String field;
         private final Set<String> called = new HashSet<>();
@@ -73,7 +72,7 @@ final class ConcreteTypes implements Rule {
             this.field = field;
         }
 
-        /// Somebody else may need more of it.
+        /// Whether the field escapes to other code, which may need the concrete type.
         boolean isPassedOn() {
             return mentions > calls;
         }

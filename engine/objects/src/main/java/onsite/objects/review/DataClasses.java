@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Classes that only hold data, while another class changes it through their setters. Records and
-/// other values that don't change are fine.
+/// Flags classes that only hold data, while another class changes it through their setters. Records and other immutable
+/// values are fine.
 final class DataClasses implements Rule {
     private static final int FIELDS_MIN = 2;
     private static final Set<String> OF_EVERY_OBJECT = Set.of("toString", "equals", "hashCode");

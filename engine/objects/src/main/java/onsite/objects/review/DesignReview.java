@@ -14,7 +14,7 @@ public final class DesignReview {
 
     private static final int CHARACTERS_MAX = 64 * 1024;
 
-    /// Deeper code takes the parser and the rules much more time and memory than its length tells.
+    /// Deeper nesting costs the parser and the rules far more time and memory than the code's length suggests.
     private static final int NESTING_MAX = 40;
 
     private static final List<Rule> RULES = List.of(

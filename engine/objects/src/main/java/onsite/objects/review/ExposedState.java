@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/// State that other classes can change behind an object's back.
+/// Flags state that other classes can change behind an object's back.
 ///
 /// - A field is public, or another class assigns it.
 /// - A method returns a collection that the object itself changes.
@@ -88,7 +88,7 @@ final class ExposedState implements Rule {
                 });
     }
 
-    /// Collections that can't be replaced, but filled and emptied by everybody.
+    /// Flags final but non-private collections, which any class can modify.
     private static Stream<Finding> open(Program program, SourceType type) {
         Set<String> filled = Changes.filled(type);
         return type.fields().stream()
@@ -224,7 +224,8 @@ final class ExposedState implements Rule {
                         + ".");
     }
 
-    /// Only for the class that the interviewer creates: within a program, a list may change hands.
+    /// Flags a constructor that keeps a caller's collection. Only for the class that the interviewer creates: within a
+    /// program, a list may change owners.
     private static Stream<Finding> kept(Program program, SourceType type, Set<String> changed) {
         boolean isCreatedByOthers =
                 program.given().stream().anyMatch(each -> type.supertypes().contains(each.name()));
@@ -252,7 +253,7 @@ final class ExposedState implements Rule {
         return findings.stream();
     }
 
-    /// Variables that get another value.
+    /// Returns the variables that are reassigned.
     private static Set<String> replaced(MethodTree method) {
         var replaced = new HashSet<String>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {

@@ -1,7 +1,7 @@
 package onsite.objects.review;
 
-/// Something to improve in a design.
+/// A design flaw found in a review.
 ///
 /// @param line from 1
-/// @param advice what's there, and what to do instead
+/// @param advice the problem, and how to fix it
 public record Finding(String file, int line, Principle principle, String advice) {}

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Amounts of money in `double` or `float`. A name tells what is money: `price` and `feePerHour`
-/// are, but `priceFactor` isn't.
+/// Flags money stored in `double` or `float`. Names identify money: `price` and `feePerHour` are, but `priceFactor`
+/// isn't.
 final class FloatingMoney implements Rule {
     private static final Pattern FLOATING = Pattern.compile("(?:.*[<, ])?(?:double|float|Double|Float)(?:\\[\\]|>)*");
     private static final Pattern WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|_");

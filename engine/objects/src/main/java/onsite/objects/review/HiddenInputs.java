@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Code that reads the clock or rolls dice by itself, so that no test can predict what it does.
+/// Flags code that reads the clock or generates random numbers directly, which makes it untestable.
 ///
-/// `System.nanoTime()` only measures how long something takes. Not meant are `main`, arguments of
-/// `this(…)`, and classes that exist to hide a clock or a random source behind an interface.
+/// Exempt are `System.nanoTime()`, which only measures durations, `main`, arguments of `this(…)`, and classes that
+/// exist to hide a clock or a random source behind an interface.
 final class HiddenInputs implements Rule {
     private static final Set<String> TIMES =
             Set.of("Instant", "LocalDate", "LocalTime", "LocalDateTime", "ZonedDateTime", "OffsetDateTime");
@@ -51,7 +51,7 @@ final class HiddenInputs implements Rule {
 
         @Override
         public @Nullable Void visitClass(com.sun.source.tree.ClassTree tree, @Nullable Void nothing) {
-            // A nested type is a type of its own.
+            // Nested types are checked separately.
             return tree.getSimpleName().isEmpty() ? super.visitClass(tree, null) : null;
         }
 

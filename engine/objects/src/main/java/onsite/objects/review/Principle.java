@@ -1,6 +1,6 @@
 package onsite.objects.review;
 
-/// What a finding is about. What a person would say first comes first.
+/// The design principle that a finding violates, in order of priority.
 public enum Principle {
     STATIC_STATE("Keep state in objects"),
     BEHAVIOR("Put code next to its data"),

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Statements that occur twice, word for word. Only the longest repetition is reported.
+/// Flags statements that occur twice, verbatim. Only the longest repetition is reported.
 final class RepeatedCode implements Rule {
     /// Shorter ones are often easier to read where they are.
     private static final int STATEMENTS_MIN = 7;
@@ -63,7 +63,7 @@ final class RepeatedCode implements Rule {
                 var block = new ArrayList<Statement>();
                 for (StatementTree statement : tree.getStatements()) {
                     int size = size(statement);
-                    // A text of its own makes long ones different from all others.
+                    // A unique text keeps very long statements from matching.
                     String text = size <= STATEMENTS_MAX
                             ? statement.toString()
                             : "long " + System.identityHashCode(statement);

@@ -2,7 +2,7 @@ package onsite.objects.review;
 
 import java.util.List;
 
-/// Finds one kind of weakness. If in doubt, it finds nothing: a false accusation is a bug.
+/// Finds one kind of design flaw. If in doubt, it reports nothing: a false positive is a bug.
 @FunctionalInterface
 interface Rule {
     List<Finding> findings(Program program);

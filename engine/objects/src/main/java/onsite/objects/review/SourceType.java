@@ -36,7 +36,7 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
                 .toList();
     }
 
-    /// All except for constructors.
+    /// Returns the methods, excluding constructors.
     List<MethodTree> methods() {
         return members(MethodTree.class)
                 .filter(method -> !method.getName().contentEquals("<init>"))
@@ -49,21 +49,21 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
                 .toList();
     }
 
-    /// All except for static ones.
+    /// Returns the instance fields.
     List<VariableTree> fields() {
         return members(VariableTree.class)
                 .filter(field -> !Program.has(field.getModifiers(), Modifier.STATIC))
                 .toList();
     }
 
-    /// Fields that all objects share, and constants.
+    /// Returns the static fields, including constants.
     List<VariableTree> statics() {
         return members(VariableTree.class)
                 .filter(field -> Program.has(field.getModifiers(), Modifier.STATIC))
                 .toList();
     }
 
-    /// Empty if this isn't an enum.
+    /// Returns the enum constants; empty if this isn't an enum.
     Set<String> constants() {
         return tree.getKind() == Tree.Kind.ENUM
                 ? members(VariableTree.class)

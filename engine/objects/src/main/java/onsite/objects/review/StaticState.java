@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
 
-/// Static fields that change: every object shares them, and so does every test. Constants are fine.
+/// Flags mutable static fields, which every object and every test shares. Constants are fine.
 final class StaticState implements Rule {
     @Override
     public List<Finding> findings(Program program) {

@@ -3,7 +3,7 @@ package onsite.objects.review;
 import java.util.List;
 import java.util.Optional;
 
-/// Many more types than the requirement needs.
+/// Flags a design with many more types than the requirements need.
 ///
 /// @param enough how many types a good solution has
 record TooManyTypes(int enough) implements Rule {

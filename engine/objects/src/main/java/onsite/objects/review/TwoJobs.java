@@ -26,10 +26,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Classes with more than one reason to change.
+/// Flags classes with more than one reason to change.
 ///
-/// - Three or more collections are looked up by the same key: together, they are a class that's
-///   missing.
+/// - Three or more collections are looked up by the same key, which points to a missing class.
 /// - The methods form two groups that share neither a field nor a call, and both change fields.
 final class TwoJobs implements Rule {
     private static final int COLLECTIONS_MIN = 3;
@@ -48,7 +47,7 @@ final class TwoJobs implements Rule {
         return findings;
     }
 
-    /// Collections count if two methods look them up together.
+    /// Flags parallel collections, if two methods look them up together.
     private static Optional<Finding> parallel(Program program, SourceType type) {
         List<Set<String>> together = Stream.concat(type.constructors().stream(), type.methods().stream())
                 .map(Lookups::of)
@@ -96,7 +95,7 @@ final class TwoJobs implements Rule {
                     .orElse(Set.of());
         }
 
-        /// Two loops may both call their variable `i`.
+        /// Counts declarations, because two loops may both call their variable `i`.
         @Override
         public @Nullable Void visitVariable(VariableTree tree, @Nullable Void nothing) {
             declarations.merge(tree.getName().toString(), 1, Integer::sum);
@@ -216,7 +215,7 @@ final class TwoJobs implements Rule {
             statements += other.statements;
         }
 
-        /// Accessors are none, and neither are methods that only read.
+        /// Whether the group is a responsibility of its own. Accessors and read-only methods aren't.
         boolean isJob() {
             return methods.size() > 1 && !changes.isEmpty() && statements >= STATEMENTS_MIN;
         }

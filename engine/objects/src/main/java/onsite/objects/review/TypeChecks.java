@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 
-/// Code that a new kind of thing changes in several places.
+/// Flags open–closed violations: code that has to change in several places for a new kind of thing.
 ///
-/// - Several methods distinguish the constants of an enum. One place that does is fine. So are
-///   `switch` expressions without `default`, because the compiler finds them, unless three of them
-///   only look up constant values. Only enums count that grow: the interviewer's with three or more
-///   constants, and the candidate's if they are called a type or kind.
-/// - A method asks for the class of an object, although its supertype isn't sealed.
+/// - Several methods branch on the constants of an enum. One place that does is fine. So are `switch` expressions
+///   without `default`, because the compiler finds them, unless three of them only look up constant values. Only enums
+///   that are likely to grow count: the interviewer's with three or more constants, and the candidate's if they are
+///   called a type or kind.
+/// - A method tests the class of an object, although its supertype isn't sealed.
 final class TypeChecks implements Rule {
     private static final int GROWN = 3;
 
@@ -95,7 +95,7 @@ final class TypeChecks implements Rule {
                         + " into one class.");
     }
 
-    /// Whether a method distinguishes subtypes that anyone can add to.
+    /// Flags a method that branches on the subtypes of an unsealed type.
     private static Optional<Finding> asked(Program program, SourceType type, MethodTree method) {
         var asked = new Asked();
         asked.scan(method, null);
@@ -106,7 +106,7 @@ final class TypeChecks implements Rule {
                 .findFirst();
     }
 
-    /// @param places where the method asks whether an object has a type, by the type's name
+    /// @param places the method's type tests, by the tested type's name
     private static Stream<Finding> asked(
             Program program, SourceType type, MethodTree method, SourceType supertype, Map<String, Tree> places) {
         List<String> subtypes = program.subtypes(supertype).stream()
@@ -131,7 +131,8 @@ final class TypeChecks implements Rule {
     private static final class Asked extends TreeScanner<@Nullable Void, @Nullable Void> {
         private static final String SWITCH = "switch";
 
-        /// By the object that is asked: `a instanceof King && b instanceof Rook` isn't a choice.
+        /// Keyed by the tested object, because `a instanceof King && b instanceof Rook` isn't a branch on one object's
+        /// type.
         private final Map<String, Map<String, Tree>> places = new LinkedHashMap<>();
 
         private String object = SWITCH;
@@ -170,7 +171,7 @@ final class TypeChecks implements Rule {
         private final String name;
         private final Set<String> all;
 
-        /// By the expression that is compared with them.
+        /// The compared constants, by the expression they're compared with.
         private final Map<String, Set<String>> constants = new HashMap<>();
 
         private Optional<Tree> first = Optional.empty();

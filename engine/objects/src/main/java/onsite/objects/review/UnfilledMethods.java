@@ -11,15 +11,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
-/// Subtypes that don't do what their supertype promises.
+/// Flags subtypes that break their supertype's contract.
 ///
-/// - A method that a class inherits and replaces with nothing or with an exception breaks a
-///   promise.
-/// - An interface is too large if a class leaves methods empty that another one needs. One empty
-///   method only counts if somebody else implements all of them.
+/// - Overriding an inherited method with an empty body or an exception violates Liskov substitution.
+/// - An interface is too large if a class leaves methods empty that another one needs. A single empty method only
+///   counts if another class implements all of them.
 ///
-/// Only the candidate's own supertypes count. States, listeners and visitors may ignore what
-/// doesn't concern them, and not everything has something to close.
+/// Only the candidate's own supertypes count. States, listeners and visitors may ignore what doesn't concern them, and
+/// an empty `close` is fine.
 final class UnfilledMethods implements Rule {
 
     @Override
@@ -37,7 +36,7 @@ final class UnfilledMethods implements Rule {
         return findings;
     }
 
-    /// A field that changes between objects of one type holds the state of a state machine.
+    /// Exempts states, listeners and visitors. A type held in a non-final field counts as a state machine's state.
     private static boolean mayBeIgnored(Program program, SourceType supertype) {
         return supertype.name().matches(".*(State|Listener|Observer|Visitor)")
                 || program.own().stream()
