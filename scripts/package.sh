@@ -81,7 +81,7 @@ copy_program() {
     # Native code for other platforms is half of all libraries.
     zip -qd "$folder"/lib/sqlite-jdbc-*.jar 'org/sqlite/native/*' -x "org/sqlite/native/$sqlite/*"
     zip -qd "$folder"/lib/onnxruntime-*.jar 'ai/onnxruntime/native/*' -x "ai/onnxruntime/native/$onnx/*"
-    "$tar" -C "$root" --exclude=__pycache__ --exclude=.DS_Store -cf - onsite content docs README.md LICENSE |
+    "$tar" -C "$root" --exclude=__pycache__ --exclude=.DS_Store -cf - onsite content docs bench/results README.md LICENSE |
         "$tar" -C "$folder" --no-same-owner -xf -
     # Tells the launcher whether its cache is for this package.
     echo "$platform $version $(cat "$folder"/lib/*.jar "$folder/runtime/release" | cksum)" >"$folder/lib/build"

@@ -79,12 +79,7 @@ public final class Program implements Callable<Integer> {
     /// @return the exit code
     public static int run(Surroundings surroundings, IntFunction<Integer> server, String... words) {
         Terminal terminal = surroundings.terminal();
-        var line = new CommandLine(new Program(server)).addSubcommand(new ServeCommand(surroundings, server));
-        if (words.length > 0 && words[0].equals("judge")) {
-            line.addSubcommand(new JudgeCommand(surroundings));
-        } else if (!serves(words)) {
-            addCommands(line, surroundings);
-        }
+        CommandLine line = commandsFor(surroundings, server, words);
         line.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
@@ -98,6 +93,17 @@ public final class Program implements Callable<Integer> {
             terminal.out().flush();
             terminal.err().flush();
         }
+    }
+
+    /// Every command, or only the one that these words need if they start the server or the judge.
+    static CommandLine commandsFor(Surroundings surroundings, IntFunction<Integer> server, String... words) {
+        var line = new CommandLine(new Program(server)).addSubcommand(new ServeCommand(surroundings, server));
+        if (words.length > 0 && words[0].equals("judge")) {
+            line.addSubcommand(new JudgeCommand(surroundings));
+        } else if (!serves(words)) {
+            addCommands(line, surroundings);
+        }
+        return line;
     }
 
     /// Whether to start the web app. Checked first, as for a verdict, so that it doesn't wait for

@@ -10,6 +10,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -17,10 +18,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// What the documentation and each `package-info.java` refer to exists.
+/// What the documentation and each `package-info.java` refer to exists, and the manual stays short.
 class DocumentationTest {
     private static final Path ROOT = Path.of("..");
-    private static final Pattern LINK = Pattern.compile("(?:\\]\\(|^\\[[^]]+]: )([^)#\\s]+)");
+    private static final Path MANUAL = ROOT.resolve("docs");
+    private static final long WORDS_MAX = 16_000;
+    private static final Pattern LINK = Pattern.compile("(?:\\]\\(|^\\[[^]]+]: )([^)\\s]+)");
+    private static final Pattern WORD = Pattern.compile("(\\S+)");
     private static final Pattern TYPE = Pattern.compile("\\[(?:onsite\\.[a-z.]+\\.)?([A-Z]\\w+)[]#]");
     private static final Pattern FILE = Pattern.compile("`([\\w/.-]+\\.(?:java|jte|js|css|md))`");
     private static final Pattern MODULE = Pattern.compile("`((?:engine/)?[a-z]+)`");
@@ -47,22 +51,42 @@ class DocumentationTest {
     }
 
     @Test
-    void everyLinkLeadsToAFile() throws IOException {
+    void everyLinkLeadsToAFileAndEveryAnchorToAHeading() throws IOException {
         List<Path> documents = files.stream()
-                .filter(file -> file.getFileName().toString().endsWith(".md"))
+                .filter(DocumentationTest::isMarkdown)
                 .filter(file -> file.endsWith("README.md")
-                        || file.startsWith(ROOT.resolve("docs"))
+                        || file.startsWith(MANUAL)
+                        || file.startsWith(ROOT.resolve("bench/results"))
+                        || file.startsWith(ROOT.resolve("systems"))
                         || ROOT.equals(file.getParent()))
                 .toList();
 
-        assertThat(documents).hasSizeGreaterThan(30);
+        List<String> broken = new ArrayList<>();
         for (Path document : documents) {
-            assertThat(found(LINK, document))
-                    .as("links in %s", document)
-                    .filteredOn(link -> !link.contains("://"))
-                    .allSatisfy(
-                            link -> assertThat(document.resolveSibling(link)).exists());
+            for (String link : found(LINK, document)) {
+                if (!link.contains("://") && !resolves(document, link)) {
+                    broken.add(ROOT.relativize(document) + ": " + link);
+                }
+            }
         }
+
+        assertThat(documents).hasSizeGreaterThan(30);
+        assertThat(broken).isEmpty();
+    }
+
+    /// Counts like `wc -w`, without the decision records.
+    @Test
+    void theManualStaysShort() throws IOException {
+        long words = 0;
+        for (Path file : files) {
+            if (isMarkdown(file) && file.startsWith(MANUAL) && !file.startsWith(MANUAL.resolve("decisions"))) {
+                words += found(WORD, file).size();
+            }
+        }
+
+        assertThat(words)
+                .as("words in docs/; cut something before you add more")
+                .isBetween(1L, WORDS_MAX);
     }
 
     /// People search them for the place to change.
@@ -97,6 +121,32 @@ class DocumentationTest {
                         .filter(module -> module.matches("engine/[a-z]+"))
                         .toList())
                 .contains("store", "web", "practice", "submissions", "desk");
+    }
+
+    private static boolean isMarkdown(Path file) {
+        return file.getFileName().toString().endsWith(".md");
+    }
+
+    private static boolean resolves(Path document, String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? document : document.resolveSibling(parts[0]);
+        if (parts.length == 1) {
+            return Files.exists(target);
+        }
+        return Files.isRegularFile(target) && anchors(target).contains(parts[1]);
+    }
+
+    /// The anchors that GitHub gives a page's headings. A comment in a code block isn't a heading.
+    private static List<String> anchors(Path document) throws IOException {
+        return Files.readString(document)
+                .replaceAll("(?ms)^```.*?^```", "")
+                .lines()
+                .filter(line -> line.matches("#+ .*"))
+                .map(line -> line.replaceFirst("#+ ", "")
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                        .replace(' ', '-'))
+                .toList();
     }
 
     private static List<String> found(Pattern pattern, Path document) throws IOException {

@@ -12,7 +12,7 @@ import onsite.listening.questions.Understanding;
 import onsite.listening.questions.Weights;
 
 /// Fits the weights of the clues to the questions in [Asked#SEEN], prints them for `weights.txt`,
-/// and shows how they do with the held-out questions. docs/listening.md says how to run it.
+/// and shows how they do with the held-out questions. To run it, see bench/results/listening.md.
 final class Fitting {
     private static final int STEPS = 1_500;
 

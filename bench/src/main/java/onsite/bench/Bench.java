@@ -85,7 +85,7 @@ public final class Bench {
             return 1;
         }
         if (options.isComplete()) {
-            write(root.resolve("docs/speed.md"), report);
+            write(root.resolve("bench/results/speed.md"), report);
         }
         return 0;
     }

@@ -5,7 +5,7 @@
 /// the store, and pages. [Conversation] and [Reactions] decide what the interviewer says, and
 /// [RoundDebriefs] puts the result into words.
 ///
-/// A friend holds a round through a link ([InvitePages], [SharedPages]; see `docs/together.md`).
+/// A friend holds a round through a link ([InvitePages], [SharedPages]; see `docs/mock-interviews.md`).
 /// [SharedRounds] decides who gets in, [SharedViews] what each side sees, and [SharedActions]
 /// stores the same events as any round. [SharedLine] carries what both type. [OtherServers]
 /// connects the rooms of several servers, and [LocalNetwork] opens one round of a personal Onsite

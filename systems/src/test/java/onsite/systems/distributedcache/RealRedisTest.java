@@ -139,7 +139,7 @@ class RealRedisTest {
     }
 
     private static Set<String> listed(String heading) throws IOException {
-        String manual = Files.readString(Path.of("../docs/redis.md"));
+        String manual = Files.readString(Path.of("src/main/java/onsite/systems/distributedcache/redis.md"));
         String section = manual.split("\n## " + heading + "\n", 2)[1].split("\n## ", 2)[0];
         var names = new TreeSet<String>();
         section.lines()

@@ -67,7 +67,7 @@ class RecordedCallsTest {
         Map<String, Long> reasons = rows().stream()
                 .filter(row -> row.size() > 3)
                 .collect(Collectors.groupingBy(row -> row.get(4), TreeMap::new, Collectors.counting()));
-        String manual = Files.readString(Path.of("../docs/redis.md"));
+        String manual = Files.readString(Path.of("src/main/java/onsite/systems/distributedcache/redis.md"));
         reasons.forEach((reason, count) -> assertThat(manual).contains("| " + reason + " | " + count + " |"));
         long different = reasons.values().stream().mapToLong(Long::longValue).sum();
         assertThat(manual).contains("%d of the %d".formatted(rows().size() - different, rows().size()));

@@ -51,8 +51,8 @@ class OutcomesTest {
         Path written = Files.createDirectories(Path.of("target")).resolve("negotiation.md");
         Files.writeString(written, text);
 
-        assertThat(Files.readString(Path.of("../../docs/negotiation.md")))
-                .as("run: cp engine/career/%s docs/", written)
+        assertThat(Files.readString(Path.of("../../bench/results/negotiation.md")))
+                .as("run: cp engine/career/%s bench/results/", written)
                 .isEqualTo(text);
     }
 
@@ -82,9 +82,6 @@ class OutcomesTest {
         - **"This is below what I make now."** You can say this if you entered higher pay. It helps as much as market data, but the two don't add up.
         - **Perks:** remote work, relocation, vacation, or a learning budget. Each recruiter grants some, and every no uses up patience. They don't count as a gain.
         - **Walking away** ends the call. The debrief tells you whether the company could have beaten your other offer or your current pay.
-
-        [Rules.java](../engine/career/src/main/java/onsite/career/negotiation/Rules.java) decides how recruiters react, and
-        [Recruiter.java](../engine/career/src/main/java/onsite/career/negotiation/Recruiter.java) has their numbers.
         """.formatted(rows, assumptions);
     }
 }

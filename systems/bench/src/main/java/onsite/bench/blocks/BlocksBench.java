@@ -13,7 +13,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/// Runs all benchmarks of this package, and writes the table to `docs/systems.md`.
+/// Runs all benchmarks of this package, and writes the table to `bench/results/systems.md`.
 public final class BlocksBench {
     private static final int FORKS = 2;
     private static final int WARM_UPS = 2;
@@ -29,7 +29,7 @@ public final class BlocksBench {
         String text = table(run(chosen)) + "\n\n" + machine;
         System.out.println("\n" + text);
         if (chosen.isEmpty()) {
-            Report.write(Path.of(words[0], "docs/systems.md"), "bench/blocks", text);
+            Report.write(Path.of(words[0], "bench/results/systems.md"), "bench/blocks", text);
         }
     }
 

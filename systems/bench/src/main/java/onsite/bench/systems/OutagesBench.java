@@ -62,7 +62,7 @@ public final class OutagesBench {
         String report = bench.tables() + "\n\n" + machine;
         System.out.println(report);
         if (whole) {
-            Report.write(Path.of(arguments[0], "docs/systems.md"), "bench/outages", report);
+            Report.write(Path.of(arguments[0], "bench/results/systems.md"), "bench/outages", report);
         }
         System.exit(0); // clients' libraries leave threads behind
     }

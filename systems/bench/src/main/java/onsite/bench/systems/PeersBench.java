@@ -3,7 +3,7 @@ package onsite.bench.systems;
 import java.nio.file.Path;
 
 /// Measures our cache and our index next to Redis and Lucene, and writes the tables to
-/// `docs/systems.md`.
+/// `bench/results/systems.md`.
 public final class PeersBench {
     private PeersBench() {}
 
@@ -13,7 +13,7 @@ public final class PeersBench {
         String report = String.join("\n\n", RedisPeer.compare(), LucenePeer.compare(), RingBalance.compare(), machine);
         System.out.println(report);
         if (words.length == 1) {
-            Report.write(Path.of(words[0], "docs/systems.md"), "bench/peers", report);
+            Report.write(Path.of(words[0], "bench/results/systems.md"), "bench/peers", report);
         }
     }
 }

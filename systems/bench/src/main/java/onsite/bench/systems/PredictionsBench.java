@@ -16,7 +16,7 @@ import onsite.systems.run.SystemGuide;
 import onsite.systems.run.Traffic;
 
 /// Compares `onsite design simulate` with running systems, and writes the table to
-/// `docs/systems.md`.
+/// `bench/results/systems.md`.
 public final class PredictionsBench {
     private static final int SECONDS = 8;
     private static final List<Double> LOADS = List.of(0.25, 0.5, 0.7);
@@ -54,7 +54,7 @@ public final class PredictionsBench {
         System.out.println("The designs for the middle load:\n\n" + String.join("\n", bench.files));
         System.out.println(text);
         if (!trial) {
-            Report.write(bench.root.resolve("docs/systems.md"), "bench/predictions", text);
+            Report.write(bench.root.resolve("bench/results/systems.md"), "bench/predictions", text);
         }
     }
 

@@ -14,7 +14,7 @@ import onsite.systems.run.Engine;
 import onsite.systems.run.OwnEngine;
 import onsite.systems.run.SystemGuide;
 
-/// Measures all systems, prints the tables, and writes them to `docs/systems.md`.
+/// Measures all systems, prints the tables, and writes them to `bench/results/systems.md`.
 public final class SystemsBench {
     private static final String EMBEDDED = "embedded";
     private static final String REAL = "real";
@@ -65,7 +65,7 @@ public final class SystemsBench {
         String report = bench.tables() + "\n\n" + machine;
         System.out.println(report);
         if (words.length == 1) {
-            Report.write(bench.root.resolve("docs/systems.md"), "bench/systems", report);
+            Report.write(bench.root.resolve("bench/results/systems.md"), "bench/systems", report);
         }
     }
 

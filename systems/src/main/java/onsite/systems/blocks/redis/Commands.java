@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import onsite.systems.blocks.redis.Ranges.By;
 
 /// The commands that work on keys, which transactions and scripts may use. To add one, add a line
-/// here, and its name to `docs/redis.md`.
+/// here, and its name to `distributedcache/redis.md`.
 public final class Commands {
     /// Which words are keys.
     private enum KeysAt {
