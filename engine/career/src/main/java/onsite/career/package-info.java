@@ -1,7 +1,6 @@
-/// What surrounds the interviews themselves: stories, applications, offers and negotiation.
+/// The job search around the interviews: stories, applications, offers and negotiation.
 ///
-/// Pure functions over records. Nothing here reads files, clocks or databases; dates and seeds are
-/// passed in.
+/// Pure functions over records. Nothing here reads files, clocks or databases; dates and seeds are passed in.
 @NullMarked
 package onsite.career;
 

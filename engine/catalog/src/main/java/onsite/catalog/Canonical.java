@@ -8,7 +8,7 @@ import onsite.exercise.Signature;
 import onsite.exercise.Signature.Method;
 import onsite.exercise.Type;
 
-/// Writes values that fit their types in the one form that each value has.
+/// Serializes type-checked values as canonical JSON.
 final class Canonical {
     private Canonical() {}
 
@@ -87,7 +87,7 @@ final class Canonical {
         return text.append(']').toString();
     }
 
-    /// @param skipped leading elements of the list that are no arguments
+    /// @param skipped the number of leading list elements that aren't arguments
     private static void appendArguments(StringBuilder text, List<Parameter> parameters, JsonNode list, int skipped) {
         for (int i = 0; i < parameters.size(); i++) {
             if (i > 0) {

@@ -14,10 +14,10 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// The problems of a content folder that can be practiced, and what is wrong with the others.
+/// The valid problems of a content folder, and diagnostics for the invalid ones.
 ///
-/// @param problems those without a mistake
-/// @param guide what is said about the problems as a whole, as far as it is there and right
+/// @param problems the valid problems
+/// @param guide metadata across problems, such as the roadmap; omits missing or invalid files
 /// @param diagnostics sorted by file and line
 public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagnostic> diagnostics) {
     static final String PROBLEMS = "problems";
@@ -43,18 +43,18 @@ public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagn
                 .toList();
     }
 
-    /// Those of problem packages, each of which is left out.
+    /// The diagnostics for problem packages. A package that has any is left out of the catalog.
     public List<Diagnostic> packageDiagnostics() {
         return diagnostics.stream().filter(d -> d.file().startsWith(PROBLEMS)).toList();
     }
 
-    /// Those of everything beside the packages.
+    /// The diagnostics for files outside the problem packages.
     public List<Diagnostic> guideDiagnostics() {
         return diagnostics.stream().filter(d -> !d.file().startsWith(PROBLEMS)).toList();
     }
 
-    /// Reads every package below `problems/`, and what lies beside about all of them. Whatever lies
-    /// there, this answers: a mistake of an author becomes a diagnostic.
+    /// Reads every package under `problems/`, and the guide files next to it. Never throws on bad content: an author's
+    /// error becomes a diagnostic.
     ///
     /// @param contentRoot the folder that holds `problems/`
     public static Catalog read(Path contentRoot) {
@@ -66,7 +66,7 @@ public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagn
             Folder content = Folder.open(contentRoot);
             Folder folder = content.folder(PROBLEMS);
             List<String> names = folder.names();
-            // Most of a start of the program: read on all cores, and told in the order of names.
+            // This dominates startup time, so read in parallel and report in name order.
             List<Reading> readings = names.parallelStream()
                     .map(name -> read(folder, name, shown.resolve(name)))
                     .toList();

@@ -10,7 +10,7 @@ import onsite.exercise.Signature;
 import onsite.exercise.Signature.Method;
 import onsite.exercise.Type;
 
-/// The field `checker` of `problem.yaml`, which has to suit the answer's type.
+/// Parses the `checker` field of `problem.yaml`, and checks that it suits the answer's type.
 final class CheckerField {
     private static final Pattern NUMBER = Pattern.compile("[0-9]*\\.?[0-9]+([eE]-?[0-9]{1,3})?");
     private static final List<String> WORDS = List.of("exact", "unordered", "any-valid");

@@ -25,7 +25,7 @@ final class ClassNotation {
 
     private record Call(String name, List<Raw> arguments, Optional<Raw> result, int line) {}
 
-    /// Reads inputs as candidates write or paste them. Each begins with a call of the constructor.
+    /// Parses inputs as candidates write or paste them. Each begins with a constructor call.
     List<JsonNode> inputs(String text) {
         List<Call> calls = text.strip().startsWith("[") ? listed(text) : calls(text);
         var inputs = new ArrayList<JsonNode>();
@@ -83,7 +83,7 @@ final class ClassNotation {
                 + form(method.name(), method.parameters());
     }
 
-    /// Our name of a method or of the class, which may have been written as most people know it.
+    /// Maps a `knownAs` alias of the class or of a method to our name for it.
     private String ours(String name) {
         return type.knownAs().filter(name::equals).isPresent()
                 ? type.name()
@@ -242,7 +242,7 @@ final class ClassNotation {
                 + ")";
     }
 
-    /// @param input that fits the signature
+    /// @param input must match the signature
     String show(JsonNode input, Optional<JsonNode> results) {
         var text = new StringBuilder();
         appendCall(text, type.name(), type.constructor(), input.get(0), 0);

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Parameter;
 
-/// The beginning of an input's JSON that was too long to keep: an array whose end is missing.
+/// The JSON array of an input that was truncated because it was too long to store.
 ///
-/// @param elements the JSON of those that are whole
-/// @param last the beginning of the next one, ending in `…`
+/// @param elements the JSON of the complete elements
+/// @param last the start of the next element, ending in `…`
 record CutInput(List<String> elements, String last) {
     private static final String MARK = "…";
 
@@ -16,7 +16,7 @@ record CutInput(List<String> elements, String last) {
         elements = List.copyOf(elements);
     }
 
-    /// @return empty if the text does not end in `…` or is no array
+    /// @return empty if the text doesn't end in `…` or isn't an array
     static Optional<CutInput> of(String text) {
         if (!text.startsWith("[") || !text.endsWith(MARK)) {
             return Optional.empty();
@@ -44,7 +44,7 @@ record CutInput(List<String> elements, String last) {
         return Optional.of(new CutInput(elements, text.substring(begin)));
     }
 
-    /// The whole elements as an input of their own.
+    /// The complete elements as a JSON array.
     String whole() {
         return "[" + String.join(",", elements) + "]";
     }

@@ -17,7 +17,7 @@ import onsite.exercise.Deck;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 
-/// `cards/DECK.yaml`.
+/// The schema and validation of `cards/DECK.yaml`.
 record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
     private static final int QUESTION_MAX = 800;
     private static final int ANSWER_MAX = 1600;
@@ -25,7 +25,7 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
     private static final int SOURCE_WIDTH_MAX = 90;
     private static final int PRINTED_LINES_MAX = 12;
 
-    /// A card before its checks, which are stricter than those of [Card].
+    /// A card before validation, which is stricter than that of [Card].
     private record Entry(Slug id, Kind kind, Set<Slug> topics, String question, Optional<Code> code, String answer) {
 
         Card card() {
@@ -33,7 +33,7 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
         }
     }
 
-    /// @param ids takes the id of every card
+    /// @param ids receives the id of every card
     static Optional<Deck> read(Slug deck, String text, Mistakes mistakes, Consumer<YamlValue> ids) {
         return new Binder(mistakes)
                 .key("side", "with")

@@ -16,9 +16,9 @@ import onsite.exercise.Card;
 import onsite.exercise.Deck;
 import onsite.exercise.Slug;
 
-/// The decks of cards of a content folder, and what is wrong with the others.
+/// The valid flashcard decks of a content folder, and diagnostics for the invalid ones.
 ///
-/// @param decks those without a mistake
+/// @param decks the valid decks
 /// @param diagnostics sorted by file and line
 public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
     static final String CARDS = "cards";
@@ -29,7 +29,7 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
         diagnostics = diagnostics.stream().sorted().toList();
     }
 
-    /// Deck by deck.
+    /// All cards, in deck order.
     public List<Card> cards() {
         return decks.values().stream()
                 .map(Deck::cards)
@@ -41,8 +41,8 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
         return cards().stream().filter(card -> card.id().equals(id)).findFirst();
     }
 
-    /// Reads every deck below `cards/`; a content folder without it holds no decks. Whatever lies
-    /// there, this answers: a mistake of an author becomes a diagnostic.
+    /// Reads every deck under `cards/`, which may be missing. Never throws on bad content: an author's error becomes a
+    /// diagnostic.
     ///
     /// @param contentRoot the folder that holds `cards/`
     public static Decks read(Path contentRoot) {

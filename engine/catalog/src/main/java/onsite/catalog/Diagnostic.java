@@ -2,11 +2,11 @@ package onsite.catalog;
 
 import java.nio.file.Path;
 
-/// What is wrong with a package, and what to write instead.
+/// An error in a content file, with its fix.
 ///
-/// @param file relative to the content folder where that is possible
-/// @param line from 1; 0 when the whole file, or its absence, is meant
-/// @param message one sentence that carries the offending value and the way out
+/// @param file relative to the content folder where possible
+/// @param line 1-based; 0 if the error is about the whole file, or the file is missing
+/// @param message one sentence that names the offending value and the fix
 public record Diagnostic(Path file, int line, String message) implements Comparable<Diagnostic> {
     @Override
     public int compareTo(Diagnostic other) {

@@ -8,14 +8,14 @@ import java.util.Map;
 import onsite.catalog.file.UnreadableException;
 import onsite.catalog.yaml.Mistakes;
 
-/// Collects mistakes, up to a limit for each file.
+/// Collects diagnostics, up to a limit per file.
 public final class Diagnostics {
     private static final int PER_FILE_MAX = 20;
 
     private final List<Diagnostic> found = new ArrayList<>();
     private final Map<Path, Integer> counts = new HashMap<>();
 
-    /// @param sentence without its full stop
+    /// @param sentence without a final period
     public void add(Path file, int line, String sentence) {
         int count = counts.merge(file, 1, Integer::sum);
         if (count <= PER_FILE_MAX) {

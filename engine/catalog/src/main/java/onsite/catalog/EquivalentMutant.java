@@ -5,18 +5,17 @@ import java.util.List;
 import onsite.catalog.file.Folder;
 import onsite.catalog.file.UnreadableException;
 
-/// A change of the reference solution that no test can tell from the original, as a package's
-/// `mutants.yaml` declares it. It names the code by its text, so that it outlives edits elsewhere.
+/// A mutation of the reference solution that no test can distinguish from the original, as declared in a package's
+/// `mutants.yaml`. It identifies the code by its text, so that it survives edits elsewhere.
 ///
-/// @param line the changed line of the original, without what surrounds it; several lines that
-///   change together are joined by one space
-/// @param mutant what it becomes
+/// @param line the original line, trimmed; several lines that change together are joined by one space
+/// @param mutant the mutated line
 /// @param reason why no test can tell them apart
-/// @param at where the entry begins in `mutants.yaml`, from 1
+/// @param at the entry's 1-based line in `mutants.yaml`
 public record EquivalentMutant(String line, String mutant, String reason, int at) {
 
-    /// The declarations of a package, in order; none if it has no such file. Those that
-    /// [ProblemPackage#read(Path)] complains of are left out.
+    /// A package's declared mutants, in order; empty if it has no such file. Skips entries that
+    /// [ProblemPackage#read(Path)] reports as invalid.
     ///
     /// @param dir the package's folder
     public static List<EquivalentMutant> list(Path dir) {

@@ -103,7 +103,7 @@ final class FunctionNotation {
         return Math.max(1, (int) text.stripTrailing().lines().count());
     }
 
-    /// @param input that fits the signature
+    /// @param input must match the signature
     String show(JsonNode input) {
         var text = new StringBuilder();
         for (int i = 0; i < parameters.size(); i++) {

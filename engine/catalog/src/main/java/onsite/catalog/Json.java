@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Optional;
 
-/// Reads JSON that a stranger may have written.
+/// Parses untrusted JSON, with limits on nesting depth and number length.
 final class Json {
     private static final int NESTING_MAX = 64;
     private static final int DIGITS_MAX = 400;
@@ -25,7 +25,7 @@ final class Json {
 
     private Json() {}
 
-    /// The one value that the text holds; empty when it is no JSON or nested or long beyond reason.
+    /// Parses a single value; empty if the text is invalid or exceeds the limits.
     static Optional<JsonNode> read(String text) {
         try {
             JsonNode node = MAPPER.readTree(text);

@@ -24,8 +24,7 @@ final class KnownAsField {
 
     private KnownAsField() {}
 
-    /// The signature with these names, or without them if the field has a mistake, which has been
-    /// reported.
+    /// Adds the aliases to the signature. Reports and skips invalid ones.
     static Signature read(YamlValue field, Signature signature) {
         return switch (signature) {
             case Signature.Function(Signature.Method method, Signature.Answer answer) ->
@@ -56,7 +55,7 @@ final class KnownAsField {
                 type.name(), type.constructor(), methods, Optional.ofNullable(known.get(type.name())));
     }
 
-    /// The field `letters`.
+    /// Applies the `letters` field to the signature.
     static Signature withLetters(YamlValue field, Signature signature) {
         if (!(signature instanceof Signature.Function(Signature.Method method, var answer))
                 || method.knownAs().isEmpty()) {

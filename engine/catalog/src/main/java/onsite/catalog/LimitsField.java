@@ -12,7 +12,7 @@ import onsite.catalog.yaml.Lines;
 import onsite.exercise.Ban;
 import onsite.exercise.Limits;
 
-/// The key `limits` of `problem.yaml`. What it leaves out is as in [Limits#DEFAULT].
+/// The `limits` field of `problem.yaml`. Omitted values come from [Limits#DEFAULT].
 record LimitsField(
         Bytes memory,
         Duration wall,

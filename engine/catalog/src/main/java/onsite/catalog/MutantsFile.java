@@ -23,7 +23,7 @@ final class MutantsFile {
         }
     }
 
-    /// The entries without a mistake.
+    /// Returns the valid entries.
     static List<EquivalentMutant> read(String text, Mistakes mistakes) {
         Set<List<String>> seen = new HashSet<>();
         var binder = new Binder(mistakes)

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 import onsite.exercise.Example;
 import onsite.exercise.Signature;
 
-/// How inputs are written by people: in statements, on pages and in the candidate's own tests.
+/// The human-readable format of inputs: in statements, on pages and in the candidate's own tests.
 ///
-/// A function's input is a line `name = value` for each argument; a class's input is a line for each
-/// call, the constructor's first. Values are JSON as [Type][onsite.exercise.Type] says.
+/// A function's input is a line `name = value` for each argument; a class's input is a line for each call, starting
+/// with the constructor. Values are JSON, as [Type][onsite.exercise.Type] defines.
 ///
 ///     nums = [2,7,11,15]        LRUCache(2)
 ///     target = 9                put(1, 1)
@@ -21,7 +21,7 @@ public final class Notation {
 
     private static final Pattern LABELS = Pattern.compile("(?m)^[ \\t]*(?:Example \\d+:?|Input(?::|[ \\t]*$))");
 
-    /// Answers end at a blank line, but explanations may have some.
+    /// Matches pasted answers and explanations. An answer ends at a blank line, but an explanation may contain them.
     private static final Pattern ANSWERS =
             Pattern.compile("(?ms)^[ \\t]*(?:Output(?::|[ \\t]*$).*?(?=^[ \\t]*(?:$|Explanation|Example|Input)|\\z)"
                     + "|(?:Explanation|Constraints|Follow[ -]up)(?::|[ \\t]*$).*?(?=^[ \\t]*(?:Example|Input)|\\z))");
@@ -51,8 +51,8 @@ public final class Notation {
         return pattern.matcher(text).replaceAll(match -> match.group().replaceAll("[^\\n]", ""));
     }
 
-    /// An example as a statement holds it: an input with its answer and, after a blank line, an
-    /// explanation in Markdown.
+    /// Parses an example from a statement: an input with its answer and, after a blank line, an explanation in
+    /// Markdown.
     ///
     /// @throws NotationException with the line and a sentence that says what was expected
     public static Example parseExample(Signature signature, String text) {
@@ -94,8 +94,8 @@ public final class Notation {
         return text.length();
     }
 
-    /// The text of an input, of which the end may be missing if it ends in `…`. A text that is not
-    /// the canonical JSON of an input is given back as it is.
+    /// Formats an input for display. It may be truncated, ending in `…`. Text that isn't an input's canonical JSON is
+    /// returned unchanged.
     public static String showInput(Signature signature, String canonicalJson) {
         return input(signature, canonicalJson)
                 .map(input -> switch (signature) {
@@ -117,8 +117,8 @@ public final class Notation {
         };
     }
 
-    /// The text of an answer: the value that a function answered; the calls of a class, each with
-    /// its result. Where the answer does not fit the input it is given back as it is.
+    /// Formats an answer for display: a function's return value, or a class's calls with their results. An answer that
+    /// doesn't match the input is returned unchanged.
     public static String showAnswer(Signature signature, String input, String answer) {
         if (!(signature instanceof Signature.ClassOf type)) {
             return answer;

@@ -2,14 +2,14 @@ package onsite.catalog;
 
 import java.util.Optional;
 
-/// A place in a text of inputs. Finds where words and JSON values end; what they mean is not its
-/// business. Never recurses, so that no nesting can hurt it.
+/// A scanner over input text. Finds where words and JSON values end, without interpreting them. Never recurses, so deep
+/// nesting can't overflow the stack.
 final class NotationCursor {
     private final String text;
     private int at;
     private int line = 1;
 
-    /// A stretch of the text that should be a JSON value.
+    /// A token that should be a JSON value, not yet parsed.
     record Raw(String text, int line) {}
 
     NotationCursor(String text) {
@@ -40,7 +40,7 @@ final class NotationCursor {
         }
     }
 
-    /// Steps over the character if it is next.
+    /// Consumes the character if it's next.
     boolean take(char wanted) {
         boolean next = at < text.length() && text.charAt(at) == wanted;
         if (next) {
@@ -49,7 +49,7 @@ final class NotationCursor {
         return next;
     }
 
-    /// The name that starts here, if one does.
+    /// Consumes the identifier at the cursor, if any.
     Optional<String> word() {
         int start = at;
         while (!atEnd() && (Character.isLetterOrDigit(text.charAt(at)) || text.charAt(at) == '_')) {
@@ -58,7 +58,7 @@ final class NotationCursor {
         return start == at ? Optional.empty() : Optional.of(text.substring(start, at));
     }
 
-    /// The name in front of a `=` or a `:`. Doesn't move if there is none.
+    /// Consumes a name followed by `=` or `:`. Doesn't advance if there is none.
     Optional<String> label() {
         int start = at;
         Optional<String> name = word();
@@ -70,14 +70,14 @@ final class NotationCursor {
         return Optional.empty();
     }
 
-    /// Steps over blank lines and a comma.
+    /// Skips whitespace and one comma.
     void skipSeparator() {
         skipBlank();
         take(',');
         skipBlank();
     }
 
-    /// What stands between here and the end of the line, without moving.
+    /// Peeks at the rest of the line.
     String restOfLine() {
         int end = at;
         while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
@@ -86,10 +86,10 @@ final class NotationCursor {
         return text.substring(at, end).strip();
     }
 
-    /// The value that starts here. A list may go on over several lines; a number or a word ends
-    /// with the line, at a comma, or (inside of a call) at its closing parenthesis.
+    /// Consumes the value at the cursor. A list may span several lines; a number or a word ends at the end of the line,
+    /// at a comma, or (inside a call) at the closing parenthesis.
     ///
-    /// @param owner what the value is for, in messages
+    /// @param owner the value's name in error messages
     Raw value(String owner, boolean insideCall) {
         if (atLineEnd() || text.charAt(at) == ',' || (insideCall && text.charAt(at) == ')')) {
             throw new NotationException(line, owner + " has no value");

@@ -1,6 +1,6 @@
 package onsite.catalog;
 
-/// A text that is not in the notation of inputs.
+/// Thrown when text isn't valid input [Notation].
 public final class NotationException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final int line;
@@ -10,12 +10,12 @@ public final class NotationException extends RuntimeException {
         this.line = line;
     }
 
-    /// The sentence, without the line.
+    /// The message, without the line number.
     public String sentence() {
         return String.valueOf(getMessage());
     }
 
-    /// Of the text that was given, from 1.
+    /// The 1-based line in the parsed text.
     public int line() {
         return line;
     }

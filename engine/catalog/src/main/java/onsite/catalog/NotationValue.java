@@ -5,11 +5,11 @@ import java.util.Optional;
 import onsite.catalog.text.Wording;
 import onsite.exercise.Type;
 
-/// Reads one value of a known type, and says what was expected when it isn't one.
+/// Parses one value of a known type, and reports what was expected if that fails.
 final class NotationValue {
     private NotationValue() {}
 
-    /// @param owner what the value is for, in messages
+    /// @param owner the value's name in error messages
     /// @throws NotationException at the value's line
     static JsonNode read(String owner, Type type, NotationCursor.Raw raw) {
         JsonNode value = Json.read(raw.text())

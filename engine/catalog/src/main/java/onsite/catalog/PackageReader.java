@@ -13,7 +13,7 @@ import onsite.exercise.Interview;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// Reads one package from its folder, all of its files even when the first is wrong.
+/// Reads one problem package from its folder. Continues after an error, so that every file gets its diagnostics.
 final class PackageReader {
     static final String PROBLEM = "problem.yaml";
     static final String STATEMENT = "statement.md";
@@ -22,14 +22,14 @@ final class PackageReader {
     static final String TESTS = "Tests.java";
     private static final List<String> FILES = List.of(PROBLEM, STATEMENT, INTERVIEW, EDITORIAL, TESTS);
 
-    /// What a skeleton writes wherever the author has to.
+    /// The placeholder that a generated skeleton has wherever the author must write something.
     static final String UNFILLED = "FILL IN";
 
     private final Path dir;
     private final Path shown;
     private final Diagnostics diagnostics = new Diagnostics();
 
-    /// @param shown how diagnostics call the package's folder
+    /// @param shown the package's path as shown in diagnostics
     PackageReader(Path dir, Path shown) {
         this.dir = dir;
         this.shown = shown;
@@ -58,7 +58,7 @@ final class PackageReader {
         }
     }
 
-    /// Code that lets solutions run that have the signature of a well-known problem.
+    /// The folder of adapters for solutions that use the signature of a well-known problem.
     private static final String KNOWN = "known";
 
     private void refuseStrangers(Folder folder) throws UnreadableException {

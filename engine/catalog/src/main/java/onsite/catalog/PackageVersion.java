@@ -5,8 +5,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// SHA-256 over what verdicts depend on. Each part is fed with its name and length, so that text
-/// can't move from one to the next unseen.
+/// A SHA-256 hash of everything that verdicts depend on. Each part includes its name and length, so moving text between
+/// parts changes the hash.
 final class PackageVersion {
     private final MessageDigest digest;
 
@@ -30,7 +30,7 @@ final class PackageVersion {
         digest.update(bytes);
     }
 
-    /// 64 hexadecimal digits; ends the use of this object.
+    /// Returns 64 hex digits. Don't use this object afterward.
     String hex() {
         return HexFormat.of().formatHex(digest.digest());
     }

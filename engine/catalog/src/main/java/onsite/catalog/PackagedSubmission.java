@@ -7,7 +7,7 @@ import onsite.catalog.file.UnreadableException;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 
-/// A file under `submissions/` of a package, with the verdict that its folder promises.
+/// A file under a package's `submissions/`, with the verdict that its folder name implies.
 ///
 /// @param file inside the package's folder
 public record PackagedSubmission(Path file, Language language, Verdict expected) {
@@ -23,8 +23,8 @@ public record PackagedSubmission(Path file, Language language, Verdict expected)
         return expected == Verdict.ACCEPTED && !expectsFollowUp();
     }
 
-    /// The submissions of a package, by verdict and then by file name. Those that
-    /// [ProblemPackage#read(Path)] complains of are left out.
+    /// A package's submissions, by verdict and then by file name. Skips those that [ProblemPackage#read(Path)] reports
+    /// as invalid.
     ///
     /// @param dir the package's folder
     public static List<PackagedSubmission> list(Path dir) {

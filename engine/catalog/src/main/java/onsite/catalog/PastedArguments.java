@@ -16,8 +16,8 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// Reads inputs of a function as candidates write or paste them. Arguments may have no names, or
-/// those of another site. If there are more arguments than parameters, the next input begins.
+/// Parses a function's inputs as candidates write or paste them. Arguments may be unnamed, or use another site's names.
+/// Surplus arguments start the next input.
 final class PastedArguments {
     private final Signature.Function function;
     private final List<Parameter> parameters;
@@ -86,7 +86,7 @@ final class PastedArguments {
                 : new Raw("{\"values\":" + list.text() + ",\"cycle\":" + position.text() + "}", list.line());
     }
 
-    /// Arguments with a name of ours go there, and the others fill the gaps in their order.
+    /// Matches arguments to parameters by name, then fills the remaining parameters by position.
     private JsonNode input(List<Argument> arguments) {
         Map<String, Argument> named = new HashMap<>();
         var others = new ArrayDeque<Argument>();

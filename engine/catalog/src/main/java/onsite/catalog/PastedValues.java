@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import onsite.exercise.Type;
 
-/// Turns values as other sites write them into ours.
+/// Converts values from other sites' formats to ours.
 final class PastedValues {
     private PastedValues() {}
 

@@ -17,7 +17,7 @@ import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.exercise.Slug;
 
-/// `problem.yaml`.
+/// The schema of `problem.yaml`.
 ///
 /// @param knownAs text for a function, and a mapping for a class
 /// @param checker text or a mapping
@@ -40,7 +40,7 @@ record ProblemFile(
         Complexity complexity,
         Optional<LimitsField> limits) {
 
-    /// What the file says about a problem.
+    /// The validated contents of the file.
     record Facts(
             String name,
             List<String> aliases,
@@ -54,7 +54,7 @@ record ProblemFile(
             Limits limits,
             Complexity complexity) {}
 
-    /// Empty if a part is wrong without which the others make no sense.
+    /// Empty if an essential field is invalid.
     static Optional<Facts> read(String text, Mistakes mistakes) {
         Binder binder = LimitsField.rules(new Binder(mistakes))
                 .key("className", "class")

@@ -6,8 +6,8 @@ import java.util.List;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// Checks what no package can know by itself: that its number is its own, and that the problem it
-/// follows exists. These mistakes leave no problem out of the catalog.
+/// Checks references across problems: LeetCode numbers must be unique, and `followUpTo` must name another problem.
+/// These errors don't remove a problem from the catalog.
 public final class ProblemLinks {
     private ProblemLinks() {}
 

@@ -6,13 +6,12 @@ import java.nio.file.Path;
 public final class ProblemPackage {
     private ProblemPackage() {}
 
-    /// Reads a package wherever it lies; the folder's name is the problem's slug. Whatever lies
-    /// there, this answers.
+    /// Reads a package from any folder, whose name is the problem's slug. Never throws on bad content.
     public static Reading read(Path dir) {
         return new PackageReader(dir, shown(dir)).read();
     }
 
-    /// `problems/two-sum` if the folder lies in a content folder, and otherwise its name.
+    /// `problems/two-sum` if the folder is inside a content folder, and otherwise just its name.
     private static Path shown(Path dir) {
         Path whole = dir.toAbsolutePath().normalize();
         Path parent = whole.getParent();

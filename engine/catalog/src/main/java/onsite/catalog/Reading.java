@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Problem;
 
-/// What came of reading one package.
+/// The result of reading one package.
 ///
 /// @param problem empty when there is any diagnostic
 /// @param diagnostics sorted by file and line

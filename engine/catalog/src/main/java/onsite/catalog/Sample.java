@@ -2,7 +2,7 @@ package onsite.catalog;
 
 import onsite.exercise.Type;
 
-/// A small value of each type, as a message shows it.
+/// Example values of each type, for error messages.
 final class Sample {
     private Sample() {}
 
@@ -28,7 +28,7 @@ final class Sample {
         };
     }
 
-    /// JSON of a value of the type.
+    /// An example value of the type, as JSON.
     static String literal(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->

@@ -11,14 +11,13 @@ import onsite.exercise.Signature.Answer;
 import onsite.exercise.Signature.Method;
 import onsite.exercise.Type;
 
-/// The keys of `problem.yaml` that make a signature: `signature` and `answer`, or `class`,
-/// `constructor` and `methods`.
+/// Parses the signature from `problem.yaml`: `signature` and `answer`, or `class`, `constructor` and `methods`.
 final class SignatureFields {
     private static final int LENGTH_MAX = 400;
     private static final int NESTING_MAX = 4;
     private static final String FORM = "signature: \"twoSum(nums: int[], target: int) -> int[]\"";
 
-    /// Names that at least one language keeps for itself, or that its drivers and notation use.
+    /// Names that are reserved in at least one language, or used by its drivers or by the input notation.
     private static final Set<String> TAKEN =
             Set.of(("abstract and as assert async await boolean break byte case catch chan char class const"
                             + " continue def default defer del do double elif else enum except extends"
@@ -82,7 +81,7 @@ final class SignatureFields {
                         file.methods().get()));
     }
 
-    /// Parameters without parentheses, or nothing.
+    /// Parses a parameter list without parentheses. It may be empty.
     static Constructor constructor(String text) {
         requireShort(text);
         var method = new Method("construct", Signature.parseParameters(text), Type.Nothing.VOID);

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import onsite.catalog.text.Wording;
 import onsite.exercise.Slug;
 
-/// Writes a new package in which every file says what to fill in. Until that is done, reading the
-/// package names the lines that are left.
+/// Generates a new problem package from a template. Until the author fills in every placeholder, reading the package
+/// reports the remaining lines.
 public final class Skeleton {
     private static final String KIND = "problem";
     private static final List<String> FILES = List.of(
@@ -31,13 +31,12 @@ public final class Skeleton {
 
     private Skeleton() {}
 
-    /// Writes `problems/SLUG` below a content folder: completely, or not at all.
+    /// Creates `problems/SLUG` in a content folder, atomically.
     ///
-    /// @param kind of exercise; `problem` is the one there is
+    /// @param kind the kind of exercise; only `problem` is supported
     /// @param contentRoot the folder that holds `problems/`
     /// @return the package's folder
-    /// @throws IllegalArgumentException with a sentence, if there is no such kind or the folder is
-    ///   already there
+    /// @throws IllegalArgumentException if the kind is unknown or the folder already exists
     public static Path write(String kind, Slug slug, Path contentRoot) throws IOException {
         if (!kind.equals(KIND)) {
             throw new IllegalArgumentException(
@@ -49,7 +48,7 @@ public final class Skeleton {
             throw alreadyThere(target);
         }
         Files.createDirectories(problems);
-        // Hidden, so that a catalog that is read meanwhile passes over it.
+        // A hidden folder, so that a concurrent catalog read skips it.
         Path draft = problems.resolve("." + slug + ".new");
         delete(draft); // what an interrupted attempt left
         try {

@@ -12,17 +12,17 @@ import onsite.catalog.yaml.Mistakes;
 import onsite.exercise.Example;
 import onsite.exercise.Signature;
 
-/// Finds the examples of a `statement.md`: its fenced blocks of the kind `example`.
+/// Extracts the examples from a `statement.md`: its fenced code blocks with the info string `example`.
 final class StatementFile {
-    // CommonMark: up to three spaces, then at least three backticks or tildes. What follows names
-    // the kind; after backticks it holds no backtick.
+    // CommonMark: up to three spaces, then at least three backticks or tildes, then the info string, which can't
+    // contain a backtick in a backtick fence.
     private static final Pattern OPENING = Pattern.compile(" {0,3}(?:(`{3,})([^`]*)|(~{3,})(.*))");
 
     private static final int EXAMPLES_MAX = 20;
 
     private StatementFile() {}
 
-    /// @param line where its first line stands in the statement, from 1
+    /// @param line the 1-based line of the statement on which the block's text starts
     record Block(String text, int line) {}
 
     static List<Example> examples(String statement, Signature signature, Mistakes mistakes) {
@@ -89,7 +89,7 @@ final class StatementFile {
         return blocks;
     }
 
-    /// @param kind the first word after the marks, possibly empty
+    /// @param kind the first word of the info string, possibly empty
     private record Fence(String marks, String kind) {
         static Optional<Fence> opening(String line) {
             if (!line.contains("```") && !line.contains("~~~")) {

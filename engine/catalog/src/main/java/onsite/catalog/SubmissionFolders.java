@@ -29,7 +29,7 @@ final class SubmissionFolders {
     private final Diagnostics diagnostics;
     private final List<Found> found = new ArrayList<>();
 
-    /// @param shown how diagnostics call the package's folder
+    /// @param shown the package's path as shown in diagnostics
     SubmissionFolders(Path shown, Diagnostics diagnostics) {
         this.shown = shown.resolve(NAME);
         this.diagnostics = diagnostics;
@@ -37,7 +37,7 @@ final class SubmissionFolders {
 
     record Found(PackagedSubmission submission, String text) {}
 
-    /// All that are in order, by verdict and then by file name.
+    /// Returns the valid submissions, by verdict and then by file name.
     List<Found> read(Folder pack) {
         try {
             Folder folder = pack.folder(NAME);
@@ -109,7 +109,7 @@ final class SubmissionFolders {
         }
     }
 
-    /// A candidate could hand it in: not empty, not too large, a bearable name.
+    /// Applies the same checks as for a candidate's submission: not empty, not too large, and a valid file name.
     private static void requireSubmittable(Language language, String name, String text) {
         SortedMap<String, String> files = new TreeMap<>();
         files.put(name, text);

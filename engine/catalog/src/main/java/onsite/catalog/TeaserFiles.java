@@ -9,16 +9,16 @@ import onsite.catalog.file.UnreadableException;
 import onsite.exercise.Slug;
 import onsite.exercise.Teaser;
 
-/// `question.txt` and `picture.svg`, which the folder of any kind of exercise may have.
+/// Reads the optional `question.txt` and `picture.svg` from the folder of any kind of exercise.
 ///
-/// @param teaser without the parts that are missing or have a mistake
+/// @param teaser without the parts that are missing or invalid
 public record TeaserFiles(Teaser teaser, List<Diagnostic> diagnostics) {
     static final String QUESTION = "question.txt";
     static final String PICTURE = "picture.svg";
 
     private static final Pattern SVG = Pattern.compile("(?s)<svg [^>]*viewBox=\"0 0 160 80\"[^>]*>(.*)</svg>");
 
-    /// Pictures go into pages as they are, so only plain shapes are allowed.
+    /// Pictures are inlined into pages unescaped, so only plain shapes are allowed.
     private static final Pattern SHAPE =
             Pattern.compile("<(?:path|rect|circle|ellipse)(?:\\s+(?:class|d|x|y|width|height|r|rx|ry|cx|cy"
                     + "|transform)=\"[\\w\\s.,()-]*\"){1,12}\\s*/>");
@@ -34,7 +34,7 @@ public record TeaserFiles(Teaser teaser, List<Diagnostic> diagnostics) {
     }
 
     /// @param dir the exercise's folder
-    /// @param shown what diagnostics call that folder
+    /// @param shown that folder's path as shown in diagnostics
     public static TeaserFiles read(Path dir, Path shown) {
         var diagnostics = new Diagnostics();
         return new TeaserFiles(read(dir, shown, diagnostics), diagnostics.all());

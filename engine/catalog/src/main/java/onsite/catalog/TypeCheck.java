@@ -8,8 +8,8 @@ import onsite.catalog.text.Wording;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// Compares one value with one type, and remembers where in the value it is. Recurses as deep as
-/// the type is nested, never as deep as the value.
+/// Type-checks one JSON value, tracking the current index path for error messages. Recursion depth is bounded by the
+/// type's nesting, not the value's.
 final class TypeCheck {
     private final List<Integer> place = new ArrayList<>();
 
@@ -203,7 +203,7 @@ final class TypeCheck {
         return null;
     }
 
-    /// A graph is given as its node 0, so what can't be reached from there would be lost.
+    /// A graph is passed as its node 0, so unreachable nodes would be lost.
     private @Nullable String unreachable(JsonNode graph) {
         boolean[] seen = new boolean[graph.size()];
         List<Integer> open = new ArrayList<>();
@@ -237,7 +237,7 @@ final class TypeCheck {
         return shown(value) + (where.isEmpty() ? "" : " at " + where) + rest;
     }
 
-    /// A value as it is named in a sentence: short, whatever its size.
+    /// A short description of a value of any size, for error messages.
     static String shown(JsonNode value) {
         if (value.isTextual()) {
             return "\"" + Wording.shortened(value.textValue()) + "\"";

@@ -8,19 +8,18 @@ import onsite.exercise.Signature;
 import onsite.exercise.Signature.Method;
 import onsite.exercise.Type;
 
-/// Checks JSON values against the types of signatures, and writes them in their one canonical form.
+/// Validates JSON values against a signature's types, and serializes them in canonical form.
 ///
-/// Every mismatch is a sentence without its full stop, and no value is too large, too deep or too
-/// odd to be told from a right one.
+/// Each mismatch is a sentence without a final period. Validation is safe for values of any size, depth or shape.
 public final class Values {
     private Values() {}
 
-    /// Why a value is not of a type; empty when it is.
+    /// Explains why the value doesn't match the type; empty if it matches.
     public static Optional<String> mismatch(Type type, JsonNode value) {
         return new TypeCheck().mismatch(type, value);
     }
 
-    /// Why a value is no input of a signature: a list of arguments, or of a class's calls.
+    /// Explains why the value isn't a valid input: a list of arguments, or of a class's calls. Empty if it's valid.
     public static Optional<String> inputMismatch(Signature signature, JsonNode input) {
         if (!input.isArray()) {
             return Optional.of(TypeCheck.shown(input)
@@ -34,7 +33,7 @@ public final class Values {
         };
     }
 
-    /// Why a value is no answer to an input, which fits the signature itself.
+    /// Explains why the value isn't a well-typed answer to the input, which must itself be valid. Empty if it is.
     public static Optional<String> answerMismatch(Signature signature, JsonNode input, JsonNode answer) {
         return switch (signature) {
             case Signature.Function function -> mismatch(function.answerType(), answer);
@@ -42,8 +41,7 @@ public final class Values {
         };
     }
 
-    /// The canonical JSON of a value that is of the type: no spaces, keys in declared order,
-    /// doubles as Java writes them.
+    /// The canonical JSON of a well-typed value: no spaces, keys in declared order, doubles as Java prints them.
     public static String canonical(Type type, JsonNode value) {
         var text = new StringBuilder();
         Canonical.append(text, type, value);
@@ -94,7 +92,7 @@ public final class Values {
         return Optional.empty();
     }
 
-    /// @param skipped leading elements of the list that are no arguments
+    /// @param skipped the number of leading list elements that aren't arguments
     private static Optional<String> argumentsMismatch(
             String name, List<Parameter> parameters, JsonNode list, int skipped) {
         int given = list.size() - skipped;

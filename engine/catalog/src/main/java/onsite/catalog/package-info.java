@@ -1,10 +1,8 @@
-/// Reads the folders of `content/problems` and the decks of `content/cards`, and says what's wrong
-/// with them: file, line, and what to write instead. A broken problem never stops the others, and
-/// no file can harm the program that reads it.
+/// Loads the problems in `content/problems` and the decks in `content/cards`, and reports each error with its file,
+/// line and fix. A broken problem never blocks the others, and no file can harm the loader.
 ///
-/// Start with [Catalog], which reads a content folder with one [PackageReader] per problem.
-/// [Values] and [Notation] know what inputs and answers look like, as JSON and as people write
-/// them.
+/// Start with [Catalog], which reads a content folder with one [PackageReader] per problem. [Values] and [Notation]
+/// define the format of inputs and answers, as JSON and as people write them.
 ///
 /// Runs no code: `onsite.judge.tests` generates a problem's tests.
 @NullMarked

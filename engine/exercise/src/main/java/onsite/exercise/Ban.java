@@ -1,6 +1,6 @@
 package onsite.exercise;
 
-/// What a solution must do without, because that's the point of its problem.
+/// A technique that solutions may not use, because it would defeat the point of the problem.
 public enum Ban {
     ADDITION("`+`"),
     DIVISION("division"),
@@ -21,7 +21,7 @@ public enum Ban {
         this.words = words;
     }
 
-    /// What the statement has to contain, so that nobody breaks a rule that they weren't told.
+    /// Text that the problem statement must contain, so that candidates know about the ban.
     public String words() {
         return words;
     }

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A question that a candidate answers from memory.
+/// A flashcard.
 ///
-/// @param id stable, and unlike that of any other card: reviews refer to it
+/// @param id stable and unique across decks, because reviews refer to it
 /// @param question Markdown
 /// @param answer Markdown
-/// @param code of a `PRINTS` card always
+/// @param code always present for a `PRINTS` card
 public record Card(Slug id, Kind kind, List<String> topics, String question, String answer, Optional<Code> code) {
 
     /// How a card is answered.
     public enum Kind implements Identified {
-        /// Answered in thought or aloud, and graded by the candidate.
+        /// Answered mentally or aloud, and self-graded.
         RECALL,
         /// Answered by typing what the code prints.
         PRINTS
@@ -26,15 +26,14 @@ public record Card(Slug id, Kind kind, List<String> topics, String question, Str
         ANSWER
     }
 
-    /// A whole program without input.
+    /// A complete program that reads no input.
     ///
-    /// @param side where it is shown
-    /// @param source lines without a line feed at the end
-    /// @param prints its standard output, without the line feeds at the end
+    /// @param side the side of the card that shows it
+    /// @param source without a trailing newline
+    /// @param prints its standard output, without trailing newlines
     public record Code(Language language, Side side, String source, String prints) {
 
-        /// Whether a text is this output, apart from spaces at the ends of lines and empty lines
-        /// around it.
+        /// Whether the typed text matches the output, ignoring trailing spaces and surrounding blank lines.
         public boolean isAnsweredBy(String typed) {
             return comparable(typed).equals(comparable(prints));
         }

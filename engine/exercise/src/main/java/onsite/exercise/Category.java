@@ -2,7 +2,7 @@ package onsite.exercise;
 
 import java.util.Optional;
 
-/// The eight homes of coding problems. A problem has one category and any number of topics.
+/// The eight categories of coding problems. A problem has one category and any number of topics.
 public enum Category implements Identified {
     ARRAYS_AND_STRINGS("Arrays & strings"),
     LINKED_LISTS("Linked lists"),

@@ -3,7 +3,7 @@ package onsite.exercise;
 /// How an answer is compared with the expected one.
 public sealed interface Checker {
 
-    /// Equal in every element.
+    /// Exact equality.
     record Exact() implements Checker {
         @Override
         public String toString() {
@@ -11,8 +11,7 @@ public sealed interface Checker {
         }
     }
 
-    /// Equal as a bag: the order of the outermost list does not matter, the order inside its
-    /// elements does.
+    /// Multiset equality: the order of the outermost list doesn't matter, but the order inside its elements does.
     record Unordered() implements Checker {
         @Override
         public String toString() {
@@ -20,7 +19,7 @@ public sealed interface Checker {
         }
     }
 
-    /// Numbers may differ by this much, absolutely or relatively to the expected one.
+    /// Numbers may differ by this absolute or relative error.
     record Tolerance(double epsilon) implements Checker {
         public Tolerance {
             if (!(epsilon > 0 && epsilon < 1)) {

@@ -2,13 +2,13 @@ package onsite.exercise;
 
 import java.util.Optional;
 
-/// What a good solution costs.
+/// The time and space complexity of a good solution.
 ///
-/// @param time growth of the running time over the scale family
-/// @param space growth of the extra memory
-/// @param sizeMeans what n counts, such as "vertices plus edges"; empty where it is plain
-/// @param usual growth of the commonly taught solution, if that's slower than `time`. It's
-///   accepted, and `time` is its follow-up.
+/// @param time how the running time grows over the scale tests
+/// @param space how the extra memory grows
+/// @param sizeMeans what n counts, such as "vertices plus edges"; empty if it's obvious
+/// @param usual the time of the commonly taught solution, if that's slower than `time`. It's accepted, and `time` is
+///     its follow-up.
 public record Complexity(Growth time, Growth space, String sizeMeans, Optional<Growth> usual) {
 
     public Complexity {
@@ -17,7 +17,7 @@ public record Complexity(Growth time, Growth space, String sizeMeans, Optional<G
         }
     }
 
-    /// The fastest growth of the running time that is accepted.
+    /// The worst time complexity that is accepted.
     public Growth acceptedTime() {
         return usual.orElse(time);
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Set;
 import onsite.exercise.interview.RoundType;
 
-/// Cards that belong together.
+/// A deck of flashcards.
 ///
-/// @param rounds that they prepare for; may be empty
-/// @param cards in the order in which they are best learnt
+/// @param rounds the round types that it prepares for; may be empty
+/// @param cards in learning order
 public record Deck(Slug id, String name, Set<RoundType> rounds, List<Card> cards) {
     public Deck {
         rounds = Set.copyOf(rounds);

@@ -1,6 +1,6 @@
 package onsite.exercise;
 
-/// An example of a statement, which is also a sample test.
+/// An example from a problem statement, which is also a sample test.
 ///
 /// @param input canonical JSON: the list of arguments, or the list of calls of a class
 /// @param answer canonical JSON

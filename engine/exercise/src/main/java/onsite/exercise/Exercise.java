@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.interview.RoundType;
 
-/// What every exercise has, whatever kind it is. Lists, search, the plan and mock interviews know
-/// nothing else.
+/// The metadata that all kinds of exercises share. Lists, search, the plan and mock interviews use nothing else.
 ///
-/// @param aliases other names and words by which people look for it
-/// @param group of similar exercises: a problem's category, a question's theme, a card's deck
+/// @param aliases other names and search terms
+/// @param group a problem's category, a question's theme, or a card's deck
 /// @param topics that it trains, the main one first; may be empty
-/// @param rounds of an interview that it prepares for, the main one first; may be empty
-/// @param expected time that it takes a candidate who is ready
-/// @param link to where it is, if that's another site
-/// @param text Markdown that search reads
+/// @param rounds the round types that it prepares for, the main one first; may be empty
+/// @param expected the time that a well-prepared candidate needs
+/// @param link its URL, if it's on another site
+/// @param text Markdown to index for search
 public record Exercise(
         ExerciseId id,
         String name,
@@ -38,7 +37,7 @@ public record Exercise(
         }
     }
 
-    /// An exercise without a question or a picture of its own.
+    /// Creates an exercise without a teaser.
     public Exercise(
             ExerciseId id,
             String name,
@@ -57,7 +56,7 @@ public record Exercise(
         return new Exercise(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other);
     }
 
-    /// What lists ask below its name; empty if it has no question.
+    /// The teaser question that lists show under its name; may be empty.
     public String question() {
         return teaser.question();
     }
@@ -71,7 +70,7 @@ public record Exercise(
         return expected.compareTo(BRIEF_MAX) < 0;
     }
 
-    /// The programming language that it is about, which one of its topics names.
+    /// The programming language that the exercise is about, if one of its topics is a language.
     public Optional<Language> language() {
         return topics.stream().flatMap(topic -> Language.of(topic).stream()).findFirst();
     }

@@ -3,8 +3,8 @@ package onsite.exercise;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 
-/// Names one exercise among those of every kind. Its text is `problem:two-sum`: a card or a
-/// question may have the same slug as a problem.
+/// Identifies an exercise of any kind, as in `problem:two-sum`. The kind is needed because a card or a question may
+/// have the same slug as a problem.
 ///
 /// @param kind a lower-case word, such as [#PROBLEM]
 public record ExerciseId(String kind, Slug slug) implements Comparable<ExerciseId> {
@@ -41,7 +41,7 @@ public record ExerciseId(String kind, Slug slug) implements Comparable<ExerciseI
         return new ExerciseId(OWN, new Slug(id));
     }
 
-    /// Reads [#text] and [#shortText].
+    /// Parses the output of [#text] or [#shortText].
     ///
     /// @throws IllegalArgumentException for any other text
     public static ExerciseId of(String text) {

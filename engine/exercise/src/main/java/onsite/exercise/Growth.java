@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A class of growth in the size n of an input, from slowest growing to fastest.
+/// A big O complexity class in the input size n, from slowest growing to fastest.
 public enum Growth {
     CONSTANT("1"),
     LOGARITHMIC("log n"),
@@ -24,12 +24,12 @@ public enum Growth {
         this.notation = notation;
     }
 
-    /// As packages and `judge --json` write it, without the O.
+    /// The notation without the O, as in packages and `judge --json`.
     public String notation() {
         return notation;
     }
 
-    /// @param notation with the O or without it: `n log n`, `O(n log n)`
+    /// @param notation with or without the O: `n log n`, `O(n log n)`
     public static Optional<Growth> of(String notation) {
         String bare = WITH_O.matcher(notation.strip()).replaceFirst("$1");
         return Stream.of(values()).filter(g -> g.notation.equals(bare)).findFirst();
@@ -50,7 +50,7 @@ public enum Growth {
         };
     }
 
-    /// Every notation, as a sentence lists what may be written.
+    /// All notations, comma-separated, for error messages.
     public static String notations() {
         return Stream.of(values()).map(Growth::notation).collect(Collectors.joining(", "));
     }

@@ -4,8 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// An enum whose constants have an id in files, addresses and commands: `very-high` for
-/// `VERY_HIGH`.
+/// An enum whose constants have a kebab-case id for files, URLs and commands: `very-high` for `VERY_HIGH`.
 public interface Identified {
     String name();
 

@@ -2,10 +2,10 @@ package onsite.exercise;
 
 import java.util.List;
 
-/// What an interviewer knows beside the statement.
+/// The interviewer's notes for a problem: clarifications, hints, follow-ups and signals.
 ///
-/// @param hints from the gentlest to the most telling
-/// @param signals what a good interview shows, for the rubric
+/// @param hints from the gentlest to the most revealing
+/// @param signals what a good candidate demonstrates, for the rubric
 public record Interview(
         List<Question> clarifications, List<String> hints, List<Question> followUps, List<String> signals) {
 

@@ -3,8 +3,8 @@ package onsite.exercise;
 import java.util.List;
 import java.util.Optional;
 
-/// What every judgement tells, whoever decided the verdict: Onsite, to whom Accepted means that
-/// every test passed, or a package by rules of its own.
+/// The common view of a judging result, whether it comes from Onsite's judge, where Accepted means that every test
+/// passed, or from a package with its own grading rules.
 public interface Judged {
     Verdict verdict();
 
@@ -12,10 +12,10 @@ public interface Judged {
 
     Language language();
 
-    /// Of those that were run.
+    /// The number of tests that ran and passed.
     int testsPassed();
 
-    /// In the set, run or not.
+    /// The number of tests in the set, whether they ran or not.
     int testsTotal();
 
     Optional<Judgement.Failure> failure();
@@ -27,7 +27,7 @@ public interface Judged {
     /// One for each test that was run, in order.
     List<Judgement.CaseResult> cases();
 
-    /// Of the compiler, at the candidate's own lines.
+    /// Compiler messages, with the line numbers of the candidate's source.
     List<Judgement.CompilerMessage> diagnostics();
 
     Optional<Judgement.MeasuredComplexity> complexity();

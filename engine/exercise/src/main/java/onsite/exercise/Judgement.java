@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A verdict with its evidence. Accepted says that every test of the known task passed.
+/// A verdict with its evidence. Accepted means that every test of the standard version of the problem passed.
 ///
 /// @param testsPassed of those that were run
 /// @param testsTotal in the set, run or not
 /// @param cases one for each test that was run, in order
-/// @param diagnostics of the compiler, at the candidate's own lines
-/// @param memoryBytesMax above the baseline of the warm process; 0 where it could not be measured
+/// @param diagnostics compiler messages, with the line numbers of the candidate's source
+/// @param memoryBytesMax above the baseline of the warm process; 0 if it couldn't be measured
 /// @param sandbox how the run was isolated, such as `bubblewrap+cgroup1`
-/// @param followUp of accepted code that doesn't handle everything beyond the known task
+/// @param followUp for accepted code that doesn't handle everything beyond the standard version
 public record Judgement(
         Verdict verdict,
         ExerciseId exercise,
@@ -28,7 +28,7 @@ public record Judgement(
         String sandbox,
         Optional<FollowUp> followUp)
         implements Judged {
-    /// How the message begins if code compiles, but doesn't match the problem's signature.
+    /// The message prefix for code that compiles but doesn't match the problem's signature.
     public static final String MISFIT = "Your code compiles, but it doesn't fit this problem: ";
 
     public Judgement {
@@ -80,7 +80,7 @@ public record Judgement(
     ///   growth does
     public record FollowUp(String question, boolean slow, Optional<Failure> failure) {}
 
-    /// No verdict on the submission, because Onsite or the machine failed.
+    /// A Judge Error: Onsite or the machine failed, so the submission has no real verdict.
     public static Judgement error(Submission submission, String message, String sandbox) {
         return new Judgement(
                 Verdict.JUDGE_ERROR,
@@ -114,8 +114,7 @@ public record Judgement(
                 followUp);
     }
 
-    /// The verdict in words. Code that compiles, but doesn't match the signature, has a Compile
-    /// Error only for scripts.
+    /// The verdict's display name. A signature mismatch shows as Wrong Signature, although scripts see a Compile Error.
     public String label() {
         boolean misfit = verdict == Verdict.COMPILE_ERROR
                 && !diagnostics.isEmpty()
@@ -123,14 +122,13 @@ public record Judgement(
         return misfit ? "Wrong Signature" : verdict.label();
     }
 
-    /// The first thing that went wrong. All texts are canonical JSON or, where a value was too
-    /// long, its beginning.
+    /// The first failure. Inputs and answers are canonical JSON, truncated if they're too long.
     ///
-    /// @param test the name of the test; empty when no test had been started
-    /// @param expected empty where it does not apply, as for a compile error
-    /// @param smallest has a sentence and a line of its own
+    /// @param test the name of the test; empty if no test had started
+    /// @param expected empty if it doesn't apply, as for a compile error
+    /// @param smallest the shrunk counterexample, with its own message and line
     /// @param message one sentence about `input`
-    /// @param line of the candidate's source, from 1
+    /// @param line in the candidate's source, 1-based
     public record Failure(
             String test,
             Optional<String> input,
@@ -150,38 +148,37 @@ public record Judgement(
             return explained().map(Counterexample::line).orElse(line);
         }
 
-        /// Judgements of older versions say nothing about the smallest input.
+        /// Judgements from older versions have no message for the smallest input.
         private Optional<Counterexample> explained() {
             return smallest.filter(each -> !each.message().isEmpty());
         }
 
-        /// A failure that no test shows, such as a compile error.
+        /// A failure that isn't tied to a test, such as a compile error.
         public static Failure of(String message, Optional<Integer> line) {
             return new Failure(
                     "", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), message, line);
         }
     }
 
-    /// A smaller input on which the submission fails too.
+    /// A shrunk input on which the submission also fails.
     ///
-    /// @param size elements of the input, counted over all its parts
-    /// @param message one sentence about this input; empty if there is none
-    /// @param line of the candidate's source, from 1, if the submission fails at one
+    /// @param size the total number of elements in the input
+    /// @param message one sentence about this input; may be empty
+    /// @param line in the candidate's source, 1-based, if the failure has one
     public record Counterexample(
             String input, String expected, String actual, int size, String message, Optional<Integer> line) {
 
-        /// What the submission answered; empty if `actual` only repeats the sentence about why
-        /// there is no answer.
+        /// The submission's answer; empty if `actual` only repeats the error message.
         public Optional<String> answer() {
             return actual.equals(message) ? Optional.empty() : Optional.of(actual);
         }
     }
 
-    /// One test as it went. Input, expected and actual are kept for samples and custom input, and
-    /// are empty otherwise.
+    /// The result of one test. Input, expected and actual are kept for samples and custom input, and are empty
+    /// otherwise.
     ///
-    /// @param cpuMicros as measured beside the call
-    /// @param printed what the submission wrote during this test, shortened
+    /// @param cpuMicros measured around the call
+    /// @param printed the submission's output during this test, truncated
     public record CaseResult(
             String name,
             Verdict verdict,
@@ -192,17 +189,17 @@ public record Judgement(
             String printed,
             String message) {}
 
-    /// @param line from 1
-    /// @param column from 1, or 0 where it is not known
+    /// @param line 1-based
+    /// @param column 1-based, or 0 if unknown
     public record CompilerMessage(String file, int line, int column, boolean error, String message) {}
 
-    /// How the running time grows with the size n of the input, and what else was seen of it.
+    /// The measured growth of the running time in the input size n, with related measurements.
     ///
-    /// @param measured empty when the growth was not clear
-    /// @param statement what became of the growth that the candidate stated, if any
-    /// @param memory empty where it was not measured
-    /// @param timesReference how many times as long as the reference the submission took, if that
-    ///   is more than usually allowed
+    /// @param measured empty if the measurement was inconclusive
+    /// @param statement the check of the complexity that the candidate stated, if any
+    /// @param memory empty if it wasn't measured
+    /// @param timesReference the running time as a multiple of the reference solution's, if that is more than usually
+    ///     allowed
     public record MeasuredComplexity(
             Growth expected,
             Optional<Growth> measured,
@@ -215,7 +212,7 @@ public record Judgement(
             points = List.copyOf(points);
         }
 
-        /// Nothing but the time.
+        /// Creates a result with time measurements only.
         public MeasuredComplexity(Growth expected, Optional<Growth> measured, double exponent, List<Point> points) {
             this(expected, measured, exponent, points, Optional.empty(), Optional.empty(), Optional.empty());
         }
@@ -245,10 +242,9 @@ public record Judgement(
         public record Point(long size, long cpuMicros) {}
     }
 
-    /// What the measured times say of the growth that the candidate stated.
+    /// The result of checking the candidate's stated complexity against the measurements.
     ///
-    /// @param others what would fit as well, if it is confirmed; what fits instead, if it is
-    ///   refuted
+    /// @param others the complexities that also fit if it's confirmed, or that fit instead if it's refuted
     public record Statement(Growth stated, Outcome outcome, List<Growth> others) {
         public Statement {
             others = List.copyOf(others);
@@ -271,14 +267,11 @@ public record Judgement(
         }
     }
 
-    /// How the memory on the heap grows with the size n of the input. The input and the answer are
-    /// part of it; stacks are not.
+    /// The measured growth of heap usage in the input size n. Includes the input and the answer, but not stacks.
     ///
-    /// @param expected the faster growing of the extra memory that is asked for and of what has to
-    ///   be held in any case
-    /// @param measured empty when the growth was not clear
-    /// @param extra the same without the input; empty in judgements of older versions, and within
-    ///   itself
+    /// @param expected the larger of the required extra space and the memory that any solution has to hold
+    /// @param measured empty if the measurement was inconclusive
+    /// @param extra the same without the input; empty in judgements from older versions, and in the nested value
     public record MeasuredMemory(
             Growth expected,
             Optional<Growth> measured,
@@ -297,12 +290,11 @@ public record Judgement(
             return new MeasuredMemory(expected, measured, kind, amounts, Optional.of(found));
         }
 
-        /// What the bytes are.
+        /// The memory metric.
         public enum Kind {
-            /// The most that was held at a time.
+            /// Peak live memory.
             HELD("held"),
-            /// Everything that was allocated, whether it was given back or not: no less than what
-            /// was held.
+            /// Total allocations, including freed memory: an upper bound on the peak.
             ALLOCATED("allocated");
 
             private final String word;

@@ -28,7 +28,7 @@ public enum Language implements Identified {
         return extension;
     }
 
-    /// What the file of a submission is called when the candidate did not name it.
+    /// The default name of a submission's file.
     public String fileName() {
         return fileName;
     }

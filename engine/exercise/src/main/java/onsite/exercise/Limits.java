@@ -3,18 +3,19 @@ package onsite.exercise;
 import java.time.Duration;
 import java.util.Set;
 
-/// What one run of a submission may use.
+/// Resource limits for one run of a submission.
 ///
-/// The CPU limit of a test is `factor` times what the reference in that language needs on this
-/// machine, but at least `cpuMin` and at most `cpuMax`.
+/// A test's CPU limit is `factor` times the time of that language's reference solution on this machine, clamped between
+/// `cpuMin` and `cpuMax`.
 ///
-/// @param wall for a whole run: stops what sleeps or hangs
-/// @param memoryBytes above what the warm process held before the submission was loaded
+/// @param wall for a whole run; stops code that sleeps or hangs
+/// @param memoryBytes above the warm process's usage before the submission was loaded
 /// @param outputBytes that the submission may print
 /// @param processes including threads of the language's own runtime
-/// @param sizesPythonSkips how many of the largest sizes of each scale family. Python is so slow
-///   that the wrong complexity shows long before them.
-/// @param followUpBans bans that the known task doesn't have: breaking one only earns a follow-up
+/// @param sizesPythonSkips how many of the largest sizes of each scale family Python skips. It's so slow that a wrong
+///     complexity shows long before them.
+/// @param followUpBans bans that the standard version of the problem doesn't have: breaking one only triggers a
+///     follow-up
 public record Limits(
         double factor,
         Duration cpuMin,
@@ -60,7 +61,7 @@ public record Limits(
         }
     }
 
-    /// The same, but for how long a run may last.
+    /// Returns a copy with another wall time limit.
     public Limits withWall(Duration changed) {
         return new Limits(
                 factor,

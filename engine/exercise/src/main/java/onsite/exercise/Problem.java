@@ -6,12 +6,12 @@ import java.util.Optional;
 
 /// A coding problem, judged by running a submission on tests.
 ///
-/// @param aliases other names and words by which people look for it
-/// @param similarTo known tasks that it only resembles, such as `LeetCode 28`
+/// @param aliases other names and search terms
+/// @param similarTo well-known problems that it only resembles, such as `LeetCode 28`
 /// @param followUpTo the easier or better known problem after which it's offered
-/// @param statement Markdown, with its examples in place
+/// @param statement Markdown, including its examples
 /// @param directory of its package
-/// @param version changes whenever a file changes that a verdict depends on
+/// @param version a hash of the files that verdicts depend on
 public record Problem(
         Slug slug,
         String name,

@@ -2,12 +2,11 @@ package onsite.exercise;
 
 import java.util.concurrent.CompletableFuture;
 
-/// Whoever waits for a verdict, and is told how far it is. Called from the judging thread; must be
-/// quick.
+/// Receives progress updates while a submission is judged. Called on the judging thread, so callbacks must be quick.
 public interface Progress {
     Progress NONE = new Progress() {};
 
-    /// The person who waits. People take turns, so whoever submits a lot delays only themselves.
+    /// The submitter's key for fair queuing: someone who submits a lot delays only themselves.
     default String owner() {
         return "";
     }
@@ -33,8 +32,8 @@ public interface Progress {
     ///   be added, but the verdict never changes
     default void explaining(Judgement verdict) {}
 
-    /// Whether somebody waits for the measured complexity, and not only for the verdict. If not,
-    /// it's measured at the lowest priority.
+    /// Whether anyone is waiting for the measured complexity as well as the verdict. If not, it's measured at the
+    /// lowest priority.
     default boolean awaitsMeasurements() {
         return true;
     }

@@ -2,16 +2,16 @@ package onsite.exercise;
 
 import java.util.List;
 
-/// Which tests a submission is run on.
+/// Selects the tests that a submission runs on.
 public sealed interface Scope {
 
-    /// Every test of the package: what gives a verdict that counts, and its explanation.
+    /// Every test of the package. Only this scope gives an official verdict and its explanation.
     record All() implements Scope {}
 
     /// The examples of the statement only; each is shown with its answer.
     record Samples() implements Scope {}
 
-    /// The candidate's own inputs, as canonical JSON; the reference answers them.
+    /// The candidate's own inputs, as canonical JSON. The reference solution provides the expected answers.
     record Custom(List<String> inputs) implements Scope {
         public Custom {
             inputs = List.copyOf(inputs);

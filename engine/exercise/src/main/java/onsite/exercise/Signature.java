@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// What a submission has to define: one function, or one class with a constructor and methods.
+/// The interface that a submission must implement: one function, or one class with a constructor and methods.
 public sealed interface Signature {
 
-    /// A named operation, written `twoSum(nums: int[], target: int) -> int[]`.
+    /// A method signature, written `twoSum(nums: int[], target: int) -> int[]`.
     ///
     /// @param name camelCase; Python sees it in snake_case
-    /// @param knownAs the name by which most people know it; the judge accepts it too
+    /// @param knownAs its well-known name, which the judge also accepts
     /// @param letters maps characters of the input to those that solutions under that name expect
     record Method(
             String name,
@@ -44,7 +44,7 @@ public sealed interface Signature {
             return new Method(name, parameters, result, knownAs, others);
         }
 
-        /// @throws IllegalArgumentException with a sentence that shows the form
+        /// @throws IllegalArgumentException with a message that shows the expected format
         public static Method parse(String text) {
             Matcher matcher = FORM.matcher(text.strip());
             if (!matcher.matches()) {
@@ -147,7 +147,7 @@ public sealed interface Signature {
             return method.parameters().get(position(name)).type();
         }
 
-        /// The place of a parameter in the list of arguments, from 0.
+        /// The parameter's index, from 0.
         public int position(String name) {
             for (int i = 0; i < method.parameters().size(); i++) {
                 if (method.parameters().get(i).name().equals(name)) {
@@ -158,10 +158,10 @@ public sealed interface Signature {
         }
     }
 
-    /// A class that is built once for each test and then called several times.
+    /// A class that is instantiated once per test and then called several times.
     ///
     /// @param name PascalCase, the same in every language
-    /// @param knownAs the name by which most people know it; the judge accepts it too
+    /// @param knownAs its well-known name, which the judge also accepts
     record ClassOf(String name, List<Parameter> constructor, List<Method> methods, Optional<String> knownAs)
             implements Signature {
         private static final Pattern NAME = Pattern.compile("[A-Z][A-Za-z0-9]*");
@@ -191,7 +191,7 @@ public sealed interface Signature {
         }
     }
 
-    /// Where the answer of a function is found after the call.
+    /// Specifies where to find a function's answer after the call.
     sealed interface Answer {
         /// The value that was returned.
         record Returned() implements Answer {
@@ -214,7 +214,7 @@ public sealed interface Signature {
             }
         }
 
-        /// The first elements of an argument, as many as the returned number says.
+        /// The first k elements of an argument, where k is the return value.
         record Prefix(String name) implements Answer {
             @Override
             public Optional<String> argument() {
@@ -227,8 +227,8 @@ public sealed interface Signature {
             }
         }
 
-        /// What a second method makes of the returned value, such as `decode` after `encode`. It is
-        /// called on another object, so the returned value has to contain everything.
+        /// The result of passing the return value to a second method, such as `decode` after `encode`. That method is
+        /// called on a new object, so the return value must carry all the state.
         record RoundTrip(Method back) implements Answer {
             @Override
             public String toString() {
@@ -246,9 +246,8 @@ public sealed interface Signature {
             }
         }
 
-        /// The returned node of the tree in this argument. A test has each other argument as a
-        /// single node, such as `[5]`, and the function gets the tree's own node with that value,
-        /// if there is one.
+        /// The returned node of the tree in this argument. A test gives each other argument as a single node, such as
+        /// `[5]`, and the function receives the tree's own node with that value, if there is one.
         record NodeOf(String name) implements Answer {
             private static final String PREFIX = "node of ";
 

@@ -2,10 +2,9 @@ package onsite.exercise;
 
 import java.util.regex.Pattern;
 
-/// The name of an exercise in folders, addresses and commands, such as `two-sum`.
+/// An exercise's name in folders, URLs and commands, such as `two-sum`.
 ///
-/// @param text lower-case letters and digits, in words joined by single hyphens, at most 60
-///   characters
+/// @param text lower-case letters and digits, in words joined by single hyphens, at most 60 characters
 public record Slug(String text) implements Comparable<Slug> {
     private static final Pattern FORM = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
     private static final int LENGTH_MAX = 60;

@@ -7,11 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Source code handed in for an exercise.
+/// Source code submitted for an exercise.
 ///
-/// @param files text by file name; at least one, together at most [#SOURCE_BYTES_MAX] bytes. A byte
-///   order mark that an editor put before a text is dropped: no compiler here takes it
-/// @param statedTime what the candidate says about how its running time grows
+/// @param files source by file name; at least one, at most [#SOURCE_BYTES_MAX] bytes in total. A leading byte order
+///     mark is stripped, because the compilers reject it
+/// @param statedTime the time complexity that the candidate claims
 public record Submission(
         ExerciseId exercise, Language language, SortedMap<String, String> files, Optional<Growth> statedTime) {
     public static final int SOURCE_BYTES_MAX = 256 * 1024;
@@ -46,7 +46,7 @@ public record Submission(
         }
     }
 
-    /// Whether a file may be called so.
+    /// Whether this is a valid file name.
     public static boolean takesName(String name) {
         return FILE_NAME.matcher(name).matches();
     }
@@ -57,12 +57,12 @@ public record Submission(
         return bare;
     }
 
-    /// A submission for a problem, about whose running time nothing was said.
+    /// A submission for a problem, without a stated complexity.
     public Submission(Slug problem, Language language, SortedMap<String, String> files) {
         this(ExerciseId.problem(problem), language, files, Optional.empty());
     }
 
-    /// The same code with another statement.
+    /// Returns a copy with another stated complexity.
     public Submission withStatedTime(Optional<Growth> stated) {
         return new Submission(exercise, language, files, stated);
     }

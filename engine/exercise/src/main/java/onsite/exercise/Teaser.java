@@ -1,10 +1,10 @@
 package onsite.exercise;
 
-/// What makes people curious about an exercise in a list.
+/// The hook question and thumbnail that lists show for an exercise.
 ///
 /// @param question about what could go wrong; empty if the exercise has none
-/// @param picture SVG shapes on a canvas of 160 by 80, safe to put into a page; empty if the
-///   exercise shares the picture of its chapter or kind
+/// @param picture SVG shapes on a 160 by 80 canvas, safe to inline in a page; empty if the exercise shares the picture
+///     of its chapter or kind
 public record Teaser(String question, String picture) {
     public static final int QUESTION_CHARACTERS_MAX = 60;
     public static final Teaser NONE = new Teaser("", "");

@@ -48,7 +48,7 @@ public sealed interface Type {
             this.knownAs = knownAs;
         }
 
-        /// The name by which most people know it; the judge accepts it too.
+        /// The type's well-known name, which the judge also accepts.
         public String knownAs() {
             return knownAs;
         }
@@ -75,7 +75,7 @@ public sealed interface Type {
         }
     }
 
-    /// What a method answers that answers nothing. Never a parameter.
+    /// The return type `void`. Never a parameter's type.
     enum Nothing implements Type {
         VOID;
 
@@ -85,7 +85,7 @@ public sealed interface Type {
         }
     }
 
-    /// @throws IllegalArgumentException with a sentence that names the types there are
+    /// @throws IllegalArgumentException with a message that lists the valid types
     static Type parse(String text) {
         String word = text.strip();
         if (word.endsWith("[]")) {

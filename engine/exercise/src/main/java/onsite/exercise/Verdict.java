@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is concluded of a submission, in the words of the ICPC.
+/// The outcome of judging a submission, with the ICPC's names.
 public enum Verdict {
     ACCEPTED("AC", "Accepted"),
     WRONG_ANSWER("WA", "Wrong Answer"),
@@ -13,7 +13,7 @@ public enum Verdict {
     OUTPUT_LIMIT_EXCEEDED("OLE", "Output Limit Exceeded"),
     RUN_TIME_ERROR("RTE", "Run-Time Error"),
     COMPILE_ERROR("CE", "Compile Error"),
-    /// Ours, never the candidate's.
+    /// A failure of Onsite or the machine, never the candidate's fault.
     JUDGE_ERROR("JE", "Judge Error");
 
     private final String code;

@@ -1,8 +1,7 @@
-/// The vocabulary of Onsite: what a candidate practices ([Exercise], such as a [Problem]), what
-/// they hand in ([Submission]), and what a grader concludes ([Judgement], with one of the names in
-/// [Verdict]).
+/// The domain model: what a candidate practices ([Exercise], such as a [Problem]), what they submit ([Submission]), and
+/// the grader's result ([Judgement], with a [Verdict]).
 ///
-/// Records, enums and sealed interfaces only. Depends on nothing, reads no file, knows no clock.
+/// Records, enums and sealed interfaces only. No dependencies, file access or clock.
 @NullMarked
 package onsite.exercise;
 

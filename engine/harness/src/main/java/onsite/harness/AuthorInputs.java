@@ -10,7 +10,7 @@ import onsite.tests.RandomListValue;
 import onsite.tests.TreeValue;
 import org.jspecify.annotations.Nullable;
 
-/// Reads JSON into the values that an author's `Tests.java` gets.
+/// Deserializes JSON into the values that an author's `Tests.java` receives.
 @SuppressWarnings("IfChainToSwitch") // see the package's documentation
 record AuthorInputs(Codec codec) {
     @Nullable

@@ -6,7 +6,7 @@ import onsite.tests.ListValue;
 import onsite.tests.RandomListValue;
 import onsite.tests.TreeValue;
 
-/// The linked types as an author's `Tests.java` sees them: plain values.
+/// Represents the linked types as plain values, which is how an author's `Tests.java` sees them.
 final class AuthorValues implements Nodes {
 
     @Override

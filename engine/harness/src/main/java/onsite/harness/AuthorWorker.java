@@ -15,24 +15,23 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import onsite.exercise.Signature;
 
-/// A process that holds one package's `Tests.java` and answers for it: which tests there are,
-/// whether an input is valid, whether an answer is right. It is sandboxed like a submission, for
-/// packages come from strangers too.
+/// A process that loads one package's `Tests.java` and serves requests for it: generating tests, validating inputs, and
+/// checking answers. It's sandboxed like a submission, because packages are untrusted too.
 ///
-/// The judge sends the signature and the classes, then requests: a word and its lines. Each reply
-/// begins with `ok`, `no` and a sentence (the input is invalid or the answer wrong), or `broken`
-/// and a sentence (the author's mistake).
+/// The judge sends the signature and the classes, then requests: a command and its argument lines. Each reply begins
+/// with `ok`, `no` and a message (the input is invalid or the answer wrong), or `broken` and a message (the author's
+/// error).
 ///
 /// | request | lines | reply |
 /// |---|---|---|
 /// | `tests` | | for each test `test`, its kind, size, name and input, each on a line; then `ok` |
-/// | `spare` | a count | for each further random input `test` and the input; then `ok` |
+/// | `spare` | a count | for each extra random input `test` and the input; then `ok` |
 /// | `valid` | input | `ok` or `no` |
-/// | `has-known` | | `ok`, or `no` if every valid input is part of the known task |
+/// | `has-known` | | `ok`, or `no` if every valid input is part of the problem's standard version |
 /// | `known-each` | a count, then that many valid inputs | `test` and any follow-up question for each, then `ok` |
 /// | `check` | input, expected, actual | `ok` or `no` |
-/// | `valid-each` | a count, then so many inputs | a letter for each: `y`es, `n`o, `b`roken |
-/// | `check-each` | a count, then input, expected and actual so many times | the same |
+/// | `valid-each` | a count, then that many inputs | a letter for each: `y`es, `n`o, `b`roken |
+/// | `check-each` | a count, then input, expected and actual that many times | the same |
 /// | `scaled` | the name of a scale family, a size | `test` and the input on a line, then `ok`; or `no` |
 public final class AuthorWorker {
     private static final long STACK_BYTES = 64L << 20;

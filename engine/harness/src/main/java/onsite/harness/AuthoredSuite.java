@@ -83,7 +83,7 @@ final class AuthoredSuite {
         return String.join(", ", words);
     }
 
-    /// @throws AuthorMistake if the families can't be listed
+    /// @throws AuthorMistake if the suite's `define` method throws
     private Suite defined() {
         var collected = new Suite();
         try {
@@ -94,7 +94,7 @@ final class AuthoredSuite {
         return collected;
     }
 
-    /// Passes on one test at a time, so that they never have to fit into memory together.
+    /// Streams the tests one at a time, so that they never have to fit into memory together.
     void tests(Consumer<Written> receiver) {
         Suite defined = defined();
         for (Suite.TestInput test : defined.tests()) {
@@ -105,7 +105,7 @@ final class AuthoredSuite {
             shapes(defined).all().forEach(receiver);
             return;
         }
-        // The verdict gets a full set of shapes, up to the known task's own sizes and numbers.
+        // The verdict needs a full set of input shapes within the limits of the problem's standard version.
         Suite inside = defined.within(input -> isKnown(written(input.arguments())));
         shapes(inside, this::isKnown).all().forEach(receiver);
         for (Written test : shapes(defined).all()) {
@@ -132,9 +132,9 @@ final class AuthoredSuite {
         });
     }
 
-    /// The input that a scale family makes at a size of the judge's choice.
+    /// Generates a scale family's input at any size.
     ///
-    /// @throws AuthorMistake if there is no such family, or if it makes no valid input of this size
+    /// @throws AuthorMistake if there is no such family, or if its input of this size is invalid
     String scaled(String family, int size) {
         Suite defined = defined();
         Optional<String> shaped = shapes(defined).scaled(family, size);
@@ -208,7 +208,7 @@ final class AuthoredSuite {
         }
     }
 
-    /// The first constraint that the input breaks.
+    /// Returns the first constraint that the input violates, if any.
     Optional<String> valid(String input) {
         return call(valid, "valid", readInput(input));
     }
@@ -217,7 +217,7 @@ final class AuthoredSuite {
         return known != null;
     }
 
-    /// The question that a valid input raises; empty if it's part of the known task.
+    /// The follow-up question for a valid input; empty if it's within the problem's standard version.
     Optional<String> followUp(String input) {
         return known == null ? Optional.empty() : call(known, "known", readInput(input));
     }
@@ -226,7 +226,7 @@ final class AuthoredSuite {
         return followUp(input).isEmpty();
     }
 
-    /// Why the answer is wrong.
+    /// Runs the author's checker. Returns why the answer is wrong, or empty if it's right.
     Optional<String> check(String input, String expected, String actual) {
         if (check == null) {
             throw new AuthorMistake("Tests.java has no method check, which the checker any-valid needs");

@@ -1,29 +1,29 @@
 package onsite.harness;
 
-/// Source code with its comments and its literals blanked out, so that a declaration which is
-/// searched for in it is one: a template's comment declares nothing.
+/// Blanks out the comments and literals in source code, so that a regex search finds only real declarations, not those
+/// in a template's comment.
 ///
-/// Every character keeps its place, and every line its number. What a literal or a comment leaves
-/// open ends where the compiler gives it up: at the end of the line, or of the file.
+/// Preserves character offsets and line numbers. An unterminated literal or comment ends where the compiler would end
+/// it: at the end of the line, or of the file.
 public final class BareCode {
     private final String source;
     private final String severalLines;
     private final boolean escapes;
 
-    /// @param severalLines what opens and closes a literal that may have several lines
-    /// @param escapes whether a backslash in such a literal takes its meaning from what follows
+    /// @param severalLines the delimiter of multiline literals
+    /// @param escapes whether backslash escapes apply in them
     private BareCode(String source, String severalLines, boolean escapes) {
         this.source = source;
         this.severalLines = severalLines;
         this.escapes = escapes;
     }
 
-    /// Java, with its text blocks.
+    /// Blanks Java source, including text blocks.
     public static String java(String source) {
         return new BareCode(source, "\"\"\"", true).blanked();
     }
 
-    /// Go, with its raw strings.
+    /// Blanks Go source, including raw strings.
     public static String go(String source) {
         return new BareCode(source, "`", false).blanked();
     }
@@ -43,9 +43,9 @@ public final class BareCode {
         return bare.toString();
     }
 
-    /// Where the comment or the literal ends that begins here.
+    /// Finds the end of the comment or literal that starts here.
     ///
-    /// @return the same place if none does
+    /// @return `at` if none does
     private int endOfAside(int at) {
         if (source.startsWith("//", at)) {
             return endOfLine(at);

@@ -6,10 +6,10 @@ import java.util.List;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// Knows the Java class of each type, and writes its values as JSON.
+/// Maps each signature type to its Java class, and serializes its values as JSON.
 ///
-/// Written without switches over types: the JVM spins a class for each such switch where it is
-/// first met, and this is met anew in every process.
+/// Avoids `switch` over types: the JVM generates a class for each one on first use, and this runs in a fresh process
+/// every time.
 @SuppressWarnings("IfChainToSwitch") // as said above
 final class Codec {
     private final Nodes nodes;

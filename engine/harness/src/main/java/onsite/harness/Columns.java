@@ -9,7 +9,7 @@ import java.util.List;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the values of one test, column by column. `onsite.workshop.wire` describes the format.
+/// Decodes one test's values from the columnar binary format that `onsite.workshop.wire` describes.
 ///
 /// A fresh JVM interprets this code, so it copies in bulk wherever it can.
 @SuppressWarnings("IfChainToSwitch") // see the package's documentation
@@ -65,7 +65,7 @@ final class Columns {
         return values;
     }
 
-    /// [Array#get] is a native call, which takes several times as long.
+    /// Avoids [Array#get] where possible: that's a native call, which takes several times as long.
     static @Nullable Object element(Object column, int index) {
         if (column instanceof int[] ints) {
             return ints[index];

@@ -12,12 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.TreeMap;
 
-/// A process that keeps javac warm and compiles one set of files after the other. It never runs
-/// what it compiles: annotation processing is off.
+/// A process that keeps javac warm and compiles one set of files after another. It never runs what it compiles:
+/// annotation processing is off.
 ///
-/// A request is the name of a [JavaSources.Mode], a count, and for each file its name and its text
-/// in Base64, separated by a space. The reply is one line `fail` or `ok`; a count of messages and
-/// one line of JSON each; a count of classes and for each its binary name and its bytes in Base64.
+/// A request is the name of a [JavaSources.Mode], a count, and for each file its name and its text in Base64, separated
+/// by a space. The reply is one line `fail` or `ok`; a count of messages and one line of JSON each; a count of classes
+/// and for each its binary name and its bytes in Base64.
 ///
 /// With the argument `keep`, it uses a [KeptCompiler].
 public final class CompileWorker {

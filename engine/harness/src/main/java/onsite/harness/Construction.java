@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Creates objects of a submission's class. Each object of an inner class gets a new enclosing
-/// object.
+/// Instantiates a submission's class. Each instance of an inner class gets a new enclosing instance.
 final class Construction {
     private final Constructor<?> constructor;
     private final @Nullable Construction outer;

@@ -2,7 +2,7 @@ package onsite.harness;
 
 import java.lang.management.ThreadMXBean;
 
-/// Adds up the CPU time that the current thread spends between `start` and `stop`.
+/// A stopwatch for the current thread's CPU time.
 final class CpuClock {
     private final ThreadMXBean threads;
     private long nanos;
@@ -23,7 +23,7 @@ final class CpuClock {
         running = false;
     }
 
-    /// What has been added up so far, by a clock that may still run.
+    /// The accumulated time, including the current interval if the clock is running.
     long nanos() {
         return running ? nanos + threads.getCurrentThreadCpuTime() - since : nanos;
     }

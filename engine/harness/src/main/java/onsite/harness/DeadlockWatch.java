@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Tells when a submission can never go on: every one of its threads waits, without a time limit,
-/// for another.
+/// Detects a deadlock in a submission: all of its threads are blocked or waiting without a timeout.
 ///
-/// Waiting is only called a deadlock after several looks in a row have seen the same threads wait
-/// in the same place, with nothing run in between: a thread that was woken but has not had a
-/// processor yet looks as if it waited.
+/// Reports one only after several consecutive polls see the same threads in the same wait, with no CPU time used in
+/// between. A thread that was woken but not yet scheduled still looks as if it's waiting.
 final class DeadlockWatch implements Runnable {
     private static final long LOOK_MILLIS = 250;
     private static final int LOOKS = 10;
@@ -24,8 +22,8 @@ final class DeadlockWatch implements Runnable {
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
     /// @param submission the thread that runs the tests
-    /// @param testing whether a test is being run
-    /// @param found receives where the submission waits
+    /// @param testing whether a test is running
+    /// @param found receives the stack trace of the deadlocked submission
     DeadlockWatch(Thread submission, BooleanSupplier testing, Consumer<StackTraceElement[]> found) {
         this.submission = submission;
         this.testing = testing;
@@ -49,7 +47,7 @@ final class DeadlockWatch implements Runnable {
         }
     }
 
-    /// How each thread waits; empty if one of them does not, or will not for ever.
+    /// A snapshot of each thread's wait counters; empty if any thread is runnable or in a timed wait.
     private List<String> waiting() {
         ThreadGroup group = submission.getThreadGroup();
         if (group == null) {

@@ -25,10 +25,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Generates classes that use the members of a submission's class as its own code would.
+/// Generates bytecode that accesses a submission's members directly, without reflection.
 ///
-/// Reflection takes about a microsecond each time in a JVM that has just started, and large tests
-/// have a million nodes or calls. It is still needed for private members and final fields.
+/// A reflective call takes about a microsecond in a cold JVM, and large tests have a million nodes or calls. Private
+/// members and final fields still need reflection.
 final class Direct {
     private static final String NAME = "OnsiteDirect";
     private static final ClassDesc OBJECTS = CD_Object.arrayType();
@@ -102,7 +102,7 @@ final class Direct {
         void write(String name, ClassDesc type);
     }
 
-    /// Code for one link or for two, chosen by the method's second parameter.
+    /// Emits code for one link or two, selected by the method's second parameter.
     private static void eachLink(CodeBuilder code, List<Field> links, LinkUse use) {
         if (links.size() > 1) {
             var second = code.newLabel();
@@ -170,7 +170,7 @@ final class Direct {
         made.withMethodBody(name, type, ACC_PUBLIC, body);
     }
 
-    /// An object of a new class in the same package.
+    /// Defines and instantiates a class in the same package as `neighbor`.
     private static <T> T generated(Class<?> neighbor, Class<T> implemented, Consumer<ClassBuilder> methods)
             throws ReflectiveOperationException {
         if (!(neighbor.getClassLoader() instanceof MemoryClassLoader loader)) {

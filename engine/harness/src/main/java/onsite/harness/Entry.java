@@ -8,10 +8,10 @@ import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// The submission's class that implements a signature, ready to be constructed and called.
+/// The submission's class that implements a signature, ready to be instantiated and called.
 ///
-/// Calls the submission by reflection instead of generating source around it, so that nothing else
-/// that it declares (a package, a `main`, a class with the name of one of ours) can get in the way.
+/// Calls the submission by reflection instead of generating wrapper source, so that its other declarations (a package,
+/// a `main`, a class named like one of ours) can't conflict.
 final class Entry {
     private final SubmissionNodes nodes;
     private final Codec codec;
@@ -21,13 +21,13 @@ final class Entry {
     private final Map<String, Operation> operations;
     private Entry back = this;
 
-    /// @param declared how the submission declares them; null if it matches the signature
+    /// @param declared the types that the submission declares; null if they match the signature
     @SuppressWarnings("ArrayRecordComponent") // reflection gives an array
     record Parameters(List<Type> types, java.lang.reflect.Type @Nullable [] declared) {}
 
     record Operation(MethodAccess method, Parameters parameters, Type result) {}
 
-    /// A call that is ready to be timed: its arguments are in memory.
+    /// A call whose arguments are already decoded, so that it's ready to be timed.
     @SuppressWarnings("ArrayRecordComponent") // reflection takes an array as it is
     record Prepared(Operation operation, @Nullable Object[] arguments) {}
 
@@ -49,8 +49,8 @@ final class Entry {
         this.operations = operations;
     }
 
-    /// Has the second method of a round trip called on the same program, loaded once more. So the
-    /// two methods share no static fields, and what one returns has to be enough for the other.
+    /// Makes a round trip call its second method on a separately loaded copy of the program. The two methods then share
+    /// no static fields, so the return value must carry all the state.
     void separate(Entry again) {
         back = again;
     }
@@ -59,7 +59,7 @@ final class Entry {
         return codec;
     }
 
-    /// Writes what [#call] returned.
+    /// The codec for the result of [#call].
     Codec answerCodec() {
         return back.codec;
     }
@@ -128,7 +128,7 @@ final class Entry {
         return arguments;
     }
 
-    /// @throws InvocationTargetException with whatever the submission threw
+    /// @throws InvocationTargetException wraps whatever the submission threw
     Object construct(@Nullable Object[] arguments) throws InvocationTargetException {
         return construction.make(arguments);
     }
@@ -147,7 +147,7 @@ final class Entry {
         return call(back.construct(new Object[0]), second);
     }
 
-    /// @throws InvocationTargetException with whatever the submission threw
+    /// @throws InvocationTargetException wraps whatever the submission threw
     static @Nullable Object call(Object target, Prepared call) throws InvocationTargetException {
         try {
             return call.operation().method().call(target, call.arguments());

@@ -19,7 +19,7 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// Matches one class of a submission with a signature, by names and types.
+/// Matches one class of a submission against a signature, by names and types.
 final class EntryFit {
     private final Class<?> type;
     private final String typeName;
@@ -33,7 +33,7 @@ final class EntryFit {
     private final Optional<Entry> entry;
     private int namesFound;
 
-    /// Methods that another change already uses.
+    /// Methods that another suggested change already renames.
     private final Set<Method> renamed = new HashSet<>();
 
     EntryFit(Signature signature, MemoryClassLoader loader, String binaryName) {
@@ -69,12 +69,12 @@ final class EntryFit {
         }
     }
 
-    /// Empty if something has to change.
+    /// Empty if the class doesn't match.
     Optional<Entry> entry() {
         return entry;
     }
 
-    /// The required changes, each as an instruction.
+    /// The changes needed to make it match, as instructions to the candidate.
     List<String> changes() {
         return changes;
     }
@@ -131,7 +131,7 @@ final class EntryFit {
         changes.add(change(asked, types, named));
     }
 
-    /// A function is called once for each test, a method of a class many times.
+    /// Generates a direct accessor only for class problems, whose methods are called many times per test.
     private MethodAccess access(Method method) {
         boolean direct = isClass
                 && Direct.canUse(Stream.of(method))
@@ -200,7 +200,7 @@ final class EntryFit {
         return types.stream().map(codec::classOf).toArray(Class<?>[]::new);
     }
 
-    /// The instruction: what to write, and what it replaces.
+    /// The instruction for fixing a missing method: what to write, and what it replaces.
     private String change(Signature.Method missing, List<Type> types, List<Method> named) {
         String line = JavaHeads.of(missing);
         if (!named.isEmpty()) {

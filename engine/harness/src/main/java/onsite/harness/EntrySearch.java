@@ -11,8 +11,8 @@ import onsite.exercise.Type;
 
 /// Finds the class that implements a signature, or lists the changes that are needed.
 ///
-/// Solutions from elsewhere have names of their own: the class of a function may have any name, and
-/// a method may have the name by which most people know it.
+/// Solutions from other sites use other names: a function's class may have any name, and a method may have its
+/// well-known name.
 final class EntrySearch {
     /// The class that contains the function, in a function problem.
     private static final String FUNCTION_CLASS = "Solution";

@@ -12,10 +12,10 @@ import java.util.Optional;
 import onsite.exercise.Type.Scalar;
 import org.jspecify.annotations.Nullable;
 
-/// The Java types that can represent one value: `int[]`, `Integer[]` and `List<Integer>`, or
-/// `String` and `char[]`. A submission from elsewhere may use a different one than the signature.
+/// Converts between the Java types that can represent one value: `int[]`, `Integer[]` and `List<Integer>`, or `String`
+/// and `char[]`. A solution from another site may use a different one than the signature.
 ///
-/// `int` and `long` stand in for each other. A test fails if its value doesn't fit in an `int`.
+/// `int` and `long` are interchangeable. A test fails if its value doesn't fit in an `int`.
 final class Forms {
     private static final List<Class<?>> WHOLE = List.of(int.class, long.class);
     private static final List<Class<?>> TEXTS = List.of(String.class, CharSequence.class, char[].class);
@@ -47,7 +47,7 @@ final class Forms {
                 && elementOf(declared).map(each -> isTaken(element, each)).orElse(true);
     }
 
-    /// Whether a result declared like this can be written as the type.
+    /// Whether a return value declared like this can be serialized as the type.
     boolean isReturned(onsite.exercise.Type type, Type declared) {
         if (type == onsite.exercise.Type.Nothing.VOID) {
             return true;
@@ -69,7 +69,7 @@ final class Forms {
                 && elementOf(declared).map(each -> isReturned(element, each)).orElse(true);
     }
 
-    /// The same value as it is declared.
+    /// Converts a value to the declared type.
     ///
     /// @throws WrongShape if a number is too large for its declared type
     @Nullable

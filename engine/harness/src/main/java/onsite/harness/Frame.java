@@ -7,13 +7,13 @@ import java.nio.ByteOrder;
 
 /// One request to a harness, in any language. `onsite.workshop.wire` describes the format.
 ///
-/// @param kind [#TEST], [#PROGRAM], or [#WEIGH] plus how often to look at the live heap
+/// @param kind [#TEST], [#PROGRAM], or [#WEIGH] plus the number of live heap samples to take
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Frame(int kind, byte[] body) {
-    /// Run a test, and answer it.
+    /// Run a test, and return its answer.
     public static final int TEST = 0;
 
-    /// Run a test, and report its memory.
+    /// Run a test, and report its memory usage.
     public static final int WEIGH = 1;
 
     /// Replace the Java program by the classes in the lines that follow.

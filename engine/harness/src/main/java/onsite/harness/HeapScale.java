@@ -6,12 +6,11 @@ import java.util.ArrayList;
 import onsite.exercise.Signature;
 import org.jspecify.annotations.Nullable;
 
-/// Weighs what a test needs of the heap, its input included, between two bounds.
+/// Measures upper and lower bounds on a test's heap usage, including its input.
 ///
-/// What all threads *allocate* is counted by the JVM to the byte: the test holds no more than that.
-/// What is *live* is what a full garbage collection leaves, looked at whenever another share of all
-/// that is allocated has been: the test holds no less than the most of it. A look that comes too
-/// late lowers the lower bound and nothing else. Neither bound knows of stacks.
+/// The upper bound is the bytes *allocated* by all threads, which the JVM counts exactly. The lower bound is the peak
+/// *live* heap after a full GC, sampled at even intervals of allocation. A late sample can only loosen the lower bound.
+/// Neither bound includes stacks.
 final class HeapScale {
     private final com.sun.management.ThreadMXBean threads =
             (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -24,7 +23,7 @@ final class HeapScale {
     }
 
     /// @param allocated bytes
-    /// @param live bytes; 0 if nobody looked
+    /// @param live bytes; 0 if no sample was taken
     /// @param input the bytes that were allocated before the first call
     record Weight(long allocated, long live, long input) {}
 
@@ -34,9 +33,9 @@ final class HeapScale {
         Object run() throws InvocationTargetException;
     }
 
-    /// @param looks how often what is live is looked at, each for a full collection; with 0 the
-    ///   test is run once, otherwise twice
-    /// @throws InvocationTargetException with whatever the submission threw
+    /// @param looks the number of live heap samples, each of which forces a full GC; with 0 the test runs once,
+    ///     otherwise twice
+    /// @throws InvocationTargetException wraps whatever the submission threw
     Weight weigh(byte[] test, int looks) throws InvocationTargetException, InterruptedException {
         long before = threads.getTotalThreadAllocatedBytes();
         Loaded loaded = load(test);
@@ -79,7 +78,7 @@ final class HeapScale {
         return looking.most;
     }
 
-    /// Looks at what is live, on a thread of its own.
+    /// Samples the live heap on its own thread.
     private final class Looking implements Runnable {
         private final long share;
         private volatile boolean begun;

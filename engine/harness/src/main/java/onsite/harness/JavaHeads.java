@@ -6,7 +6,7 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// Writes a signature in Java: `int[] twoSum(int[] nums, int target)`.
+/// Formats a signature as a Java method header: `int[] twoSum(int[] nums, int target)`.
 public final class JavaHeads {
     private JavaHeads() {}
 

@@ -28,15 +28,15 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/// Compiles Java in memory. One file manager is shared by all compilations: opening the JDK's
-/// modules is most of what a cold `javac` does. Not thread-safe.
+/// Compiles Java in memory. All compilations share one file manager, because opening the JDK's modules dominates a cold
+/// `javac`. Not thread-safe.
 final class JavaSources implements AutoCloseable {
     private static final int MESSAGES_MAX = 20;
     private static final int MESSAGE_CHARACTERS_MAX = 4_000;
     private static final String AMBIGUOUS = "compiler.err.ref.ambiguous";
 
-    /// javac says the same of a misspelled variable, as in `nod.next.val`. So the name has to start
-    /// like a library's.
+    /// javac reports the same error for a misspelled variable, as in `nod.next.val`, so match only names that start
+    /// like a library's package.
     private static final Pattern NO_PACKAGE =
             Pattern.compile("package ((?:(?:com|org|io|net|edu|it\\.unimi|gnu|javax|javafx|jakarta|android|kotlin"
                     + "|scala)\\.|lombok|junit)[\\w.]*) does not exist");
@@ -51,7 +51,7 @@ final class JavaSources implements AutoCloseable {
     private final Outputs keptOutputs = new Outputs(jdk, false);
     private final Optional<KeptCompiler> kept;
 
-    /// @param keepsSymbols whether to use a [KeptCompiler]; only if all code is one person's
+    /// @param keepsSymbols whether to use a [KeptCompiler]; only safe if all code comes from one user
     JavaSources(boolean keepsSymbols) {
         kept = keepsSymbols ? KeptCompiler.open() : Optional.empty();
     }
@@ -62,16 +62,16 @@ final class JavaSources implements AutoCloseable {
         PLAIN,
         /// A solution, which gets the [UsualImports].
         SOLUTION,
-        /// A test suite, which can use the generator language.
+        /// A test suite, which can use the `onsite.tests` DSL.
         AUTHOR
     }
 
     record Message(String file, long line, long column, boolean error, String text) {}
 
-    /// @param exhausted whether the compiler gave up, and should not be asked again
+    /// @param exhausted whether the compiler crashed, and must not be reused
     record Result(boolean success, boolean exhausted, List<Message> messages, Map<String, byte[]> classes) {}
 
-    /// Compiles twice, because a kept compiler takes another path when it's reused.
+    /// Warms up the compiler. A pooled one compiles twice, because reuse takes a different code path.
     void rehearse() {
         rehearseOnce();
         kept.ifPresent(_ -> rehearseOnce());
@@ -95,7 +95,8 @@ final class JavaSources implements AutoCloseable {
                         """), Mode.SOLUTION);
     }
 
-    /// Only a fresh compiler reports errors, or sees a `package`, which a kept one would remember.
+    /// Falls back to a fresh compiler to report errors, and for sources with a `package`, which a pooled one would
+    /// remember.
     Result compile(Map<String, String> files, Mode mode) {
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var outputs = new Outputs(jdk, mode == Mode.AUTHOR);
@@ -165,14 +166,13 @@ final class JavaSources implements AutoCloseable {
         return List.copyOf(missing.values());
     }
 
-    /// The source nests too deeply, or needs more memory than a compilation is given. What state
-    /// javac is in after that, nobody knows.
+    /// The result for source that nests too deeply or exhausts the heap. javac's state is undefined after that.
     private static Result gaveUp() {
         var message = new Message("", 0, 0, true, "the compiler gave up: something nests too deeply or is too large");
         return new Result(false, true, List.of(message), Map.of());
     }
 
-    /// A type that grows exponentially makes a message that does too.
+    /// Truncates a message: an exponentially large type produces an exponentially long one.
     private static String shortened(String message) {
         return message.length() <= MESSAGE_CHARACTERS_MAX
                 ? message
@@ -184,8 +184,8 @@ final class JavaSources implements AutoCloseable {
         jdk.close();
     }
 
-    /// javac wants a public type in a file of its name, while candidates and authors name files as
-    /// they like: the address follows the type, the name shown in messages stays.
+    /// javac requires a public type's file to be named after it, but candidates and authors name files freely. So the
+    /// URI uses the type's name, and messages use the original one.
     private static final class Source extends SimpleJavaFileObject {
         private final String name;
         private final String text;
@@ -253,7 +253,7 @@ final class JavaSources implements AutoCloseable {
             };
         }
 
-        /// A submission sees the JDK only: neither the harness nor files around it.
+        /// Hides everything but the JDK from a submission, including the harness and nearby files.
         @Override
         public Iterable<JavaFileObject> list(
                 Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse)
@@ -273,7 +273,7 @@ final class JavaSources implements AutoCloseable {
 
         @Override
         public void close() {
-            // the file manager underneath is shared
+            // the underlying file manager is shared
         }
     }
 }

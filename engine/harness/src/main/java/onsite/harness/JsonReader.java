@@ -5,12 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A cursor over JSON in UTF-8 whose shape is known beforehand: the caller says what comes next.
+/// A pull parser for UTF-8 JSON of a known shape: the caller says what comes next.
 ///
-/// A fresh process reads its first inputs in the interpreter, where calls are dear: arrays of
-/// numbers, which are nearly all of a large input, are read in one loop without any, which the JVM
-/// compiles while it runs. The text comes from the judge and is well-formed; anything else is our
-/// own mistake and throws.
+/// A fresh JVM reads its first inputs in the interpreter, where calls are expensive. So number arrays, which make up
+/// most of a large input, are parsed in one loop without calls, which the JIT compiles while it runs. The input comes
+/// from the judge; malformed JSON is our bug and throws.
 final class JsonReader {
     private final byte[] text;
     private int at;
@@ -184,7 +183,7 @@ final class JsonReader {
         }
     }
 
-    /// Any value: a list, a string, true or false, null, a whole number as Long or else a Double.
+    /// Reads any value: a list, a string, a boolean, null, an integer as `Long`, or another number as `Double`.
     @Nullable
     Object readAny() {
         if (skip("null")) {

@@ -1,6 +1,6 @@
 package onsite.harness;
 
-/// Appends canonical JSON to a text: no spaces, and only what must be escaped is escaped.
+/// Appends canonical JSON to a `StringBuilder`: no spaces, and minimal escaping.
 final class JsonWriter {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
 
@@ -28,7 +28,7 @@ final class JsonWriter {
         out.append('"');
     }
 
-    /// A half of a pair can't be written in UTF-8, and a submission may well answer one.
+    /// A lone surrogate can't be encoded in UTF-8, but a submission may return one.
     private static boolean isLoneSurrogate(CharSequence value, int i) {
         char c = value.charAt(i);
         if (Character.isHighSurrogate(c)) {

@@ -12,11 +12,10 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 
-/// A javac that keeps the JDK's symbols from one compilation to the next, as jshell's does. That
-/// saves more than half of a small compilation.
+/// A javac that reuses the JDK's symbols across compilations, as jshell does. That saves more than half of a small
+/// compilation.
 ///
-/// It's javac's internal `JavacTaskPool`, which only reflection can reach, and only in a JVM that
-/// was started with `--add-exports`.
+/// Wraps javac's internal `JavacTaskPool`, which needs reflection and a JVM started with `--add-exports`.
 final class KeptCompiler {
     private static final String POOL = "com.sun.tools.javac.api.JavacTaskPool";
 
@@ -47,8 +46,8 @@ final class KeptCompiler {
         }
     }
 
-    /// @param files always the same one, because javac keeps writing through the first
-    /// @return false if anything at all went wrong; then ask a fresh compiler why
+    /// @param files must always be the same instance, because javac keeps using the first
+    /// @return false on any failure; then use a fresh compiler to get the diagnostics
     boolean compiles(JavaFileManager files, List<String> options, List<JavaFileObject> sources) {
         try {
             var unread = new DiagnosticCollector<JavaFileObject>();

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import onsite.exercise.Signature;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the judge's side of the conversation: lines of UTF-8, and frames.
+/// Reads the judge's requests: UTF-8 lines and binary frames.
 final class Lines {
     private final InputStream in;
     private byte[] buffer = new byte[1 << 16];
@@ -86,7 +86,7 @@ final class Lines {
         return -1;
     }
 
-    /// Moves what is unread to the front, and doubles the buffer when it is full.
+    /// Compacts the buffer, and doubles it if it's full.
     private void makeRoom() {
         System.arraycopy(buffer, at, buffer, 0, end - at);
         end -= at;
@@ -115,8 +115,8 @@ final class Lines {
         return Integer.parseInt(require());
     }
 
-    /// Lines: `function`, the answer's place, the method; or `class`, its name, the constructor, a
-    /// count, the methods. In front of a name may stand another one that it is known as, and a bar.
+    /// Reads a signature. The lines are `function`, the answer's location, and the method; or `class`, its name, the
+    /// constructor, a count, and the methods. A name may be prefixed with its well-known alias and `|`.
     Signature requireSignature() throws IOException {
         if (require().equals("function")) {
             var answer = Signature.Answer.parse(require());

@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/// What a submission prints, with a mark in front of what it prints during each test. A test that
-/// prints nothing leaves no mark: most don't, and each write costs as much as a small test.
+/// A submission's stdout, with a marker before the output of each test. A test that prints nothing gets no marker: most
+/// don't print, and each write costs as much as a small test.
 final class MarkedPrints extends PrintStream {
     private final Marked marked;
 
@@ -19,7 +19,7 @@ final class MarkedPrints extends PrintStream {
         this.marked = marked;
     }
 
-    /// What is printed from now on comes behind this mark.
+    /// Sets the marker to write before the next output.
     void beginWith(String mark) {
         flush();
         marked.next(mark.getBytes(StandardCharsets.US_ASCII));

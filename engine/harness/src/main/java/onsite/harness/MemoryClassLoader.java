@@ -3,9 +3,9 @@ package onsite.harness;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Loads classes that were compiled elsewhere and came over the wire.
+/// Loads classes from the bytecode that the judge sent.
 final class MemoryClassLoader extends ClassLoader {
-    /// By this name the frames of a stack trace tell a submission's code from the library's.
+    /// The loader's name, which distinguishes a submission's stack frames from library frames.
     static final String NAME = "submission";
 
     private final Map<String, byte[]> classes;
@@ -43,7 +43,7 @@ final class MemoryClassLoader extends ClassLoader {
         }
     }
 
-    /// The submission's own class comes before one of the harness with the same name.
+    /// Loads child-first, so that a submission's class shadows a harness class with the same name.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (classes.containsKey(name)) {

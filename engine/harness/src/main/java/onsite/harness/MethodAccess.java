@@ -2,7 +2,7 @@ package onsite.harness;
 
 import org.jspecify.annotations.Nullable;
 
-/// A method of a submission. Public, because generated classes implement it.
+/// Invokes a method of a submission. Public, because generated classes implement it.
 public interface MethodAccess {
     /// @throws Throwable whatever the submission throws
     @Nullable

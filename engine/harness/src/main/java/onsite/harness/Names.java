@@ -2,10 +2,10 @@ package onsite.harness;
 
 import java.util.Locale;
 
-/// Compares names the way people do: `twoSum`, `two_sum` and `TwoSum` are the same.
+/// Compares identifiers, ignoring case and underscores: `twoSum`, `two_sum` and `TwoSum` are the same.
 public final class Names {
-    /// The type that the judge adds to solutions with the signature of a well-known problem. Its
-    /// methods come before all others.
+    /// The name of the adapter class that the judge adds to solutions with the signature of a well-known problem. Its
+    /// methods take precedence.
     public static final String ADAPTER = "ForOnsite";
 
     private Names() {}

@@ -2,7 +2,7 @@ package onsite.harness;
 
 import org.jspecify.annotations.Nullable;
 
-/// Nodes of one type in a submission. Public, because generated classes implement it.
+/// Creates, reads and links a submission's nodes of one type. Public, because generated classes implement it.
 public interface NodeAccess {
     Object make(int val);
 

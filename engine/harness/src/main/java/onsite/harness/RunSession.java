@@ -15,25 +15,22 @@ import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// One submission from its classes to the answer of its last test.
+/// Loads one submission and runs its tests.
 ///
-/// The judge sends the nonce, the signature, the classes, then a [Frame] for each test. For each
-/// test one line goes back: the nonce, a kind, the CPU time of the call in nanoseconds, and the
-/// payload. If a test is weighed, the payload of its `ok` is the [HeapScale.Weight],
-/// `[allocated,live,input]`.
+/// The judge sends the nonce, the signature, the classes, then a [Frame] for each test. Each test gets a one-line
+/// reply: the nonce, a kind, the call's CPU time in nanoseconds, and the payload. For a memory measurement, the payload
+/// of `ok` is the [HeapScale.Weight], `[allocated,live,input]`.
 ///
 /// | kind    | payload |
 /// |---------|---------|
-/// | `entry` | a sentence: the class or method asked for is missing; nothing follows |
+/// | `entry` | a message: the required class or method is missing; nothing follows |
 /// | `ok`    | the answer; see `onsite.workshop.wire` |
-/// | `wrong` | a sentence: the answer has no place in its type |
-/// | `error` | JSON with `type`, `message`, `line` of what was thrown; the type is `onsite.Deadlock`
-/// where every thread of the submission waits for another |
+/// | `wrong` | a message: the answer doesn't fit its type |
+/// | `error` | JSON with the exception's `type`, `message` and `line`; `onsite.Deadlock` is the type of a deadlock |
 /// | `end`   | nothing: every test was run |
 ///
-/// After [Frame#PROGRAM], another program of the same signature answers. It gets its own class
-/// loader, so it sees no static state of the one before. If that one has left a thread running, the
-/// session ends instead.
+/// [Frame#PROGRAM] switches to another program with the same signature. It gets its own class loader, so it shares no
+/// static state with the previous one. If that one left a thread running, the session ends instead.
 final class RunSession {
     private static final int MESSAGE_CHARACTERS_MAX = 2_000;
 
@@ -44,7 +41,7 @@ final class RunSession {
     private volatile String nonce = "";
     private volatile boolean testing;
 
-    /// @param prints what the submission sees as its standard output
+    /// @param prints the submission's standard output
     RunSession(Lines in, OutputStream answers, MarkedPrints prints) {
         this.in = in;
         this.answers = answers;
@@ -86,7 +83,7 @@ final class RunSession {
 
     /// Reads and loads a program.
     ///
-    /// @return empty if it has not what the signature asks for, which then has been told
+    /// @return empty if it doesn't match the signature, after reporting that to the judge
     private Optional<Entry> entry(Signature signature) throws IOException {
         Map<String, byte[]> classes = in.requireClasses();
         try {
@@ -111,7 +108,7 @@ final class RunSession {
         return testing;
     }
 
-    /// Says of the test that is being run that it can never end. Called from another thread.
+    /// Reports that the current test is deadlocked. Called from another thread.
     void deadlocked(StackTraceElement[] waiting) {
         var thrown = new IllegalStateException();
         thrown.setStackTrace(waiting);
@@ -123,7 +120,7 @@ final class RunSession {
         }
     }
 
-    /// Tells the judge, in the stream of what is printed, where the prints of the next test begin.
+    /// Writes a marker to the submission's output, so that the judge knows where the next test's output begins.
     private void mark(int index) {
         String mark = "\u0001" + nonce + " " + index + "\n";
         if (index == 0) { // at once: it also says that the program could be loaded
@@ -157,16 +154,16 @@ final class RunSession {
             prints.flush();
             send("wrong", clock.nanos(), String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
-            // a class of the submission does not load, or the value it answered is code of its own
+            // A submission class failed to load, or serializing its answer ran submission code that threw.
             prints.flush();
             Throwable cause = e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e;
             send("error", clock.nanos(), described(cause));
         }
     }
 
-    /// Calls one method after the other on one object.
+    /// Constructs one object and makes all calls on it, in order.
     ///
-    /// @return what each call gave, or what was [Written] of it
+    /// @return each call's result, or a [Written] snapshot of it
     private static List<@Nullable Object> live(Entry entry, Entry.Life life, CpuClock clock)
             throws InvocationTargetException {
         var results = new ArrayList<@Nullable Object>(life.calls().size());
@@ -189,8 +186,7 @@ final class RunSession {
         return results;
     }
 
-    /// What a call answered that later calls may change, such as a list of the submission's own:
-    /// its JSON, as it was when the call returned it.
+    /// A JSON snapshot of a mutable result, such as the submission's own list, which later calls could modify.
     private record Written(String json) {}
 
     private void weigh(HeapScale scale, Frame frame) throws IOException {
@@ -263,7 +259,7 @@ final class RunSession {
         return out.append(",\"line\":").append(lineOf(thrown)).append('}');
     }
 
-    /// The line of the submission that the error comes from; 0 if none is known.
+    /// The submission's line that threw; 0 if unknown.
     private static int lineOf(Throwable thrown) {
         for (StackTraceElement frame : thrown.getStackTrace()) {
             if (Direct.isOurs(frame) || frame.getClassName().startsWith("onsite.harness.")) {

@@ -13,18 +13,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/// A process that is started before it is needed, runs one Java submission, and dies.
+/// A prestarted process that runs one Java submission and exits.
 ///
-/// Standard input brings the submission and its tests, standard output takes the answers, and
-/// standard error takes what the submission prints.
+/// It reads the submission and its tests from stdin, and writes answers to stdout and the submission's own output to
+/// stderr.
 ///
-/// Its classes come loaded and linked from an ahead-of-time cache, for which it is run once with
-/// the word `train` and a small submission of its own. Where there is no cache, the word `rehearse`
-/// has it run that submission before it says `ready`.
+/// Its classes are preloaded and linked by an AOT cache, which a run with the argument `train` creates from a small
+/// built-in submission. Without a cache, the argument `rehearse` makes it warm up on that submission before it prints
+/// `ready`.
 public final class RunWorker {
-    /// Deep recursion is ordinary in interviews; a real overflow is still found, after half a
-    /// million frames or more. Not larger: when compiled frames unwind, the JVM keeps up to six
-    /// times their size for itself until the last is gone, and the kernel counts that.
+    /// Deep recursion is common in interviews, and a real overflow still shows after half a million frames or more.
+    /// Don't raise it: while compiled frames unwind, the JVM holds up to six times their size, which counts against the
+    /// memory limit.
     private static final long STACK_BYTES = 64L << 20;
 
     private RunWorker() {}
@@ -54,14 +54,13 @@ public final class RunWorker {
         thread.start();
         thread.join();
         prints.flush();
-        // halted, so that no shutdown hook of the submission runs
+        // Halt, so that the submission's shutdown hooks don't run.
         if (!training) { // such a run ends in the ordinary way, which writes the cache
             Runtime.getRuntime().halt(0);
         }
     }
 
-    /// Loads and links; nothing is compiled for it, as what the JIT compiler spends here it spends
-    /// for every submission.
+    /// Warms up class loading and linking. Too short to trigger JIT compilation, whose cost every submission would pay.
     private static void rehearse() throws IOException {
         var script = new StringBuilder("""
                         rehearsal

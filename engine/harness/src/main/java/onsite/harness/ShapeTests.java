@@ -19,35 +19,34 @@ import onsite.tests.variants.Profile;
 import onsite.tests.variants.Variant;
 import onsite.tests.variants.Variants;
 
-/// The tests that Onsite adds to those of a package: other shapes of the same inputs.
+/// Generates extra tests by reshaping a package's own inputs.
 ///
-/// - Large ones make solutions slow that only seem fast, because they soon find what they look for
-///   in random inputs. There are few, because each costs everybody time: one for each shape that
-///   the package's own large tests don't have yet.
-/// - Deeply nested ones make parsers slow that scan or copy the inner part at each level.
-/// - Many small ones find mistakes that show in one input out of a hundred or a thousand. Half of
-///   them have the largest numbers that the constraints allow.
+/// - Large ones catch solutions that only seem fast because they exit early on random inputs. There are few, because
+///   each slows every verdict: one for each shape that the package's own large tests lack.
+/// - Deeply nested ones catch parsers that scan or copy the inner part at each level.
+/// - Many small ones find bugs that show in one input out of a hundred or a thousand. Half of them have the largest
+///   numbers that the constraints allow.
 /// - A few have numbers that are huge and close together.
-/// - Some longer ones don't fit into tables that were made for a hundred elements.
+/// - Some longer ones overflow tables that were sized for a hundred elements.
 final class ShapeTests {
     private static final int LARGE_MAX = 3;
 
-    /// Of the package's largest size, because most of the time goes into reading the input.
+    /// Divides the package's largest size, because reading the input takes most of the time.
     private static final int LARGE_PART = 2;
 
-    /// With the square of this many steps, any solution is too slow.
+    /// Large enough that any quadratic solution times out.
     private static final int LARGE_SIZE_MAX = 50_000;
 
-    /// How much smaller inputs are in Python.
+    /// Divides the input size for Python.
     private static final int PYTHON_PART = 2;
 
-    /// Enough to find out quickly that a nesting doesn't fit.
+    /// The size of a cheap probe for whether a nested variant is valid at all.
     private static final int PROBE_SIZE = 100;
 
     private static final int SMALL_MAX = 180;
     private static final int SMALL_TRIES = 10 * SMALL_MAX;
 
-    /// Compared with the brute force, too, because that can answer the package's random tests.
+    /// These are also checked against the brute force, which can handle the package's random tests.
     private static final Sort MORE = new Sort("random", "more", 400);
 
     private static final Sort MIXED = new Sort("shape", "mixed", 400);
@@ -59,18 +58,18 @@ final class ShapeTests {
     private static final int LONGER_MAX = 24;
     private static final int LONGER_TRIES = 5 * LONGER_MAX;
 
-    /// Of the largest size, so that none of them takes long.
+    /// Divides the largest size, so that none of the longer tests is slow.
     private static final int LONGER_PART = 10;
 
     private static final Sort LONGER = new Sort("shape", "longer", 10_000);
 
-    /// The package's own random tests have lower numbers.
+    /// The first seed index for generated tests. The package's own random tests use lower ones.
     private static final int FIRST_OWN = 1_000;
 
     private static final int EXAMPLES = 10;
 
     /// @param kind as in [Suite.Kind]
-    /// @param name of its tests, without their number
+    /// @param name the prefix of its tests' names
     private record Sort(String kind, String name, int charactersMax) {}
 
     private final Signature signature;
@@ -94,9 +93,9 @@ final class ShapeTests {
         return tests;
     }
 
-    /// What a shape makes of a scale family at another size.
+    /// Generates a reshaped scale input at any size.
     ///
-    /// @param name of the shape's tests, without their size
+    /// @param name the name of the shape's tests, without their size
     Optional<String> scaled(String name, int size) {
         var variants = new ArrayList<>(Variants.of(signature));
         variants.addAll(Variants.nested(signature));
@@ -190,7 +189,7 @@ final class ShapeTests {
         return new AuthoredSuite.Written("shape", size, name(family, variant) + " n=" + size, json);
     }
 
-    /// Those with the most different values first, which can take on any other shape.
+    /// The scale families with the most distinct values first, because those can take on any shape.
     private List<Family> richestFirst() {
         return suite.scaleFamilies().stream()
                 .sorted(Comparator.comparingLong((Family family) -> Profile.richness(family.make(family.largest())))
@@ -198,8 +197,8 @@ final class ShapeTests {
                 .toList();
     }
 
-    /// In turn more of the package's own random tests, the same in other shapes, and arbitrary
-    /// inputs as long as most of them are valid. Every other one gets the largest possible numbers.
+    /// Generates small tests, alternating between more of the package's random tests, reshaped ones, and unstructured
+    /// random inputs. About half get the largest possible numbers.
     private List<AuthoredSuite.Written> small() {
         List<Family> families = suite.randomFamilies();
         if (families.isEmpty()) {
@@ -271,7 +270,7 @@ final class ShapeTests {
         return tests;
     }
 
-    /// Adds a test unless it's invalid, too long, or there already.
+    /// Adds a test unless it's invalid, too long, or a duplicate.
     private void add(
             List<AuthoredSuite.Written> tests,
             Sort sort,

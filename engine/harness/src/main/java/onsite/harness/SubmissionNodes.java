@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// The linked types as a submission sees them: classes such as `ListNode` that were compiled
-/// together with it, of which each submission has its own.
+/// Builds and serializes linked structures with the submission's own node classes, such as the `ListNode` that was
+/// compiled with it.
 @SuppressWarnings("ReferenceEquality") // two nodes are one only if they are the same object
 final class SubmissionNodes implements Nodes {
     private static final int NODES_MAX = 5_000_000;
@@ -154,7 +154,8 @@ final class SubmissionNodes implements Nodes {
         return shape(type).type();
     }
 
-    /// From now on, remembers the nodes that it builds, and marks them in what it writes.
+    /// Starts tracking the nodes that it builds and flagging them in its output, so that the judge can check a deep
+    /// copy.
     void rememberGiven() {
         given = Collections.newSetFromMap(new IdentityHashMap<>());
     }
@@ -221,9 +222,9 @@ final class SubmissionNodes implements Nodes {
         }
     }
 
-    /// Much quicker than a table. Finds a cycle as Brent's algorithm does.
+    /// Writes a list as a plain array, which is much faster than a node table. Detects cycles with Brent's algorithm.
     ///
-    /// @return false if the list has a cycle, and then writes nothing
+    /// @return false if the list has a cycle, in which case it writes nothing
     private static boolean wroteList(Shape shape, Object head, StringBuilder out) {
         int start = out.length();
         int size = 0;

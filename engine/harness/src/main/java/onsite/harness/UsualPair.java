@@ -2,8 +2,8 @@ package onsite.harness;
 
 import java.util.regex.Pattern;
 
-/// The class `javafx.util.Pair`, which is part of other sites' libraries but not of the JDK. It is
-/// compiled together with solutions that use it.
+/// The source of `javafx.util.Pair`, which other sites provide but the JDK doesn't. It's compiled together with
+/// solutions that use it.
 final class UsualPair {
     static final String FILE = "Pair.java";
 

@@ -3,9 +3,9 @@ package onsite.tests;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The life of one object: how it is constructed, then what is called on it.
+/// The input of a class problem: constructor arguments, then a sequence of method calls.
 ///
-/// Immutable; [#call] answers a longer list. For long lists use a [Builder].
+/// Immutable; [#call] returns a longer copy. For long sequences use a [Builder].
 public record Calls(List<Object> constructor, List<Call> calls) {
 
     public record Call(String method, List<Object> arguments) {

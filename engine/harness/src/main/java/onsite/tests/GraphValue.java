@@ -1,7 +1,7 @@
 package onsite.tests;
 
-/// A graph as a value: node i has the value i and is joined to `neighbors[i]`.
+/// A graph as adjacency lists: node i has the value i and is adjacent to `neighbors[i]`.
 ///
-/// @param neighbors must not be changed
+/// @param neighbors must not be modified
 @SuppressWarnings("ArrayRecordComponent") // see ListValue
 public record GraphValue(int[][] neighbors) {}

@@ -1,7 +1,6 @@
 package onsite.tests;
 
-/// Thrown by [Values#require]: the sentence says which constraint is broken, or why an answer is
-/// wrong.
+/// Thrown by [Values#require]. The message says which constraint is violated, or why an answer is wrong.
 public final class InvalidInput extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

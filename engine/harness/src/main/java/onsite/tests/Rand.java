@@ -6,11 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Seeded randomness with the shapes that tests are made of.
+/// A seeded generator of random test inputs: numbers, arrays, strings, trees and graphs.
 ///
-/// SplitMix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014): its
-/// sequence is fixed by its definition, not by the version of a library, so tests never change
-/// unasked.
+/// Uses SplitMix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014), whose sequence
+/// doesn't depend on a library version, so tests never change by accident.
 public final class Rand {
     private long state;
 
@@ -18,7 +17,7 @@ public final class Rand {
         this.state = seed;
     }
 
-    /// The randomness of the `index`-th test of a family.
+    /// The generator for the `index`-th test of a family.
     static Rand of(String family, int index) {
         long seed = 1125899906842597L;
         for (int i = 0; i < family.length(); i++) {
@@ -45,12 +44,12 @@ public final class Rand {
         return mix(state);
     }
 
-    /// Both bounds included.
+    /// Uniform between the bounds, inclusive.
     public int between(int low, int high) {
         return (int) between((long) low, (long) high);
     }
 
-    /// Both bounds included; the range must be smaller than 2^62.
+    /// Uniform between the bounds, inclusive. The range must be smaller than 2^62.
     public long between(long low, long high) {
         if (low > high) {
             throw new IllegalArgumentException("no number lies between " + low + " and " + high);
@@ -89,7 +88,7 @@ public final class Rand {
         return values;
     }
 
-    /// n different numbers in random order; the range must hold at least n.
+    /// n distinct numbers in random order; the range must hold at least n.
     public int[] distinctInts(int n, int low, int high) {
         if ((long) high - low + 1 < n) {
             throw new IllegalArgumentException(n + " different numbers do not fit between " + low + " and " + high);
@@ -169,7 +168,7 @@ public final class Rand {
         return edges;
     }
 
-    /// The edges of a random directed graph without cycles: m pairs `[from, to]`, all different.
+    /// The edges of a random DAG: m distinct pairs `[from, to]`.
     public int[][] acyclicEdges(int n, int m) {
         int[] order = permutation(n);
         var seen = new HashSet<Long>();
@@ -185,12 +184,12 @@ public final class Rand {
         return edges;
     }
 
-    /// m different edges between the nodes 0 to n-1, as pairs; none joins a node to itself.
+    /// m distinct edges between the nodes 0 to n-1, as pairs, without self-loops.
     public int[][] edges(int n, int m) {
         return withMore(new int[0][], n, m);
     }
 
-    /// The same, so that every node reaches every other; at least n-1 edges.
+    /// Like [#edges], but the graph is connected, so it has at least n-1 edges.
     public int[][] connectedEdges(int n, int m) {
         return withMore(treeEdges(n), n, m);
     }
@@ -217,7 +216,7 @@ public final class Rand {
         return (long) Math.min(a, b) << 32 | Math.max(a, b);
     }
 
-    /// The same edges, each with a weight as its third number.
+    /// Adds a random weight to each edge, as its third number.
     public int[][] weighted(int[][] edges, int low, int high) {
         int[][] weighted = new int[edges.length][];
         for (int i = 0; i < edges.length; i++) {
@@ -226,8 +225,7 @@ public final class Rand {
         return weighted;
     }
 
-    /// The same graph on nodes 0 to n-1 with other names, its edges in random order; directions and
-    /// weights stay.
+    /// Randomly relabels the nodes 0 to n-1 and shuffles the edges. Keeps directions and weights.
     public int[][] renamed(int[][] edges, int n) {
         int[] name = permutation(n);
         int[][] renamed = new int[edges.length][];
@@ -285,7 +283,7 @@ public final class Rand {
         return text.toString();
     }
 
-    /// The binary search tree that different numbers make when they are inserted in random order.
+    /// The binary search tree built by inserting distinct numbers in random order.
     public TreeValue searchTree(int... different) {
         int[] values = different.clone();
         shuffle(values);
@@ -303,7 +301,7 @@ public final class Rand {
         return byLevels(children, values);
     }
 
-    /// A random binary tree of n nodes: each new node takes a free place chosen at random.
+    /// A random binary tree of n nodes: each new node fills a random empty child slot.
     public TreeValue binaryTree(int n, int low, int high) {
         if (n == 0) {
             return new TreeValue(List.of());
@@ -324,7 +322,7 @@ public final class Rand {
         return byLevels(children, ints(n, low, high));
     }
 
-    /// @param children of each node, left and right; 0, the root, stands for none
+    /// @param children each node's left and right child; 0 means none, since the root is nobody's child
     private static TreeValue byLevels(int[][] children, int[] values) {
         var levels = new ArrayList<@Nullable Integer>();
         if (values.length > 0) {

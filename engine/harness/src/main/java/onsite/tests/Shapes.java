@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Inputs of known shape: graphs and trees that are as deep, as wide or as dense as can be, and the
-/// worst cases of well-known algorithms. To be imported statically.
+/// Inputs with a known structure: extremely deep, wide or dense graphs and trees, and the worst cases of well-known
+/// algorithms. Import statically.
 ///
-/// Graphs are edges between the nodes 0 to n-1, listed in order; [Rand#renamed] hides the order and
-/// the names. There is no worst case for Go's maps, whose hash is seeded anew in every process, nor
-/// one of `int`s for Python's, whose hash of a number is the number and whose probing soon tells
-/// them apart.
+/// Graphs are ordered edge lists over the nodes 0 to n-1; [Rand#renamed] shuffles the edges and labels. There is no
+/// worst case for Go's maps, whose hash is seeded per process, nor for `int` keys in Python's, which hash to themselves
+/// and which its probing soon separates.
 public final class Shapes {
     private Shapes() {}
 
-    /// 0-1, 1-2, 2-3, …
+    /// A path graph: 0-1, 1-2, 2-3, …
     public static int[][] chain(int n) {
         int[][] edges = new int[Math.max(0, n - 1)][];
         for (int i = 0; i < edges.length; i++) {
@@ -25,7 +24,7 @@ public final class Shapes {
         return edges;
     }
 
-    /// A chain whose last node leads back to the first.
+    /// A cycle graph: a chain whose last node links back to the first.
     public static int[][] ring(int n) {
         int[][] edges = Arrays.copyOf(chain(n), n);
         edges[n - 1] = new int[] {n - 1, 0};
@@ -41,7 +40,7 @@ public final class Shapes {
         return edges;
     }
 
-    /// Every pair once, the smaller node first.
+    /// The complete graph: every pair once, the smaller node first.
     public static int[][] complete(int n) {
         int[][] edges = new int[n * (n - 1) / 2][];
         int next = 0;
@@ -86,12 +85,12 @@ public final class Shapes {
         return bent(n, value, depth -> 0);
     }
 
-    /// The same to the right.
+    /// A binary tree in which every node but the last has only a right child.
     public static TreeValue rightChain(int n, IntUnaryOperator value) {
         return bent(n, value, depth -> 1);
     }
 
-    /// The same, left and right in turn.
+    /// A binary tree that is a single path, alternating left and right.
     public static TreeValue zigzag(int n, IntUnaryOperator value) {
         return bent(n, value, depth -> depth % 2);
     }
@@ -110,9 +109,9 @@ public final class Shapes {
         return new TreeValue(levels);
     }
 
-    /// The binary tree of n nodes that is filled level by level, from the left.
+    /// The complete binary tree of n nodes.
     ///
-    /// @param value of the i-th node in this order, from 0
+    /// @param value of the i-th node in level order, from 0
     public static TreeValue filledTree(int n, IntUnaryOperator value) {
         var levels = new ArrayList<@Nullable Integer>();
         for (int i = 0; i < n; i++) {
@@ -121,7 +120,7 @@ public final class Shapes {
         return new TreeValue(levels);
     }
 
-    /// 0, 1, 2, … up to the middle and down again: quadratic for a quicksort that takes the middle.
+    /// 0, 1, 2, … up to the middle and down again: quadratic for a quicksort with a middle pivot.
     public static int[] organPipe(int n) {
         int[] values = new int[n];
         for (int i = 0; i < n; i++) {
@@ -144,7 +143,7 @@ public final class Shapes {
         return values;
     }
 
-    /// 2 to the power of `pairs` different strings that have one hash code in Java.
+    /// 2^`pairs` distinct strings with the same Java hash code.
     public static String[] collidingStrings(int pairs) {
         List<String> strings = List.of("");
         for (int i = 0; i < pairs; i++) {

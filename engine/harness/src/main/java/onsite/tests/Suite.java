@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Collects the tests of a package, in the order in which they will be run.
+/// Collects the tests of a package, in execution order.
 ///
-/// The examples of the statement come first without being named here. Random and scale tests are
-/// seeded by their family's name and their place in it, so that a new family changes no other.
+/// The statement's examples run first, and aren't listed here. Random and scale tests are seeded by their family's name
+/// and their index in it, so adding a family doesn't change the others.
 public final class Suite {
     private static final int TESTS_MAX = 2_000;
 
@@ -34,13 +34,13 @@ public final class Suite {
         EXTREME,
         RANDOM,
         SCALE,
-        /// Made of the package's own tests, in forms that every problem gets.
+        /// Derived automatically by reshaping the package's own tests.
         SHAPE
     }
 
-    /// What makes the tests of a family.
+    /// A named generator of related tests.
     ///
-    /// @param largest size of a scale family; 0 for a random one
+    /// @param largest the largest size of a scale family; 0 for a random one
     /// @param generator gets a number for each test: its size in a scale family
     public record Family(String name, int largest, SizedGenerator generator) {
         public Input make(int n) {
@@ -58,9 +58,9 @@ public final class Suite {
         Input make(Rand random, int n);
     }
 
-    /// A case that solutions get wrong.
+    /// Adds an edge case that solutions tend to get wrong.
     ///
-    /// @param reason why it is here, such as "all values are equal"; its name on the page
+    /// @param reason why it's here, such as "all values are equal"; shown as the test's name
     public void edge(String reason, Object... arguments) {
         edge(reason, Input.of(arguments));
     }
@@ -91,9 +91,8 @@ public final class Suite {
         }
     }
 
-    /// Inputs of growing size on which the running time shows the complexity: at least four sizes,
-    /// each about twice the last, the largest taking the best solution some ten milliseconds and a
-    /// slower one seconds.
+    /// Adds inputs of growing size whose running times reveal the complexity. Use at least four sizes, each about twice
+    /// the last. The largest should take the best solution tens of milliseconds, and a slower one seconds.
     public void scale(String family, int[] sizes, SizedGenerator generator) {
         begin(family);
         scales.put(family, generator);
@@ -103,7 +102,7 @@ public final class Suite {
         }
     }
 
-    /// The test of a scale family at any size, not only at one of its own.
+    /// A scale family's test at any size, including sizes that it doesn't list.
     public TestInput scaled(String family, int n) {
         SizedGenerator generator = scales.get(family);
         if (generator == null) {

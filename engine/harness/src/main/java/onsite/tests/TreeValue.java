@@ -18,7 +18,7 @@ public record TreeValue(List<@Nullable Integer> levels) {
         levels = Collections.unmodifiableList(copy);
     }
 
-    /// How many nodes there are.
+    /// The number of nodes.
     public int size() {
         int size = 0;
         for (Integer value : levels) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Short words for the values of a test, to be imported statically.
+/// Factory methods for test values. Import statically.
 public final class Values {
     private Values() {}
 
@@ -45,17 +45,17 @@ public final class Values {
         return new GraphValue(neighbors);
     }
 
-    /// @param randoms for each node the position that its `random` leads to, from 0; -1 for none
+    /// @param randoms for each node, the index that its `random` points to; -1 for none
     public static RandomListValue randomList(int[] values, int[] randoms) {
         return new RandomListValue(values, randoms);
     }
 
-    /// A new object, built with these arguments.
+    /// Starts a call sequence with these constructor arguments.
     public static Calls construct(Object... arguments) {
         return new Calls(Input.of(arguments).arguments(), List.of());
     }
 
-    /// The same, for many calls.
+    /// Like [#construct], but returns a builder, for long call sequences.
     public static Calls.Builder constructed(Object... arguments) {
         return new Calls.Builder(Input.of(arguments).arguments());
     }
@@ -73,8 +73,8 @@ public final class Values {
         return sizes;
     }
 
-    /// Sizes for a scale family of which only the largest costs much: enough small ones to show how
-    /// the time grows, and the largest to reject what is too slow. All are even if the largest is.
+    /// Sizes for a scale family in which only the largest is expensive: enough small ones to show how the time grows,
+    /// and the largest to reject slow solutions. All are even if the largest is.
     public static int[] sizesUpTo(int largest) {
         int[] sizes = Arrays.copyOf(doubling(largest / 128 * 2, 5), 6);
         sizes[5] = largest;

@@ -28,9 +28,8 @@ import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the accepted solutions of a package. `Solution.java`, `solution.py` and `solution.go` are
-/// its references: the first provides the expected answers, and each sets the time limit for its
-/// language.
+/// Runs the accepted solutions of a package. `Solution.java`, `solution.py` and `solution.go` are its reference
+/// solutions: the first provides the expected answers, and each sets the time limit for its language.
 public final class AcceptedSolutions {
     private static final String REFERENCE = "accepted/Solution.java";
     private static final int REFERENCES_MAX = 64;
@@ -53,13 +52,13 @@ public final class AcceptedSolutions {
         this.checker = checker;
     }
 
-    /// Tests and accepted solutions need each other: the one is answered, the other measured, by
-    /// the other.
+    /// Breaks a circular dependency: the test sets need the reference's answers, and timing the reference needs the
+    /// tests.
     void use(TestSets sets) {
         tests = sets;
     }
 
-    /// Whether a packaged submission is the brute force, which is spared the large tests.
+    /// Whether a packaged submission is the brute force, which skips the large tests.
     public static boolean isBruteForce(PackagedSubmission submission) {
         return submission.solvesEverything()
                 && submission.file().getFileName().toString().equals(BRUTE_FORCE);
@@ -75,7 +74,7 @@ public final class AcceptedSolutions {
                         .equalsIgnoreCase("solution." + submission.language().extension());
     }
 
-    /// The reference's answers, canonical JSON.
+    /// The reference solution's answers, as canonical JSON.
     public List<String> answer(Problem problem, List<String> inputs)
             throws IOException, InterruptedException, PackageFault {
         Path file = referenceFile(problem);
@@ -86,8 +85,8 @@ public final class AcceptedSolutions {
         return problem.directory().resolve("submissions").resolve(REFERENCE);
     }
 
-    /// The reference, compiled once for each package version. Its processes can be started at any
-    /// time; closing it is not needed.
+    /// The reference solution, compiled once per package version. It's shared and can be started at any time, so don't
+    /// close it.
     Program reference(Problem problem) throws IOException, InterruptedException, PackageFault {
         String key = problem.slug() + " " + problem.version() + " " + problem.directory();
         Program known;
@@ -131,7 +130,7 @@ public final class AcceptedSolutions {
         return problem.directory().resolve("submissions/accepted").resolve(BRUTE_FORCE);
     }
 
-    /// The caller closes it.
+    /// Compiles the brute force. The caller closes it.
     public Program bruteForce(Problem problem) throws IOException, InterruptedException, PackageFault {
         Path file = bruteForceFile(problem);
         if (!Files.isRegularFile(file)) {
@@ -170,7 +169,7 @@ public final class AcceptedSolutions {
         }
     }
 
-    /// The reference in a language. The caller closes it.
+    /// Compiles the reference solution in a language. The caller closes it.
     Program compiled(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
         for (PackagedSubmission packaged : PackagedSubmission.list(problem.directory())) {
             if (packaged.language() == language && isReference(packaged)) {
@@ -233,7 +232,7 @@ public final class AcceptedSolutions {
         return OptionalLong.empty();
     }
 
-    /// The first example whose stated answer the reference contradicts, as a sentence.
+    /// Describes the first example whose stated answer differs from the reference solution's, if any.
     public Optional<String> contradictedExample(Problem problem)
             throws IOException, InterruptedException, PackageFault {
         List<String> answers =

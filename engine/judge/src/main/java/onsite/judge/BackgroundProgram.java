@@ -8,8 +8,8 @@ import onsite.exercise.Signature;
 import onsite.workshop.language.Program;
 import onsite.workshop.sandbox.SandboxedProcess;
 
-/// A program that is only measured. It's killed when nobody wants the result anymore, and has the
-/// lowest priority unless somebody waits for it. Closing it does nothing.
+/// Wraps a program that runs only for measurements. It's killed when the result is no longer wanted, and has the lowest
+/// priority unless someone is waiting for it. Closing it does nothing.
 final class BackgroundProgram implements Program {
     private final Program program;
     private final boolean isAwaited;
@@ -21,7 +21,7 @@ final class BackgroundProgram implements Program {
         this.abandoned = progress.abandoned();
     }
 
-    /// If so, whatever was measured is incomplete.
+    /// Whether the measurement was cancelled, in which case its results are incomplete.
     boolean isAbandoned() {
         return abandoned.isDone();
     }

@@ -17,11 +17,11 @@ import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
 
-/// Rejects right answers that were found in a way that the statement forbids, and names the line.
-/// Breaking a ban that the known task doesn't have only earns a follow-up.
+/// Rejects correct answers that use a technique the statement forbids, and names the line. Breaking a ban that the
+/// problem's standard version doesn't have only triggers a follow-up.
 ///
-/// Extra memory needs two pieces of evidence: a line that creates something which can grow, and a
-/// count of bytes that shows that it does.
+/// A violation of O(1) space needs two pieces of evidence: a line that allocates something growable, and a byte count
+/// that shows it growing.
 final class Bans {
     private final AcceptedSolutions solutions;
     private final ExtraMemory memory;

@@ -15,8 +15,8 @@ import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Program;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps each person's latest program, so that code which was saved or run before needn't be
-/// compiled again. People never share one. Thread-safe.
+/// Caches each user's latest compiled program, so that code that was saved or run before isn't compiled again. Users
+/// never share an entry. Thread-safe.
 final class Compilations implements AutoCloseable {
     private static final int PEOPLE_MAX = 32;
 
@@ -45,7 +45,7 @@ final class Compilations implements AutoCloseable {
         return wanted;
     }
 
-    /// The same, but not kept.
+    /// Like [#of], but bypasses the cache.
     static Shared unshared(LanguageSupport language, Problem problem, Submission submission) throws IOException {
         Submission adapted = ForeignLetters.replaced(KnownSignatures.adapted(problem, submission), problem.signature());
         return new Shared(language, adapted, problem.signature());
@@ -61,7 +61,7 @@ final class Compilations implements AutoCloseable {
         all.forEach(Shared::close);
     }
 
-    /// A program that is compiled once, and deleted when its last user closes it.
+    /// A reference-counted program, compiled once and deleted when its last user closes it.
     static final class Shared implements AutoCloseable {
         private final LanguageSupport language;
         private final Submission submission;
@@ -87,7 +87,8 @@ final class Compilations implements AutoCloseable {
             return this;
         }
 
-        /// Don't close the program. A rejection isn't kept, because a busy machine can cause one.
+        /// Compiles on first use; don't close the returned program. A failure isn't cached, because a busy machine can
+        /// cause one.
         Compilation<Program> compile() throws IOException, InterruptedException {
             compiling.lockInterruptibly();
             try {

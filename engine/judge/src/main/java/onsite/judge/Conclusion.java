@@ -20,14 +20,14 @@ import onsite.workshop.run.GoCrash;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.ThrownWords;
 
-/// Turns what happened in a run into a verdict. The first test that fails decides.
+/// Builds the verdict from a run's log. The first failing test decides.
 final class Conclusion {
     private static final int SHOWN_CHARACTERS_MAX = 20_000;
 
-    /// Correct code handles an input of this length in no time.
+    /// Correct code handles an input of this length instantly.
     private static final int SMALL_INPUT_CHARACTERS = 200;
 
-    /// In the place of a test's index: what happened before the first one was begun.
+    /// The pseudo test index for the time before the first test starts.
     private static final int LOADING = -1;
 
     private final Problem problem;
@@ -41,7 +41,7 @@ final class Conclusion {
     private final List<TestCase> failed = new ArrayList<>();
     private int passed;
 
-    /// What one test came to.
+    /// The outcome of one test.
     private record Finding(Verdict verdict, Optional<String> actual, String message, Optional<Integer> line) {
         static Finding of(Verdict verdict, String message) {
             return new Finding(verdict, Optional.empty(), message, Optional.empty());
@@ -76,7 +76,7 @@ final class Conclusion {
         }
     }
 
-    /// Whether a test fails, as far as can be said while the run goes on.
+    /// Whether a test fails, as far as is known while the run is still going.
     boolean isFailure(TestCase test, RunLog.Outcome outcome) {
         try {
             return finding(test, outcome).verdict() != Verdict.ACCEPTED;
@@ -100,7 +100,7 @@ final class Conclusion {
         diagnostics.add(new CompilerMessage(reason.file(), reason.line(), reason.column(), true, reason.message()));
     }
 
-    /// It ended before the first test was begun, so that no test is to blame.
+    /// Records a failure that happened while loading, before any test started.
     private void loading(Finding finding, RunLog log) {
         verdict = finding.verdict();
         failure = Optional.of(Failure.of(finding.message(), finding.line()));
@@ -263,7 +263,7 @@ final class Conclusion {
         failure = Optional.of(why);
     }
 
-    /// Fails a test that was answered correctly and in time, because of how that time grows.
+    /// Fails a test that was answered correctly and in time, because its time grows too fast.
     void tooSlow(int index, TestCase test, String why) {
         CaseResult before = results.remove(index);
         passed--;
@@ -276,7 +276,7 @@ final class Conclusion {
         failed.clear(); // nothing is left to explain
     }
 
-    /// Adds a sentence to what is said of the failure.
+    /// Appends a hint to the failure message.
     void addHint(String hint) {
         failure = failure.map(f -> new Failure(
                 f.test(),
@@ -288,7 +288,7 @@ final class Conclusion {
                 f.line()));
     }
 
-    /// Shows a smaller input beside the failing one, unless it is too long to be read.
+    /// Attaches a shrunk counterexample to the failure, unless it's too long to read.
     void addSmallest(Counterexample smallest) {
         if (smallest.input().length() > SHOWN_CHARACTERS_MAX) {
             return;
@@ -317,7 +317,7 @@ final class Conclusion {
         return failure;
     }
 
-    /// The tests that failed in the way that decided; the first of them did.
+    /// The tests that failed with the deciding verdict, in order. The first one decided it.
     List<TestCase> failed() {
         return failed;
     }

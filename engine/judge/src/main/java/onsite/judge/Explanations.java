@@ -29,12 +29,12 @@ import onsite.workshop.run.RunLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Adds to a verdict what explains it: the smallest counterexample of a failure, the growth of what
-/// was accepted or too slow. A verdict never changes here, and stands when its explanation fails.
+/// Adds explanations to a verdict: the smallest counterexample of a failure, or the measured complexity of accepted or
+/// slow code. Never changes the verdict, even if explaining fails.
 final class Explanations {
     private static final Logger LOG = LoggerFactory.getLogger(Explanations.class);
 
-    /// A parameter grows with n if it has at least this part of n elements.
+    /// A parameter counts as growing with n if it has at least n divided by this many elements.
     private static final int PART_THAT_GROWS = 16;
 
     /// Lets the verdict reach the screen first, because a sandbox starts at normal priority.
@@ -46,8 +46,8 @@ final class Explanations {
     private final MemoryMeter memoryMeter;
     private final BooleanSupplier othersWait;
 
-    /// @param othersWait whether submissions wait for a worker: theirs come before further
-    ///   measurements of one that is accepted, and before anybody's memory
+    /// @param othersWait whether other submissions are queued; they take priority over further timing of accepted code,
+    ///     and over all memory measurements
     Explanations(
             Counterexamples counterexamples,
             GrowthMeter meter,
@@ -61,7 +61,7 @@ final class Explanations {
         this.othersWait = othersWait;
     }
 
-    /// One submission on its way, with what its run showed.
+    /// A submission being judged, with the results of its run.
     record Judged(
             Problem problem,
             Submission submission,
@@ -74,7 +74,7 @@ final class Explanations {
             return new Judged(problem, submission, other, cases, log, conclusion, repetition);
         }
 
-        /// Both runs as one. Both were accepted.
+        /// Merges two accepted runs.
         Judged followedBy(Judged next) {
             conclusion.add(next.conclusion);
             List<TestCase> all =
@@ -83,8 +83,7 @@ final class Explanations {
         }
     }
 
-    /// How the running time of a submission that was too slow grows; empty if that can't be
-    /// measured.
+    /// Measures the time complexity of a submission that was too slow; empty if that fails.
     ///
     /// @param slow the test that took too long
     Optional<MeasuredComplexity> growthOfSlow(Judged judged, TestCase slow) throws InterruptedException {
@@ -102,7 +101,7 @@ final class Explanations {
         }
     }
 
-    /// The complexity that the verdict's own run shows.
+    /// Estimates the complexity from the verdict's own run, without running anything more.
     Optional<MeasuredComplexity> glance(Judged judged) {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED) {
             return Optional.empty();
@@ -112,7 +111,7 @@ final class Explanations {
                 .or(() -> unmeasurable(judged));
     }
 
-    /// Where there is nothing to measure, a statement is answered all the same.
+    /// Marks a stated complexity as inconclusive when there is nothing to measure.
     private static Optional<MeasuredComplexity> unmeasurable(Judged judged) {
         return judged.submission()
                 .statedTime()
@@ -121,7 +120,7 @@ final class Explanations {
                         .withStatement(Optional.of(new Statement(stated, Statement.Outcome.NOT_CLEAR, List.of()))));
     }
 
-    /// The same, after a look at the code: it tells apart what times can't.
+    /// Refines a measured complexity by inspecting the source for a log factor, which timings can't detect.
     MeasuredComplexity settled(Judged judged, MeasuredComplexity complexity) {
         return LogFactor.settled(
                 complexity,
@@ -153,8 +152,8 @@ final class Explanations {
         };
     }
 
-    /// @param glance what has been measured of the complexity so far, if anything
-    /// @return the complexity as far as it is known afterwards
+    /// @param glance the complexity measured so far, if any
+    /// @return the complexity after any further measurements
     Optional<MeasuredComplexity> explain(Judged judged, Optional<MeasuredComplexity> glance, Progress progress)
             throws InterruptedException {
         Optional<MeasuredComplexity> known = glance;
@@ -180,7 +179,7 @@ final class Explanations {
         return known;
     }
 
-    /// Measures time and memory, as far as it gets before that's abandoned.
+    /// Measures time and memory until done or cancelled.
     private Optional<MeasuredComplexity> inBackground(
             Judged judged, Optional<MeasuredComplexity> glance, Progress progress)
             throws IOException, InterruptedException {
@@ -221,7 +220,7 @@ final class Explanations {
                 judged.problem(), judged.submission().statedTime(), judged.program(), judged.cases(), judged.log());
     }
 
-    /// With what the submission needs of memory, unless somebody waits.
+    /// Adds a memory measurement, unless other submissions are queued.
     private Optional<MeasuredComplexity> weighed(Judged judged, Optional<MeasuredComplexity> known, Progress progress)
             throws InterruptedException {
         var program = new BackgroundProgram(judged.program(), progress);
@@ -253,7 +252,8 @@ final class Explanations {
         }
     }
 
-    /// A test that is no scale test may be too slow for another reason than its size.
+    /// Whether the measured growth is worse than expected. A test outside the scale families may be slow for a reason
+    /// other than its size.
     private static boolean isSlower(MeasuredComplexity complexity) {
         return complexity
                 .measured()
@@ -261,7 +261,7 @@ final class Explanations {
                 .isPresent();
     }
 
-    /// How the time of a slow submission grows.
+    /// Describes how a slow submission's time grows, for the failure message.
     static String said(MeasuredComplexity complexity, TestCase failed) {
         if (complexity.points().size() < 2) {
             return String.format(Locale.ROOT, "it is too slow for n=%,d", failed.size());

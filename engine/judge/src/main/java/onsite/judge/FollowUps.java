@@ -19,16 +19,15 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Finds what an interviewer would ask next about accepted code: an input beyond the known task
-/// that breaks it, or else a ban that it breaks, or else a better time complexity.
+/// Finds the follow-up that an interviewer would ask about accepted code: an input beyond the problem's standard
+/// version that breaks it, or else a ban that it violates, or else a better time complexity.
 ///
-/// Follow-up tests run in a process of their own, so nothing that happens there can change the
-/// verdict. The first failure ends that run.
+/// Follow-up tests run in a separate process, so they can't change the verdict. The first failure ends that run.
 final class FollowUps {
     /// For the runtime's own threads, on top of the CPU limit.
     private static final Duration GRACE = Duration.ofMillis(250);
 
-    /// A fraction of the CPU limit. Below that, a time is too noisy to extrapolate.
+    /// Divides the CPU limit. A shorter time is too noisy to extrapolate.
     private static final int LIMIT_PART = 5;
 
     /// How far an extrapolated time has to exceed the limit.
@@ -59,7 +58,7 @@ final class FollowUps {
         this.bans = bans;
     }
 
-    /// @param passed the known tests, and the follow-up tests if the code passed all of them
+    /// @param passed the run of the standard tests, plus the follow-up tests if the code passed all of them
     /// @param broken the run of the follow-up tests, if one failed
     /// @param growth on the follow-up tests, if that had to be measured
     record Asked(Judged passed, Optional<Judged> broken, Optional<MeasuredComplexity> growth, Optional<FollowUp> ban) {
@@ -73,8 +72,8 @@ final class FollowUps {
         }
     }
 
-    /// @param known an accepted run on the tests of the known task
-    /// @param tests beyond the known task
+    /// @param known an accepted run on the standard tests
+    /// @param tests the follow-up tests
     Asked ask(Judged known, List<TestCase> tests, Duration cpuLimit)
             throws IOException, InterruptedException, PackageFault {
         if (tests.isEmpty()) {
@@ -126,8 +125,8 @@ final class FollowUps {
         return new Judged(problem, known.submission(), known.program(), tests, log, conclusion, known.repetition());
     }
 
-    /// Whether the largest test of the family would time out even if the time grew as it should
-    /// from here on. Nobody has to wait for that.
+    /// Whether the family's largest test would time out even if the time grew only as expected from here on. If so, the
+    /// run can stop early.
     private static boolean isHopeless(
             Problem problem, List<TestCase> tests, int i, RunLog.Outcome outcome, Duration limit) {
         TestCase test = tests.get(i);
@@ -143,7 +142,7 @@ final class FollowUps {
         return outcome.cpuMicros() * factor(problem, test.size(), largest) > MARGIN * limitMicros;
     }
 
-    /// How much longer our solution takes at the second size.
+    /// The reference solution's expected slowdown from one size to the other.
     private static double factor(Problem problem, int from, int to) {
         Growth time = problem.complexity().time();
         return Math.exp(time.logOfSteps(to) - time.logOfSteps(from));
@@ -168,7 +167,7 @@ final class FollowUps {
                 : Optional.empty();
     }
 
-    /// The first test, if the code failed while it was loaded.
+    /// The test that failed, or the first one if the code failed while loading.
     private static TestCase failed(Judged run) {
         String name = run.conclusion().failure().orElseThrow().test();
         return run.cases().stream()
@@ -177,8 +176,7 @@ final class FollowUps {
                 .orElse(run.cases().getFirst());
     }
 
-    /// Whether the two largest sizes that the code managed show that only a constant factor makes
-    /// it slow.
+    /// Whether the two largest completed sizes show that the code is slow only by a constant factor.
     private static boolean growsAsItShould(Judged run, TestCase slow) {
         List<RunLog.Outcome> outcomes = run.log().outcomes();
         int last = Math.min(run.cases().indexOf(slow), outcomes.size() - 1);
@@ -193,7 +191,8 @@ final class FollowUps {
                 < SLOWDOWN_MAX * factor * outcomes.get(last - 1).cpuMicros();
     }
 
-    /// Where the times show nothing, the code may: it sorts its input.
+    /// Whether the code's complexity is worse than the reference's. If the timings are inconclusive, the source may
+    /// show it by sorting its input.
     private boolean isSlowerThanOurs(Judged judged, Optional<MeasuredComplexity> complexity) {
         Growth ours = judged.problem().complexity().time();
         Growth measured = complexity.flatMap(MeasuredComplexity::measured).orElse(ours);

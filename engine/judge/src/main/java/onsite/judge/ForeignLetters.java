@@ -10,12 +10,11 @@ import java.util.stream.Collectors;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 
-/// Adapts solutions from elsewhere to this problem's grid: if they look for `'1'` and the grid has
-/// `#`, they look for `'#'` instead. Lines and columns don't change.
+/// Rewrites character literals in solutions from other sites to match this problem's grid: if they look for `'1'` and
+/// the grid has `#`, they look for `'#'` instead. Preserves lines and columns.
 ///
-/// A solution that was written for this problem compares the grid with our characters, so it isn't
-/// changed. One from elsewhere may still use ours, for instance to mark what it has visited, so the
-/// characters are swapped.
+/// A solution that compares the grid with our characters isn't changed. One from another site may still use ours, such
+/// as to mark visited cells, so the two are swapped.
 final class ForeignLetters {
     private static final Pattern QUOTED = Pattern.compile("(['\"])(.)\\1");
 

@@ -40,18 +40,18 @@ import onsite.workshop.sandbox.MachineTrouble;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Judges submissions for coding problems, and answers for their packages. Thread-safe.
+/// Judges submissions for coding problems, and validates inputs and problem packages. Thread-safe.
 public final class Judge implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Judge.class);
 
-    /// For explanations, each: wall time to shrink, CPU time to measure.
+    /// Budgets per explanation: wall time for shrinking, CPU time for measuring.
     private static final Duration SHRINKING = Duration.ofSeconds(2);
 
     private static final Duration MEASURING = Duration.ofMillis(300);
     private static final Duration MEASURING_SLOW = Duration.ofMillis(1_500);
     private static final Duration WEIGHING = Duration.ofMillis(500);
 
-    /// Until a generator or a spare compiler is ended. Saving a draft counts as using its problem.
+    /// The idle timeout of a test generator or a spare compiler. Saving a draft counts as using its problem.
     private static final Duration UNUSED_MAX = Duration.ofSeconds(40);
 
     private final Workshop workshop;
@@ -113,7 +113,7 @@ public final class Judge implements AutoCloseable {
         var _ = background.scheduleWithFixedDelay(this::closeUnused, seconds, seconds, TimeUnit.SECONDS);
     }
 
-    /// Changes with everything that makes a reference faster or slower.
+    /// A cache key for measured limits, which changes with the harness and the toolchain version.
     static String version(Workshop workshop, Language language) {
         return workshop.jdk().harnessVersion()
                 + "-"
@@ -157,24 +157,23 @@ public final class Judge implements AutoCloseable {
         }
     }
 
-    /// Waits its turn, then judges.
+    /// Waits for a free slot, then judges.
     ///
-    /// @return Judge Error if our own machinery or the package fails
+    /// @return Judge Error if Onsite or the package fails
     public Judgement judge(Problem problem, Submission submission, Scope scope, Progress progress)
             throws InterruptedException {
         return inTurn(submission, progress, place -> judging.judge(place, problem, submission, scope, progress));
     }
 
-    /// Waits its turn, then judges without a word of explanation: the first test that fails ends
-    /// the run.
+    /// Waits for a free slot, then judges without explanations, stopping at the first failing test.
     ///
-    /// @return Judge Error if our own machinery or the package fails
+    /// @return Judge Error if Onsite or the package fails
     public Judgement verdict(Problem problem, Submission submission) throws InterruptedException {
         return inTurn(
                 submission, Progress.NONE, place -> judging.verdict(place, problem, submission, Optional.empty()));
     }
 
-    /// As [#verdict], with a limit of CPU time for each test that is not the problem's own.
+    /// Like [#verdict], but overrides the problem's CPU limit per test.
     public Judgement verdict(Problem problem, Submission submission, Duration cpuLimit) throws InterruptedException {
         return inTurn(
                 submission, Progress.NONE, place -> judging.verdict(place, problem, submission, Optional.of(cpuLimit)));
@@ -194,16 +193,16 @@ public final class Judge implements AutoCloseable {
         }
     }
 
-    /// Why an input breaks the constraints of a problem; empty if it keeps them.
+    /// Explains why an input violates a problem's constraints; empty if it's valid.
     ///
     /// @param input canonical JSON of the signature's types
-    /// @throws PackageFault if the package can't say
+    /// @throws PackageFault if the package's validator fails
     public Optional<String> validate(Problem problem, String input)
             throws IOException, InterruptedException, PackageFault {
         return authors.ask(problem, author -> author.valid(input));
     }
 
-    /// The follow-up question that a valid input raises; empty if it's part of the known task.
+    /// The follow-up question that a valid input raises; empty if it's within the problem's standard version.
     public Optional<String> followUp(Problem problem, String input)
             throws IOException, InterruptedException, PackageFault {
         return authors.ask(problem, author -> author.followUps(List.of(input))).stream()
@@ -211,9 +210,9 @@ public final class Judge implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Checks a package from its tests to every one of its submissions.
+    /// Verifies a whole package: its tests and every one of its submissions.
     ///
-    /// @param mutants whether the tests have to kill mutants of the reference, too
+    /// @param mutants whether the tests also have to kill mutants of the reference solution
     public PackageReport check(Problem problem, boolean mutants, PackageCheck.Listener listener)
             throws InterruptedException {
         return packages.check(problem, mutants, listener);
@@ -228,7 +227,7 @@ public final class Judge implements AutoCloseable {
         return workshop.toolchain(language);
     }
 
-    /// The workshop stays open.
+    /// Leaves the program runner open.
     @Override
     public void close() {
         background.shutdownNow();

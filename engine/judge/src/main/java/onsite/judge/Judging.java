@@ -31,9 +31,9 @@ import onsite.workshop.language.Program;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// One submission's way: compile, run, check, conclude.
+/// The judging pipeline for one submission: compile, run, check, and decide the verdict.
 final class Judging {
-    /// One in so many small shapes remains for a program that is too slow for all of them.
+    /// A program that is too slow for all the small generated tests gets one in this many.
     private static final int FEWER_SHAPES = 8;
 
     private final Map<Language, LanguageSupport> languages;
@@ -78,11 +78,11 @@ final class Judging {
         this.sandbox = sandbox;
     }
 
-    /// What is to be judged, and how thoroughly.
+    /// A judging request.
     ///
-    /// @param place in the workshop; the next submission gets it once the verdict is known
-    /// @param limitIsGiven whether the caller chose the CPU limit; if so, there is no second look
-    /// @param verdictOnly whether to stop at the first test that fails, and explain nothing
+    /// @param place its slot in the program runner, which the next submission gets once the verdict is known
+    /// @param limitIsGiven whether the caller chose the CPU limit; if so, a timeout is final
+    /// @param verdictOnly whether to stop at the first failing test and skip explanations
     private record Task(
             Workplace place,
             Problem problem,
@@ -107,9 +107,9 @@ final class Judging {
         return judge(new Task(place, problem, submission, scope, cpuLimit, false, false, progress));
     }
 
-    /// The verdict on all tests and nothing more.
+    /// Judges on all tests, without explanations.
     ///
-    /// @param given a limit of CPU time; empty for the package's own
+    /// @param given a CPU limit; empty for the package's own
     Judgement verdict(Workplace place, Problem problem, Submission submission, Optional<Duration> given)
             throws IOException, InterruptedException, PackageFault {
         Duration limit = given.isPresent() ? given.get() : cpuLimits.of(problem, submission.language());
@@ -222,8 +222,8 @@ final class Judging {
         return judgement(judged, complexity, Optional.empty(), timings);
     }
 
-    /// Some right solutions do the same large amount of work in every call, such as scanning a
-    /// table of all possible values. If hundreds of small tests take them too long, they get fewer.
+    /// Runs the tests, and retries with fewer small ones if the whole run times out. Some correct solutions have a
+    /// large fixed cost per call, such as scanning a table of all possible values.
     private Explanations.Judged firstRun(Task task, Program program, List<TestCase> cases)
             throws IOException, InterruptedException, PackageFault {
         task.progress().running(cases.size());
@@ -246,12 +246,12 @@ final class Judging {
 
     /// Announces the verdict, then explains it and its follow-up.
     ///
-    /// @param measured for the verdict, if it needed that
+    /// @param measured the complexity, if the verdict required measuring it
     private Judgement explained(
             Task task, FollowUps.Asked asked, Optional<MeasuredComplexity> measured, Judgement.Timings timings)
             throws InterruptedException {
         Explanations.Judged judged = asked.passed();
-        // If larger inputs time out, the sizes of the known task say little about the growth.
+        // If larger inputs time out, the standard tests' sizes say little about the growth.
         Explanations.Judged timed = asked.slow().orElse(judged);
         Optional<MeasuredComplexity> complexity =
                 asked.growth().or(() -> measured).or(() -> explanations.glance(timed));
@@ -335,20 +335,20 @@ final class Judging {
                 followUp);
     }
 
-    /// A run may last as long as all that its tests may use.
+    /// Raises the wall time limit to at least three times the CPU limit per test.
     private static Limits limitsOf(Problem problem, Duration cpuLimit) {
         Duration all = cpuLimit.multipliedBy(3);
         Limits limits = problem.limits();
         return limits.wall().compareTo(all) < 0 ? limits.withWall(all) : limits;
     }
 
-    /// Well past the limit, for what is watched from outside includes the runtime's own threads;
-    /// who exceeds the limit but not this is classified afterwards.
+    /// The CPU time at which the process is killed. It's well past the limit, because the watchdog also counts the
+    /// runtime's own threads. A test between the two is classified afterward.
     private static Duration killedAt(Duration cpuLimit) {
         return cpuLimit.multipliedBy(3).dividedBy(2).plusMillis(500);
     }
 
-    /// What makes a test fail among others is not seen in its input if it passes alone.
+    /// Reruns the failing test alone, and adds a hint if it passes, because then its input doesn't explain the failure.
     private void aloneToo(Problem problem, List<TestCase> cases, Conclusion conclusion, Repetition repetition)
             throws IOException, InterruptedException, PackageFault {
         TestCase failed = conclusion.failed().getFirst();

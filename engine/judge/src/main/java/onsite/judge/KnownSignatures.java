@@ -16,17 +16,16 @@ import onsite.harness.Names;
 import onsite.judge.source.SourceText;
 import onsite.judge.source.SourceText.Function;
 
-/// Lets solutions run that have the signature of a well-known problem, although this one asks for
-/// something slightly different: the positions of many targets instead of one, or nodes that are
-/// numbered from 0 instead of 1.
+/// Adapts solutions written for the signature of a well-known problem when this one asks for something slightly
+/// different: the positions of many targets instead of one, or nodes that are numbered from 0 instead of 1.
 ///
-/// The folder `known` of a package has a file for each such signature and language. `search.2.py`
-/// is appended to Python code with a function `search` that has two parameters: it defines what the
-/// problem asks for, and calls the solution. `MyQueue.empty.py` does that for a class `MyQueue`
-/// with a method `empty`. Nothing is appended to code that has the problem's own signature.
+/// A package's `known` folder has an adapter file for each such signature and language. `search.2.py` is appended to
+/// Python code with a two-parameter function `search`: it defines what the problem asks for, and calls the solution.
+/// `MyQueue.empty.py` does that for a class `MyQueue` with a method `empty`. Nothing is appended to code that has the
+/// problem's own signature.
 ///
-/// Java finds what is appended by the name of its class, [Names#ADAPTER]. Go needs that type only
-/// if both functions have the same name.
+/// Java finds the adapter by its class name, [Names#ADAPTER]. Go needs that type only if both functions have the same
+/// name.
 public final class KnownSignatures {
     private static final String FOLDER = "known";
 
@@ -60,7 +59,7 @@ public final class KnownSignatures {
         return submission;
     }
 
-    /// A sentence for each adapter that a language lacks and another one has.
+    /// Returns an error message for each adapter that exists in some languages but not all.
     public static List<String> missing(Path problemFolder) throws IOException {
         Path folder = problemFolder.resolve(FOLDER);
         if (!Files.isDirectory(folder)) {
@@ -100,8 +99,8 @@ public final class KnownSignatures {
                                 .isPresent());
     }
 
-    /// @param name of the function, or of a class
-    /// @param detail how many parameters the function has, or a method of the class
+    /// @param name the function's or class's name
+    /// @param detail the function's parameter count, or the name of a method of the class
     private static boolean isFor(String name, String detail, SourceText source, Language language) {
         if (Character.isDigit(detail.charAt(0))) {
             boolean inClass = language == Language.GO || declares(source, "Solution");

@@ -18,10 +18,10 @@ import onsite.workshop.run.Runner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Prepares what the first verdict on a problem needs while the candidate is still reading: the
-/// tests, the process that checks answers, the reference, and the time limit.
+/// Warms up a problem while the candidate is still reading: the tests, the answer-checking process, the reference
+/// solution, and the time limit.
 ///
-/// Prepares one problem at a time, newest first. Each step lets waiting submissions go first.
+/// Prepares one problem at a time, newest first. Each step yields to waiting submissions.
 final class Preparation implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Preparation.class);
     private static final int WAITING_MAX = 16;

@@ -11,7 +11,7 @@ import onsite.exercise.Submission;
 
 /// Judges submissions for one coding problem.
 ///
-/// @param judge asked only when there's something to do, because it may still be opening
+/// @param judge resolved lazily, because it may still be starting
 public record ProblemGrader(Problem problem, Supplier<Judge> judge) implements Grader {
     @Override
     public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {

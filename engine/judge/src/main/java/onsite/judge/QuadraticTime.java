@@ -22,17 +22,16 @@ import onsite.workshop.run.RunLog;
 /// Code that is quadratic only because the library shifts or copies an array is left to the limit:
 /// well-known solutions do that. So is all Python, where slices hide such copies.
 final class QuadraticTime {
-    /// A fraction of the lowest CPU limit. Below that, noise could look like growth.
+    /// Divides the lowest CPU limit. With shorter times, noise could look like growth.
     private static final int LIMIT_PART = 10;
 
     /// A problem with smaller inputs allows quadratic time on purpose.
     private static final int SIZE_MIN = 20_000;
 
-    /// Caches and garbage collection take linear code up to 1.6.
+    /// Caches and garbage collection can push linear code's exponent up to 1.6.
     private static final double EXPONENT_MIN = 1.75;
 
-    /// How much longer each element has to take than at the size before. In quadratic code, it
-    /// takes twice as long.
+    /// The minimum slowdown per element from the previous size. In quadratic code, it's 2.
     private static final double SLOWDOWN_MIN = 1.4;
 
     private static final Pattern SHIFTS = Pattern.compile(
@@ -44,8 +43,8 @@ final class QuadraticTime {
         this.explanations = explanations;
     }
 
-    /// @param allowed growth on these tests
-    /// @return the growth, if the submission was rejected for it
+    /// @param allowed the worst accepted complexity on these tests
+    /// @return the measured complexity, if the submission was rejected for it
     Optional<MeasuredComplexity> reject(Explanations.Judged judged, Growth allowed) throws InterruptedException {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.submission().language() == Language.PYTHON
@@ -77,8 +76,7 @@ final class QuadraticTime {
         return growth;
     }
 
-    /// Whether a measurement is worth its time: not if the size before was about as slow per
-    /// element.
+    /// Whether a full measurement is worthwhile: not if the previous size took about as long per element.
     private static boolean outgrows(Explanations.Judged judged, int index) {
         if (index == 0) {
             return true;

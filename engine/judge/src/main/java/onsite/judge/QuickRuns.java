@@ -14,18 +14,16 @@ import onsite.workshop.language.Program;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Runs Java without its optimizing compiler, which takes more CPU time than most submissions. The
-/// log counts only where the ordinary run would reach the same verdict; otherwise the caller runs
-/// the tests again.
+/// Runs Java without the optimizing JIT compiler, which uses more CPU time than most submissions. The result counts
+/// only if a normal run would reach the same verdict; otherwise the caller reruns the tests.
 final class QuickRuns {
-    /// A fraction of the lowest CPU limit, and half of where [QuadraticTime] begins to look.
+    /// Divides the lowest CPU limit, to give half of the threshold in [QuadraticTime].
     private static final int LIMIT_PART = 20;
 
-    /// Above this, the reference shows that Java needs its optimizer.
+    /// If the reference solution takes longer than this, Java needs its optimizer.
     private static final long LIGHT_MICROS_MAX = 20_000;
 
-    /// For a test, with the harness and the runtime. Slow code loses this much before it's run
-    /// again.
+    /// The CPU time per test, including the harness and the runtime. Slow code wastes this much before it's rerun.
     private static final Duration PATIENCE = Duration.ofMillis(400);
 
     private final Runner runner;
@@ -36,7 +34,7 @@ final class QuickRuns {
         this.cpuLimits = cpuLimits;
     }
 
-    /// What the ordinary run would get.
+    /// The parameters of a normal run.
     record Run(
             Problem problem,
             Submission submission,
@@ -45,7 +43,7 @@ final class QuickRuns {
             Duration killedAt,
             List<TestCase> cases) {}
 
-    /// @return empty if it doesn't apply, or doesn't count
+    /// @return empty if the quick run doesn't apply, or its result doesn't count
     Optional<RunLog> withoutOptimizer(Run run, Runner.Listener listener) throws IOException, InterruptedException {
         if (!(run.program() instanceof JavaProgram java) || referenceMicros(run) > LIGHT_MICROS_MAX) {
             return Optional.empty();
@@ -70,13 +68,13 @@ final class QuickRuns {
         return isSlow ? Optional.empty() : Optional.of(log);
     }
 
-    /// Optimized code also needs less stack for each call.
+    /// A stack overflow counts too, because optimized code uses smaller frames.
     private static boolean needsOptimizer(RunLog.Outcome outcome, long microsMax) {
         return outcome.cpuMicros() > microsMax
                 || (outcome instanceof RunLog.Threw threw && threw.type().endsWith("StackOverflowError"));
     }
 
-    /// 0 if nobody has measured it yet.
+    /// The reference solution's time; 0 if it hasn't been measured yet.
     private long referenceMicros(Run run) throws IOException {
         return cpuLimits
                 .measuredMicros(run.problem(), run.submission().language())

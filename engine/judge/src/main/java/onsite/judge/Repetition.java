@@ -10,15 +10,15 @@ import onsite.workshop.language.Program;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Runs the tests up to a failing one again, each time in a fresh process: what a submission
-/// remembers from call to call makes it fail in the same place every time, chance does not.
+/// Tells state leaks from flakiness by rerunning the tests up to a failing one in fresh processes. Leaked state fails
+/// at the same test every time, and randomness doesn't.
 ///
-/// @param cpuPerTest at which a run is ended
+/// @param cpuPerTest the CPU time at which a run is killed
 record Repetition(Runner runner, Program program, Language language, Limits limits, Duration cpuPerTest) {
     private static final int RUNS = 3;
     private static final String UNSTEADY = "it does not fail every time: threads or random numbers may decide";
 
-    /// What is to be said of a test that failed after others and passes alone.
+    /// Explains a test that failed after others but passes alone.
     String whyNotAlone(List<TestCase> cases, Conclusion conclusion) throws IOException, InterruptedException {
         TestCase failed = conclusion.failed().getFirst();
         List<TestCase> upToFailed = cases.subList(0, cases.indexOf(failed) + 1);
@@ -33,7 +33,7 @@ record Repetition(Runner runner, Program program, Language language, Limits limi
         return "alone, this test passes: " + what + " remembers earlier calls";
     }
 
-    /// Runs tests in a process of their own.
+    /// Runs tests in a fresh process.
     RunLog run(List<TestCase> tests) throws IOException, InterruptedException {
         List<String> inputs = tests.stream().map(TestCase::input).toList();
         return runner.run(program, limits, cpuPerTest, inputs, (test, outcome) -> true);

@@ -17,18 +17,18 @@ import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.run.RunLog;
 
-/// Takes a second look at a submission that exceeded the CPU limit of a test.
+/// Reconsiders a submission that exceeded a test's CPU limit.
 ///
-/// The limit exists to reject the wrong complexity, so a submission whose time grows as expected
-/// may take longer. If the growth can't be measured or isn't clear, the usual limit decides. A
-/// large edge case has no growth to measure, so it may take a fixed multiple of the reference's
-/// time.
+/// The limit exists to reject the wrong complexity, so a submission whose time grows as expected may take longer. If
+/// the measurement fails or is inconclusive, the usual limit decides. A large edge case has no growth to measure, so it
+/// may take a fixed multiple of the reference solution's time.
 final class SecondLook {
     /// Memoized recursion in Python takes ten times as long as filling a table in a loop, and twice
     /// that on a busy machine.
     private static final int TIMES_REFERENCE = 20;
 
-    /// If the reference takes almost no time, a multiple of it means little.
+    /// The minimum extended limit, as a multiple of the lowest CPU limit. A multiple of a near-zero reference time
+    /// would mean little.
     private static final int TIMES_LEAST = 5;
 
     /// How much caches and garbage collection can add to the growth from one size to the next.
@@ -55,7 +55,7 @@ final class SecondLook {
     /// @param growth of a submission that was too slow, if it was measured
     record Seen(Explanations.Judged judged, Optional<MeasuredComplexity> growth) {}
 
-    /// @param judged with the usual limit
+    /// @param judged the run under the usual limit
     Seen at(Explanations.Judged judged, Again again) throws IOException, InterruptedException, PackageFault {
         if (!isSlowAtScale(judged) || jumps(judged)) {
             return new Seen(judged, Optional.empty());

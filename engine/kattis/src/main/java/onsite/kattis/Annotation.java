@@ -8,14 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.exercise.Verdict;
 
-/// The comma-separated words behind `@EXPECTED_RESULTS@` in a submission, as DOMjudge and Kattis
-/// write them.
+/// Parses the comma-separated verdicts after `@EXPECTED_RESULTS@` in a submission, as DOMjudge and Kattis write them.
 final class Annotation {
     private static final Pattern LINE = Pattern.compile("@EXPECTED_RESULTS@:?[ \\t]*([A-Za-z_,\\- \\t]+)");
 
     private Annotation() {}
 
-    /// @param file how faults call the submission
+    /// @param file the submission's path in error messages
     static Set<Verdict> read(ProgramSource source, String file, Findings findings) {
         var verdicts = EnumSet.noneOf(Verdict.class);
         for (String text : source.files().values()) {

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Values that stand in sources as `{{name}}`.
+/// The package's constants, which replace `{{name}}` in its files.
 record Constants(Map<String, String> values) {
     static final Constants NONE = new Constants(Map.of());
     private static final int CHARACTERS_MAX = 4 << 20;
@@ -16,9 +16,9 @@ record Constants(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /// Replaces all constants in one pass, so that `{{other}}` within a value stays as it is.
+    /// Substitutes all constants in one pass, so that `{{other}}` within a value stays as it is.
     ///
-    /// @throws Unusable if a small file would become a huge one
+    /// @throws Unusable if the result would be huge
     String in(String text) throws Unusable {
         var replaced = new StringBuilder();
         Matcher matcher = SEQUENCE.matcher(text);

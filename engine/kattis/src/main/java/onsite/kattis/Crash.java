@@ -10,9 +10,9 @@ import onsite.exercise.Verdict;
 import onsite.workshop.run.Allowance;
 import onsite.workshop.run.StandardRun;
 
-/// Why a run is no answer.
+/// An abnormal end of a run: an exceeded limit or a crash.
 ///
-/// @param line of the submission; empty where its trace names none
+/// @param line in the submission; empty if the stack trace names none
 record Crash(Verdict verdict, String message, Optional<Integer> line) {
     private static final Pattern JAVA =
             Pattern.compile("^\\s+at (?!java\\.|jdk\\.)[^/\\n]*\\(\\w+\\.java:(\\d+)\\)", Pattern.MULTILINE);
@@ -22,7 +22,7 @@ record Crash(Verdict verdict, String message, Optional<Integer> line) {
     private static final List<String> OUT_OF_MEMORY =
             List.of("java.lang.OutOfMemoryError", "MemoryError", "runtime: out of memory");
 
-    /// Empty for a run that ended well.
+    /// Empty for a run that ended normally.
     static Optional<Crash> of(StandardRun run, Allowance allowance, Language language) {
         return switch (run.ending()) {
             case COMPLETE -> tooSlow(run, allowance);
@@ -42,7 +42,7 @@ record Crash(Verdict verdict, String message, Optional<Integer> line) {
         };
     }
 
-    /// With more to its message.
+    /// Appends to the message.
     Crash with(String more) {
         return new Crash(verdict, message + more, line);
     }

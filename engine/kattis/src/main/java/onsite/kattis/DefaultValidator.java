@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Optional;
 import onsite.workshop.run.Captured;
 
-/// The format's own output validator: compares word by word.
+/// The format's default output validator, which compares token by token.
 ///
-/// @param absolute negative where no such tolerance is set
-/// @param relative likewise
+/// @param absolute the absolute tolerance; negative if none is set
+/// @param relative the relative tolerance; negative if none is set
 record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double absolute, double relative) {
     private static final int SHOWN_MAX = 60;
 
-    /// @throws Unusable for a flag that it does not have
+    /// @throws Unusable for an unknown or invalid flag
     static DefaultValidator of(List<String> flags, FormatVersion format) throws Unusable {
         boolean caseSensitive = false;
         boolean spaceSensitive = false;
@@ -98,7 +98,7 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
         return Optional.of("line " + line + ": " + sentence);
     }
 
-    /// The ends of lines before the first difference.
+    /// Counts the newlines before the first difference.
     private static int linesAlike(String space, String other) {
         int lines = 0;
         int length = Math.min(space.length(), other.length());
@@ -138,7 +138,7 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
                 + ")";
     }
 
-    /// Characters are bytes here: only the letters A to Z have another case.
+    /// Lowercases only A to Z, because the characters are raw bytes.
     private static String lower(String word) {
         for (int i = 0; i < word.length(); i++) {
             if (word.charAt(i) > 127) {
@@ -177,7 +177,7 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
                         + "'";
     }
 
-    /// A text as words with the white space between them.
+    /// A tokenizer that also returns the whitespace between tokens.
     private static final class Words {
         private final Captured text;
         private int at;
@@ -187,12 +187,12 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
             this.text = text;
         }
 
-        /// Of the word that was read last, from 1.
+        /// The 1-based line of the last token.
         int line() {
             return line;
         }
 
-        /// The white space from here on.
+        /// Consumes the whitespace at the cursor.
         String space() {
             int from = at;
             while (at < text.size() && isSpace(text.at(at))) {

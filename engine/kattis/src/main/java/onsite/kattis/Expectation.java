@@ -7,12 +7,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import onsite.exercise.Verdict;
 
-/// What a packaged submission has to earn.
+/// The expected results of a packaged submission.
 ///
-/// @param tests which tests it speaks of: a pattern over their names; empty for all
-/// @param permitted what every one of these tests may end in
-/// @param required what at least one of them has to end in
-/// @param message what a `judgemessage.txt` of one of them has to hold
+/// @param tests a glob over the names of the tests that it applies to; empty for all
+/// @param permitted each of these tests must get one of these verdicts
+/// @param required at least one test must get one of these verdicts
+/// @param message text that the `judgemessage.txt` of one test must contain
 record Expectation(
         Optional<String> tests,
         Set<Verdict> permitted,
@@ -20,7 +20,7 @@ record Expectation(
         Optional<Range> score,
         Optional<String> message) {
 
-    /// All that the format distinguishes.
+    /// All verdicts that the format distinguishes.
     static final Set<Verdict> ANY = Set.copyOf(
             EnumSet.of(Verdict.ACCEPTED, Verdict.WRONG_ANSWER, Verdict.TIME_LIMIT_EXCEEDED, Verdict.RUN_TIME_ERROR));
 
@@ -36,17 +36,17 @@ record Expectation(
         return new Expectation(Optional.empty(), permitted, required, Optional.empty(), Optional.empty());
     }
 
-    /// Whether no test at all may be too slow.
+    /// Whether a timeout is forbidden on every test.
     boolean forbidsSlowness() {
         return tests.isEmpty() && !permitted.contains(Verdict.TIME_LIMIT_EXCEEDED);
     }
 
-    /// For people.
+    /// Formats verdicts for a message.
     static String shown(Set<Verdict> verdicts) {
         return new TreeSet<>(verdicts).stream().map(Verdict::label).collect(Collectors.joining(" or "));
     }
 
-    /// In the format's words: a run that was ended for its memory or its output has crashed.
+    /// Maps to the format's verdicts, in which exceeding the memory or output limit is a run-time error.
     static Verdict coarse(Verdict verdict) {
         return switch (verdict) {
             case MEMORY_LIMIT_EXCEEDED, OUTPUT_LIMIT_EXCEEDED -> Verdict.RUN_TIME_ERROR;

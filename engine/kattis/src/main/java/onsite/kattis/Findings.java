@@ -7,7 +7,7 @@ import onsite.catalog.Diagnostic;
 import onsite.catalog.yaml.Mistakes;
 import onsite.catalog.yaml.YamlValue;
 
-/// Gathers what is wrong with a package, and whether it can be judged all the same.
+/// Collects a package's errors and notes, and tracks whether any error prevents judging.
 final class Findings {
     private static final int FAULTS_MAX = 100;
 
@@ -15,7 +15,7 @@ final class Findings {
     private final List<Diagnostic> obstacles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    /// It breaks the format and does not stand in the way.
+    /// Records a format violation that doesn't prevent judging.
     void fault(String file, int line, String sentence) {
         if (faults.size() < FAULTS_MAX) {
             add(faults, new Diagnostic(Path.of(file), line, sentence));
@@ -26,7 +26,7 @@ final class Findings {
         fault(file, value.line(), sentence);
     }
 
-    /// Nothing can be judged with such a package.
+    /// Records an error that prevents judging.
     void block(String file, int line, String sentence) {
         var obstacle = new Diagnostic(Path.of(file), line, sentence);
         add(obstacles, obstacle);
@@ -37,17 +37,17 @@ final class Findings {
         block(file, 0, unusable.sentence());
     }
 
-    /// Something is not supported and does not change a verdict.
+    /// Records an unsupported feature that doesn't affect verdicts.
     void note(String sentence) {
         add(notes, sentence);
     }
 
-    /// Mistakes in a settings file: judging by settings that were misread would be unfair.
+    /// The error sink for a settings file. These errors block, because judging with misread settings would be unfair.
     Mistakes in(String file) {
         return (line, sentence) -> block(file, line, sentence);
     }
 
-    /// A file that is read twice has its faults once.
+    /// Skips duplicates, because a file may be read twice.
     private static <T> void add(List<T> list, T each) {
         if (!list.contains(each)) {
             list.add(each);
@@ -58,7 +58,7 @@ final class Findings {
         return !obstacles.isEmpty();
     }
 
-    /// Those of the faults that block.
+    /// The errors that prevent judging.
     List<Diagnostic> obstacles() {
         return obstacles;
     }

@@ -2,7 +2,7 @@ package onsite.kattis;
 
 import java.util.Optional;
 
-/// The versions of the format that are read.
+/// The supported versions of the Kattis format.
 public enum FormatVersion {
     LEGACY("legacy"),
     DRAFT_2023_07("2023-07-draft"),
@@ -14,7 +14,7 @@ public enum FormatVersion {
         this.id = id;
     }
 
-    /// As `problem_format_version` says it.
+    /// The value of `problem_format_version`.
     public String id() {
         return id;
     }

@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Patterns over paths: `*` within a name, and `{one,other}`. A pattern that matches a folder
-/// matches all that is in it.
+/// A path glob with `*` within a name, and `{one,other}`. A pattern that matches a folder matches everything in it.
 final class Glob {
     private static final int ALTERNATIVES_MAX = 200;
 
@@ -38,7 +37,7 @@ final class Glob {
         return all;
     }
 
-    /// Whether the path or a folder that it lies in is matched.
+    /// Whether the path or one of its parent folders matches.
     boolean matches(String path) {
         for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
             String prefix = path.substring(0, end);

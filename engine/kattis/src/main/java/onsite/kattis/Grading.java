@@ -2,13 +2,13 @@ package onsite.kattis;
 
 import java.util.List;
 
-/// How the result of a group follows from those in it.
+/// The rule that aggregates the results within a test group.
 sealed interface Grading {
 
-    /// As `legacy` does it, by flags of the default grader.
+    /// Grading in `legacy`, by the default grader's flags.
     ///
     /// @param stopsAtFailure `on_reject: break`
-    /// @param acceptScore of an accepted test that got no score of its own
+    /// @param acceptScore for an accepted test that the validator didn't score
     /// @param range of the scores that an accepted group may get
     record Flags(
             boolean stopsAtFailure,
@@ -50,15 +50,14 @@ sealed interface Grading {
         MAX
     }
 
-    /// As the versions after `legacy` do it.
+    /// Grading in the versions after `legacy`.
     ///
-    /// @param maxScore infinite where it is unbounded; not a number while only a file was read that
-    ///   does not say it
-    /// @param testMaxScore of a test that lies in the group itself
-    /// @param requires groups, by name, without whose passing this one is not run
+    /// @param maxScore infinite if unbounded; NaN if the file doesn't state it and it isn't resolved yet
+    /// @param testMaxScore for a test directly in this group
+    /// @param requires the names of groups that must pass before this one runs
     record Points(Aggregation aggregation, double maxScore, double testMaxScore, List<String> requires)
             implements Grading {
-        /// Where only verdicts count.
+        /// For groups without scores.
         static final Points NONE = new Points(Aggregation.PASS_FAIL, 0, 0, List.of());
 
         public Points {

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.catalog.yaml.YamlValue;
 
-/// Reads how a group of tests is graded.
+/// Parses a test group's grading settings.
 final class GradingFile {
     private static final Set<String> POINTS_KEYS = Set.of("max_score", "score_aggregation", "require_pass", "scoring");
 
     private GradingFile() {}
 
-    /// @param inherited from the group around
+    /// @param inherited from the parent group
     static Grading.Flags flags(Yaml yaml, Grading.Flags inherited, Findings findings) {
         if (yaml.text("grading").orElse("default").equals("custom")) {
             findings.block(yaml.file(), 0, "grading: custom is not supported: graders/ is not run");
@@ -49,7 +49,7 @@ final class GradingFile {
         }
     }
 
-    /// A group without a file of its own is in the range of the group around it.
+    /// A group without its own settings file inherits its parent's range.
     private static Grading.Range range(Yaml yaml, Grading.Flags inherited, Findings findings) {
         if (!yaml.has("range")) {
             return yaml.values().isEmpty() ? inherited.range() : Grading.Range.ANY;
@@ -117,7 +117,7 @@ final class GradingFile {
         return Grading.Points.NONE;
     }
 
-    /// Not yet with the points of tests, nor with those that are not stated.
+    /// Parses the stated settings. Per-test and unstated maximums are resolved later.
     ///
     /// @param secret whether this is the group `secret` itself
     static Grading.Points points(Yaml yaml, FormatVersion format, boolean secret, Findings findings) {
@@ -138,7 +138,7 @@ final class GradingFile {
         return new Grading.Points(aggregation, max, Double.NaN, requires);
     }
 
-    /// Not a number where none is given and the group around decides.
+    /// NaN if none is given, so that the parent group decides.
     private static double maxScore(Yaml yaml, String key, boolean secret) {
         Optional<String> text = yaml.text(key);
         if (text.isEmpty()) {

@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import onsite.exercise.Verdict;
 
-/// Makes results of groups out of results of tests, by the package's rules.
+/// Aggregates test results into group results, by the package's rules.
 final class GroupScoring {
     /// From the worst error to the least (legacy, Default Grader Specification).
     private static final List<Verdict> WORST_FIRST = List.of(
@@ -26,11 +26,11 @@ final class GroupScoring {
         this.walk = walk;
     }
 
-    /// @param cause the test because of which it is not Accepted
+    /// @param cause the test that prevented Accepted
     record Grade(GroupResult all, Optional<TestOutcome> cause) {}
 
-    /// @param verdict empty if nothing of it was run
-    /// @param cause the test that the verdict is taken from, where it is not Accepted
+    /// @param verdict empty if none of it was run
+    /// @param cause the test that the verdict comes from, if it isn't Accepted
     private record Part(
             Optional<Verdict> verdict, double score, Optional<GroupResult> group, Optional<TestOutcome> cause) {
         static final Part NOT_RUN = new Part(Optional.empty(), 0, Optional.empty(), Optional.empty());
@@ -192,7 +192,7 @@ final class GroupScoring {
         if (outcome.isEmpty()) {
             return Part.NOT_RUN;
         }
-        // What is written for a sample is ignored (2025-09, Samples for judging team submissions).
+        // A score for a sample is ignored (2025-09, Samples for judging team submissions).
         boolean scored = scoring && !test.sample();
         return Part.of(outcome.get(), scored ? TestScores.byPoints(outcome.get(), points) : 0);
     }
@@ -201,7 +201,7 @@ final class GroupScoring {
         return node.name().equals("sample") || node.name().startsWith("sample/");
     }
 
-    /// @param counted the parts that the verdict follows from
+    /// @param counted the parts that determine the verdict
     private Part part(
             TestNode.Group group,
             Verdict verdict,

@@ -6,9 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import onsite.catalog.yaml.YamlValue;
 
-/// Finds the settings file of a group by the name that its version gives it, and refuses settings
-/// that only another version would read: without them tests would be graded in another way than was
-/// meant.
+/// Loads a test group's settings file under the name that the format version uses. Rejects settings that only another
+/// version would read, because ignoring them would change the grading.
 final class GroupSettings {
     private static final String OLD = "testdata.yaml";
     private static final String NEW = "test_group.yaml";
@@ -41,7 +40,7 @@ final class GroupSettings {
             "hint",
             "description");
 
-    /// What a group says for each of its tests, and of itself.
+    /// The keys of a group: those it passes on to its tests, and its own.
     private static final Set<String> KEYS = with(
             TEST_KEYS,
             "max_score",
@@ -61,12 +60,12 @@ final class GroupSettings {
         this.findings = findings;
     }
 
-    /// Empty where the folder has none.
+    /// The folder's settings; empty if it has none.
     Yaml of(String folder) {
         return read.computeIfAbsent(folder, this::read);
     }
 
-    /// What stands beside a test; `legacy` knows no such file.
+    /// The settings file of a single test, which `legacy` doesn't have.
     Yaml ofTest(String base) {
         Yaml yaml = Yaml.read(tree, base + ".yaml", metadata.constants(), findings);
         yaml.requireKnown(TEST_KEYS, "a test");

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import onsite.catalog.yaml.YamlValue;
 
-/// What a group of tests hands down to those in it.
+/// The settings that a test group passes down to its tests and subgroups.
 ///
 /// @param arguments of the submission
-/// @param validatorArguments of the output validators by name; under the empty name, of the others
-/// @param inputArguments of the input validators in the same way
+/// @param validatorArguments of the output validators by name; the empty name is the default
+/// @param inputArguments the same for the input validators
 /// @param flags of the grader, in `legacy`
 record Handed(
         List<String> arguments,
@@ -18,7 +18,7 @@ record Handed(
         Map<String, List<String>> inputArguments,
         Grading.Flags flags) {
 
-    /// Nothing but what `problem.yaml` says.
+    /// The root settings, from `problem.yaml` alone.
     static Handed of(Metadata metadata) {
         return new Handed(List.of(), Map.of("", metadata.flags()), Map.of(), Grading.Flags.DEFAULT);
     }
@@ -27,7 +27,7 @@ record Handed(
         return new Handed(arguments, validatorArguments, inputArguments, changed);
     }
 
-    /// With the arguments of a group or a test.
+    /// Applies the argument lists of a group or a test.
     Handed withArguments(Yaml yaml) {
         return new Handed(
                 yaml.has("args") ? yaml.texts("args") : arguments,
@@ -49,9 +49,9 @@ record Handed(
         return byName;
     }
 
-    /// With arguments as they were written before they were lists.
+    /// Applies arguments in the older format, as space-separated strings.
     ///
-    /// @param first what `problem.yaml` gives every output validator
+    /// @param first the arguments that `problem.yaml` gives every output validator
     Handed withWords(Yaml yaml, List<String> first) {
         return new Handed(
                 arguments,
@@ -60,8 +60,8 @@ record Handed(
                 flags);
     }
 
-    /// A text for all validators, or a mapping with the one that it is for; the others then get
-    /// nothing but what comes first (legacy, Test Data Groups).
+    /// Parses a string for all validators, or a mapping that names one; the others then get only `first` (legacy, Test
+    /// Data Groups).
     private static Map<String, List<String>> words(Yaml yaml, String key, List<String> first) {
         if (!yaml.get(key).map(YamlValue::isMapping).orElse(false)) {
             return Map.of("", joined(first, yaml.text(key).orElse("")));

@@ -10,13 +10,13 @@ import onsite.workshop.run.RunningProgram;
 import onsite.workshop.run.StandardRun;
 import onsite.workshop.run.StandardRunner;
 
-/// What happened when a submission and a validator talked to each other.
+/// The result of an interactive run between a submission and a validator.
 ///
-/// @param validatorFirst whether the validator ended before it was told that the submission had:
-///   then its verdict is about what the submission said, and not about its end
-/// @param lastWord who was the last to write anything
+/// @param validatorFirst whether the validator exited before it saw the submission's EOF; then its verdict is about the
+///     submission's output, not its exit
+/// @param lastWord the side that wrote last
 record Interaction(StandardRun submission, StandardRun validator, boolean validatorFirst, Side lastWord) {
-    /// How much a validator may write to a submission: far more than a submission may write back.
+    /// The validator's output limit, which is far higher than the submission's.
     private static final long VALIDATOR_BYTES_MAX = 256L << 20;
 
     enum Side {
@@ -25,10 +25,9 @@ record Interaction(StandardRun submission, StandardRun validator, boolean valida
         NOBODY
     }
 
-    /// Lets the two talk until both have ended.
+    /// Connects the two with pipes, and waits until both exit.
     ///
-    /// @param validator if it accepts, the submission comes to its own end; otherwise the
-    ///   submission is ended
+    /// @param validator if it accepts, the submission may finish; otherwise the submission is killed
     static Interaction of(StandardRunner runner, Launch submission, Launch validator)
             throws IOException, InterruptedException {
         try (Job job = runner.job()) {

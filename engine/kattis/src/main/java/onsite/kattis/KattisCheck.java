@@ -190,7 +190,7 @@ final class KattisCheck {
         return message.isEmpty() ? "" : ": " + message;
     }
 
-    /// What a submission earned beside what it had to.
+    /// Compares a submission's results with its expectations.
     private record Verdicts(KattisPackage pack, KattisSubmission submission, KattisJudge.Result result) {
 
         void compare(List<String> faults) {
@@ -222,8 +222,8 @@ final class KattisCheck {
             scored(judgement, faults);
         }
 
-        /// For problems with scores: `accepted` in `legacy` means by the package's own grading, and
-        /// `partially_accepted` that the score is not the best that there is.
+        /// Checks scoring problems: `accepted` in `legacy` means by the package's own grading, and `partially_accepted`
+        /// that the score isn't the best possible.
         private void scored(KattisJudgement judgement, List<String> faults) {
             boolean mustBeGraded = submission.partial()
                     || submission.path().startsWith("accepted/")

@@ -36,14 +36,13 @@ final class KattisJudge {
         this.limits = new TimeLimits(place);
     }
 
-    /// What a run came to.
+    /// The result of judging one submission.
     ///
-    /// @param walk over every test that was run, also where the judgement needs less; empty if
-    ///   there was nothing to run
+    /// @param walk every test that was run, even beyond what the judgement needs; empty if nothing ran
     record Result(KattisJudgement judgement, Optional<Walk> walk) {}
 
-    /// @return Judge Error if the package fails, with what failed in it
-    /// @throws IOException if our own machinery failed
+    /// @return Judge Error with the cause if the package fails
+    /// @throws IOException if Onsite itself failed
     KattisJudgement judge(KattisPackage pack, Submission submission, Progress progress)
             throws IOException, InterruptedException {
         try (var session = KattisSession.open(pack, place)) {
@@ -135,7 +134,7 @@ final class KattisJudge {
         return about.withoutTests(Verdict.JUDGE_ERROR, Failure.of(sentence, Optional.empty()), List.of());
     }
 
-    /// Writes judgements on one submission.
+    /// Builds the judgement for one submission.
     private final class About {
         private final KattisPackage pack;
         private final Language language;

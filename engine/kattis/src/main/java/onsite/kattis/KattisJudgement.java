@@ -13,13 +13,13 @@ import onsite.exercise.Judgement.Timings;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 
-/// What became of a submission by the rules of its package, under which some tests may be enough.
+/// The result of judging a submission by a Kattis package's rules, under which passing some tests may be enough.
 ///
-/// @param verdict as the package grades; Accepted although tests failed, where it says so
-/// @param failure of a test because of which it was not accepted
-/// @param score of the submission, for a problem with scores
-/// @param groups `sample` and `secret`, with those inside them; empty when nothing could be graded
-/// @param notes a sentence for each thing that a person should know about this run
+/// @param verdict by the package's rules, which may accept despite failed tests
+/// @param failure the test that prevented Accepted
+/// @param score for a problem with scores
+/// @param groups `sample` and `secret`, with their subgroups; empty if nothing could be graded
+/// @param notes remarks for the user about this run, a sentence each
 public record KattisJudgement(
         Verdict verdict,
         ExerciseId exercise,
@@ -49,7 +49,7 @@ public record KattisJudgement(
         }
     }
 
-    /// Tests of such packages do not grow in steps that could be measured.
+    /// Always empty: Kattis packages have no tests of growing size to measure.
     @Override
     public Optional<MeasuredComplexity> complexity() {
         return Optional.empty();

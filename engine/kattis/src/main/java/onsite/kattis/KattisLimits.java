@@ -3,13 +3,13 @@ package onsite.kattis;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The limits of a package.
+/// The resource limits of a package.
 ///
-/// @param time of CPU for one test; empty when it follows from the slowest accepted submission
-/// @param timeFactor what that slowest time is multiplied by
-/// @param tleFactor how many times a stated limit the time of a submission is that has to exceed it
-/// @param timeResolution what the product is rounded up to a multiple of
-/// @param codeBytes that a submission may have
+/// @param time CPU time per test; empty if it's derived from the slowest accepted submission
+/// @param timeFactor multiplies that slowest time
+/// @param tleFactor the factor by which a too-slow submission must exceed a stated limit
+/// @param timeResolution a derived limit is rounded up to a multiple of this
+/// @param codeBytes the maximum size of a submission
 record KattisLimits(
         Optional<Duration> time,
         double timeFactor,
@@ -22,7 +22,7 @@ record KattisLimits(
         long validationMemoryBytes,
         long validationOutputBytes) {
 
-    /// What the format calls the typical defaults of a system.
+    /// The "typical system defaults" from the format's specification.
     static KattisLimits defaults(boolean legacy) {
         return new KattisLimits(
                 Optional.empty(),

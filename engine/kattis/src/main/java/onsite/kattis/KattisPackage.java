@@ -20,12 +20,12 @@ public final class KattisPackage {
         this.contents = contents;
     }
 
-    /// What was read.
+    /// The parsed package.
     ///
-    /// @param minimizes whether the least score is the best one
+    /// @param minimizes whether a lower score is better
     /// @param languages that submissions may be written in
-    /// @param validators custom ones; none for the default validator
-    /// @param included files that go with every submission in a language
+    /// @param validators custom output validators; empty for the default one
+    /// @param included files that are added to every submission in a language
     /// @param version changes whenever a file of the package does
     record Contents(
             String name,
@@ -60,7 +60,7 @@ public final class KattisPackage {
                         || Files.isDirectory(folder.resolve("statement")));
     }
 
-    /// Reads a package wherever it lies. Whatever lies there, this answers.
+    /// Reads a package from any folder. Never throws on bad content.
     public static KattisReading read(Path folder) {
         return new KattisReader(folder).read();
     }
@@ -73,14 +73,14 @@ public final class KattisPackage {
                         : Optional.empty());
     }
 
-    /// A language in which submissions are not judged, for people, by a file's name.
+    /// The display name of a file's language, if it's one that Onsite doesn't judge.
     public static Optional<String> unsupportedLanguageOf(String fileName) {
         return ProgramSource.ofName(fileName)
                 .filter(spoken -> !(spoken instanceof ProgramSource.Spoken.Known))
                 .map(ProgramSource.Spoken::label);
     }
 
-    /// The folder's name, in lower case and with hyphens where it has something else.
+    /// The folder's name as a slug.
     public Slug slug() {
         return slug;
     }

@@ -10,10 +10,10 @@ import onsite.workshop.Workshop;
 /// Judges with packages in the Kattis format, and checks them. Thread-safe.
 public record KattisPackages(Workshop workshop) {
 
-    /// Waits its turn, then judges a submission that reads standard input.
+    /// Waits for a free slot, then judges a submission that reads standard input.
     ///
     /// @return Judge Error if the package fails
-    /// @throws IOException if our own machinery failed
+    /// @throws IOException if Onsite itself failed
     public KattisJudgement judge(KattisPackage pack, Submission submission, Progress progress)
             throws IOException, InterruptedException {
         try (Workplace place = workshop.enter(progress)) {
@@ -21,9 +21,9 @@ public record KattisPackages(Workshop workshop) {
         }
     }
 
-    /// Waits its turn, then runs everything in a package.
+    /// Waits for a free slot, then runs everything in a package.
     ///
-    /// @param step told what's next
+    /// @param step notified before each step
     public KattisReport check(KattisReading reading, Consumer<String> step) throws IOException, InterruptedException {
         try (Workplace place = workshop.enter(Progress.NONE)) {
             return new KattisCheck(place, new KattisJudge(place)).check(reading, step);

@@ -101,7 +101,7 @@ final class KattisReader {
         }
     }
 
-    /// The draft had its statements in the folder of `legacy` at first.
+    /// Early drafts kept statements in the same folder as `legacy`.
     private void requireStatement(PackageTree tree, Metadata metadata) throws Unusable {
         List<String> folders = switch (metadata.format()) {
             case LEGACY -> List.of("problem_statement");
@@ -130,7 +130,7 @@ final class KattisReader {
         });
     }
 
-    /// Arguments for a validator that is not there would be given to none.
+    /// Rejects arguments for a validator that doesn't exist.
     private void requireValidators(TestNode.Group all, List<ProgramSource> validators) {
         Set<String> known = validators.stream().map(ProgramSource::baseName).collect(Collectors.toSet());
         all.tests()
@@ -143,8 +143,8 @@ final class KattisReader {
                         "output_validator_flags names '" + name + "', and there is no such output validator"));
     }
 
-    /// `legacy` holds any number of programs in `output_validators`; later versions hold one, whose
-    /// files lie in `output_validator` itself or in a folder there.
+    /// `legacy` has any number of programs in `output_validators`. Later versions have one, directly in
+    /// `output_validator` or in a subfolder.
     private List<ProgramSource> validators(PackageTree tree, Metadata metadata) throws Unusable {
         if (!metadata.custom()) {
             if (tree.hasFolder("output_validators")) {
@@ -227,7 +227,7 @@ final class KattisReader {
         return included;
     }
 
-    /// Over names, sizes and times: reading gigabytes of tests would take longer than judging.
+    /// A hash of file names, sizes and times. Hashing gigabytes of tests would take longer than judging.
     private static String version(PackageTree tree) throws Unusable {
         try (Stream<Path> files = Files.walk(tree.root())) {
             var digest = MessageDigest.getInstance("SHA-256");

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.catalog.Diagnostic;
 
-/// What came of reading a package.
+/// The result of reading a package.
 ///
-/// @param pack empty when something stands in the way of judging with it
-/// @param obstacles what stands in the way
-/// @param faults the obstacles, and what breaks the format without standing in the way
-/// @param notes a sentence for each thing that is not supported and does not stand in the way
+/// @param pack empty if an error prevents judging
+/// @param obstacles the errors that prevent judging
+/// @param faults all errors, including format violations that don't prevent it
+/// @param notes a sentence for each unsupported feature that doesn't prevent it
 public record KattisReading(
         Optional<KattisPackage> pack, List<Diagnostic> obstacles, List<Diagnostic> faults, List<String> notes) {
     public KattisReading {
@@ -22,7 +22,7 @@ public record KattisReading(
         }
     }
 
-    /// All that is to be said of the package, a sentence each.
+    /// All errors and notes, a sentence each.
     public List<String> remarks() {
         return Stream.concat(faults.stream().map(Diagnostic::toString), notes.stream())
                 .toList();

@@ -2,12 +2,12 @@ package onsite.kattis;
 
 import java.util.List;
 
-/// What a check of a whole package came to.
+/// The result of checking a whole package.
 ///
-/// @param faults a sentence each; none if the package is proved
-/// @param tests how many there are
+/// @param faults a sentence each; empty if the package passes
+/// @param tests the number of tests
 /// @param submissions how many were run
-/// @param notes what was left out, and why; no fault of the package
+/// @param notes what was skipped, and why; these don't fail the check
 public record KattisReport(List<String> faults, int tests, int submissions, List<String> notes) {
     public KattisReport {
         faults = List.copyOf(faults);

@@ -15,7 +15,7 @@ import onsite.workshop.language.StandardLanguage;
 import onsite.workshop.language.StandardProgram;
 import onsite.workshop.run.Allowance;
 
-/// A package with its validators built, in which submissions are run.
+/// A package with its validators compiled, ready to run submissions.
 final class KattisSession implements AutoCloseable {
     private static final int PROCESSES = 64;
 

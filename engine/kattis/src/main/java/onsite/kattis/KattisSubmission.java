@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.Verdict;
 
-/// A submission that lies in a package.
+/// An example submission in a package.
 ///
 /// @param path under `submissions/`, such as `accepted/fast.java`
-/// @param annotated the verdicts that `@EXPECTED_RESULTS@` names, beside what its folder asks for;
-///   empty if it has no such line
-/// @param forTimeLimit whether the time limit follows from its slowest test
-/// @param tooSlow whether a stated time limit has to be well below its slowest test
+/// @param annotated the verdicts in its `@EXPECTED_RESULTS@`, in addition to what its folder implies; empty without
+///     such a line
+/// @param forTimeLimit whether its slowest test is used to derive the time limit
+/// @param tooSlow whether a stated time limit must be well below its slowest test
 record KattisSubmission(
         String path,
         ProgramSource source,

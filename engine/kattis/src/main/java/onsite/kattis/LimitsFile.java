@@ -86,7 +86,7 @@ final class LimitsFile {
                 Math.min(OUTPUT_MAX, bytes(yaml, "validation_output", 20, usual.validationOutputBytes())));
     }
 
-    /// DOMjudge's `domjudge-problem.ini` and the tools' `.timelimit`.
+    /// Reads the time limit from DOMjudge's `domjudge-problem.ini` or from `.timelimit`.
     private static Optional<Duration> elsewhere(PackageTree tree, Findings findings) {
         try {
             if (tree.has("domjudge-problem.ini")) {

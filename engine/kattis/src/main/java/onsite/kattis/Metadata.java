@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Language;
 
-/// What `problem.yaml` says.
+/// The parsed `problem.yaml`.
 ///
-/// @param minimizes whether the least score is the best one
-/// @param custom whether the package brings its own output validator
+/// @param minimizes whether a lower score is better
+/// @param custom whether the package has its own output validator
 /// @param flags of the output validator, for all tests
 record Metadata(
         FormatVersion format,
@@ -62,7 +62,7 @@ record Metadata(
     private static final Set<String> GRADING_KEYS_BEFORE =
             Set.of("on_reject", "accept_score", "reject_score", "range", "custom_scoring");
 
-    /// Keys of some version or some place of the format on which verdicts depend.
+    /// Keys that affect verdicts in some version or file of the format.
     private static final Set<String> DECIDING = Set.of(
             "type",
             "limits",
@@ -84,7 +84,7 @@ record Metadata(
     private static final Set<String> TYPES =
             Set.of("pass-fail", "scoring", "multi-pass", "interactive", "submit-answer");
 
-    /// @return empty if nothing can be done with such a file
+    /// @return empty if the file is missing or its version is unsupported
     static Optional<Metadata> read(PackageTree tree, Findings findings) {
         if (!tree.has(FILE)) {
             findings.block(FILE, 0, "there is no such file: a package begins with it");
@@ -125,8 +125,8 @@ record Metadata(
                 Constants.NONE);
     }
 
-    /// Older packages also said there how tests are scored; what `data/testdata.yaml` does not say
-    /// would then be graded in another way than was meant.
+    /// Reads the objective. Also rejects the scoring keys that older packages put under `grading`, because ignoring
+    /// them would change the grading.
     private static boolean minimizes(Yaml grading, Findings findings) {
         var known = new TreeSet<>(GRADING_KEYS);
         for (String key : GRADING_KEYS_BEFORE) {
@@ -239,7 +239,7 @@ record Metadata(
         return languages;
     }
 
-    /// How the format calls a language.
+    /// The format's code for a language.
     static String code(Language language) {
         return switch (language) {
             case JAVA -> "java";

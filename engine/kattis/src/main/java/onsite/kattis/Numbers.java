@@ -3,7 +3,7 @@ package onsite.kattis;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Decimal numbers as the format writes them: digits with at most one point, and an exponent.
+/// Parses and formats the format's decimal numbers: digits with at most one point, and an optional exponent.
 final class Numbers {
     private static final Pattern DECIMAL = Pattern.compile("[+-]?(?:\\d*\\.\\d+|\\d+\\.|\\d+)(?:[Ee][+-]?\\d+)?");
 
@@ -13,7 +13,7 @@ final class Numbers {
         return DECIMAL.matcher(text).matches() ? Optional.of(Double.parseDouble(text)) : Optional.empty();
     }
 
-    /// Without a fraction where there is none.
+    /// Formats a whole number without a decimal point.
     static String shown(double number) {
         return number == Math.rint(number) && Math.abs(number) < 1e15
                 ? Long.toString((long) number)

@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.util.List;
 
-/// Names what a package loses because of how it is called. `legacy` and the draft allow no such
-/// names; 2025-09 has them left out and encourages a warning.
+/// Reports files that are skipped because of an invalid name. `legacy` and the draft forbid such names; 2025-09 ignores
+/// those files and recommends a warning.
 final class OddNames {
     private static final List<String> PLACES = List.of(
             "data",
@@ -32,7 +32,7 @@ final class OddNames {
         }
     }
 
-    /// Links are not followed: where they lead to, each name is met once.
+    /// Doesn't follow symlinks, so each name is visited once.
     private void find(String path) throws Unusable {
         if (!Files.isDirectory(tree.root().resolve(path), LinkOption.NOFOLLOW_LINKS)) {
             return;

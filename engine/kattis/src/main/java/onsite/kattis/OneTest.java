@@ -16,7 +16,7 @@ import onsite.workshop.run.RunLog;
 import onsite.workshop.run.StandardRun;
 import onsite.workshop.run.StandardRunner;
 
-/// Runs a submission on one test after the other, and has each output validated.
+/// Runs a submission on one test at a time, and validates each output.
 final class OneTest {
     private static final int SHOWN_BYTES = 2 << 10;
 
@@ -57,7 +57,7 @@ final class OneTest {
         return outcome(test, run, verification.verdict(), verification.message(), verification.feedback());
     }
 
-    /// What the validators make of an output.
+    /// The validators' result for one output.
     record Verification(Verdict verdict, String message, Map<String, String> feedback) {}
 
     /// All validators have to accept.
@@ -101,10 +101,9 @@ final class OneTest {
         }
     }
 
-    /// Who ended first, and how, says whose fault it is: a submission that used too much time or
-    /// crashed on its own account is judged for that; one that lost its partner is judged by what
-    /// the partner said. A validator that stumbled over the end of a submission that crashed is
-    /// named, and the crash counts.
+    /// Runs an interactive test, and assigns blame by who exited first and how. A submission that timed out or crashed
+    /// by itself gets that verdict; one whose validator exited first gets the validator's. If the validator fails
+    /// because the submission crashed, the crash counts and the message mentions both.
     private TestOutcome talk(PackagedTest test, Launch launch) throws IOException, InterruptedException {
         Validator validator = validators.getFirst();
         Interaction talk = validator.talk(test, launch);
@@ -131,7 +130,7 @@ final class OneTest {
                 : outcome(test, run, Verdict.ACCEPTED, finding.sentence(), finding.feedback());
     }
 
-    /// With what a submission that hung was waiting for.
+    /// For a submission that hung, adds what it was waiting for.
     private static Crash explained(Crash crash, Interaction talk) {
         if (talk.submission().ending() != RunLog.Ending.WALL) {
             return crash;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A package's folder. Links may lead to other files of the package and nowhere else.
+/// A package's folder. Symlinks may only point inside the package.
 final class PackageTree {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,254}");
     private static final int ENTRIES_MAX = 50_000;
@@ -23,9 +23,9 @@ final class PackageTree {
     }
 
     /// @param path relative to the package, with slashes
-    /// @param real where it lies on the disk, without links
+    /// @param real its path on disk, with symlinks resolved
     record Entry(String name, String path, Path real, boolean folder) {
-        /// The name without its last ending.
+        /// The name without its last extension.
         String base() {
             int dot = name.lastIndexOf('.');
             return folder || dot < 0 ? name : name.substring(0, dot);
@@ -60,10 +60,10 @@ final class PackageTree {
         return Files.exists(root.resolve(path), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /// What lies in a folder, sorted by name; nothing if there is no such folder. Hidden entries,
-    /// what Python leaves behind, and those whose names are not allowed are left out.
+    /// A folder's entries, sorted by name; empty if it doesn't exist. Skips hidden entries, `__pycache__`, and invalid
+    /// names.
     ///
-    /// @throws Unusable for a link that leads out of the package or nowhere
+    /// @throws Unusable for a symlink that is broken or points outside the package
     List<Entry> entries(String path) throws Unusable {
         var entries = new ArrayList<Entry>();
         for (String name : names(path)) {
@@ -81,7 +81,7 @@ final class PackageTree {
         return NAME.matcher(name).matches();
     }
 
-    /// The names of what lies in a folder, allowed or not, sorted.
+    /// The sorted names in a folder, including invalid ones.
     List<String> names(String path) throws Unusable {
         if (!has(path)) {
             return List.of();

@@ -4,13 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// One test: an input with what its validator is told.
+/// One test: its input and answer files, and its arguments.
 ///
-/// @param name the path under `data/` without its ending, such as `secret/group1/03`
+/// @param name the path under `data/` without the extension, such as `secret/group1/03`
 /// @param arguments of the submission
-/// @param validatorArguments of the output validators by their name; under the empty name, of all
-///   that are not named
-/// @param inputArguments of the input validators in the same way
+/// @param validatorArguments of the output validators by name; the empty name is the default
+/// @param inputArguments the same for the input validators
 record PackagedTest(
         String name,
         boolean sample,

@@ -5,8 +5,8 @@ import java.util.List;
 import onsite.kattis.Grading.Aggregation;
 import onsite.kattis.Grading.Points;
 
-/// Says what every group and test under `secret` can get at most, and refuses what the versions
-/// after `legacy` do not allow there: a submission would get points that nobody meant.
+/// Resolves the maximum score of every group and test under `secret`, and rejects settings that the versions after
+/// `legacy` forbid, which would award unintended points.
 final class PointsRules {
     private final FormatVersion format;
     private final Findings findings;
@@ -16,7 +16,7 @@ final class PointsRules {
         this.findings = findings;
     }
 
-    /// @param all tests, graded as their files say
+    /// @param all the test tree, with the grading that its files state
     TestNode.Group applied(TestNode.Group all) {
         requireEarlier(all, all);
         var nodes = new ArrayList<TestNode>();
@@ -63,12 +63,12 @@ final class PointsRules {
         return own;
     }
 
-    /// Only drafts share out what is left.
+    /// Only the draft distributes the remaining points among groups without a maximum.
     private double inferred(double share) {
         return format == FormatVersion.DRAFT_2023_07 ? share : Double.POSITIVE_INFINITY;
     }
 
-    /// What those without a maximum of their own can get.
+    /// The maximum score for each child that doesn't state its own.
     private double share(TestNode.Group group, Aggregation aggregation, double max) {
         if (aggregation != Aggregation.SUM || Double.isInfinite(max)) {
             return max;
@@ -128,7 +128,7 @@ final class PointsRules {
         }
     }
 
-    /// What may be required: groups, and in drafts single tests.
+    /// The nodes that `require_pass` may name: groups, and in the draft single tests.
     private List<TestNode> within(TestNode.Group group) {
         var nodes = new ArrayList<TestNode>();
         for (TestNode node : group.nodes()) {

@@ -41,7 +41,7 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
     }
 
-    /// How the package refers to it: the name without its ending.
+    /// The name without its extension, by which the package refers to the program.
     String baseName() {
         return baseName(name);
     }
@@ -51,19 +51,19 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         return dot < 0 ? name : name.substring(0, dot);
     }
 
-    /// What a program is written in.
+    /// The programming language of a program.
     sealed interface Spoken {
         record Known(Language language) implements Spoken {}
 
         record C() implements Spoken {}
 
-        /// Or both C and C++.
+        /// C++, or a mix of C and C++.
         record Cpp() implements Spoken {}
 
-        /// @param name for people
+        /// @param name the display name
         record Other(String name) implements Spoken {}
 
-        /// For people.
+        /// The display name.
         default String label() {
             return switch (this) {
                 case Known(Language known) -> known.label();
@@ -74,7 +74,7 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         }
     }
 
-    /// @throws Unusable for a folder in the folder, too large a file, or a link that leads out
+    /// @throws Unusable for a subfolder, an oversized file, or a symlink that points outside the package
     static ProgramSource read(PackageTree tree, PackageTree.Entry entry) throws Unusable {
         var files = new TreeMap<String, String>();
         if (!entry.folder()) {
@@ -92,7 +92,7 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         return new ProgramSource(entry.name(), spoken(files), files);
     }
 
-    /// With the constants' values.
+    /// Returns a copy with the constants substituted.
     ProgramSource with(Constants constants) throws Unusable {
         return new ProgramSource(name, language, constants.in(files));
     }
@@ -112,7 +112,7 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         return found.stream().findFirst().orElseGet(() -> new Spoken.Other("no language that its file names tell"));
     }
 
-    /// What the name of one file tells.
+    /// Detects the language from a file's extension.
     static Optional<Spoken> ofName(String name) {
         String ending = name.substring(name.lastIndexOf('.') + 1);
         if (name.endsWith(".py3")) {

@@ -3,8 +3,8 @@ package onsite.kattis;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The outputs of the sample that validation has to accept: a `.out`, and a `.ans` that is shown as
-/// it stands (2025-09, Samples, Validation; the draft says the same).
+/// Collects the sample outputs that validation must accept: a `.out`, or a `.ans` that is shown unchanged (2025-09,
+/// Samples, Validation; the draft says the same).
 final class SampleOutputs {
     private final PackageTree tree;
     private final Findings findings;

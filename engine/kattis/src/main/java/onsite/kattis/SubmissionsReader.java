@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 
-/// Reads `submissions/` with what each of them has to earn: by its folder, by `submissions.yaml`,
-/// or by `@EXPECTED_RESULTS@` in its text.
+/// Reads `submissions/` with each submission's expected results, from its folder, `submissions.yaml`, or
+/// `@EXPECTED_RESULTS@` in its source.
 final class SubmissionsReader {
     private static final String FOLDER = "submissions";
     private static final String FILE = FOLDER + "/submissions.yaml";
@@ -100,7 +100,7 @@ final class SubmissionsReader {
                 said.tooSlow());
     }
 
-    /// What the folder and, one pattern after the other, `submissions.yaml` say of a submission.
+    /// Accumulates a submission's settings from its folder and each matching pattern in `submissions.yaml`.
     private final class Said {
         private final Map<String, Expectation> expectations = new LinkedHashMap<>();
         private final String folder;
@@ -120,7 +120,7 @@ final class SubmissionsReader {
             use = own.text("use_for_time_limit").orElse(use);
         }
 
-        /// What has to exceed the time limit on some test bounds it from above (2025-09, Timelimit
+        /// A submission that must time out on some test is an upper bound on the time limit (2025-09, Timelimit
         /// inference).
         boolean tooSlow() {
             boolean required = expectations.values().stream()
@@ -128,8 +128,8 @@ final class SubmissionsReader {
             return (required || use.equals("upper")) && !use.equals("false");
         }
 
-        /// From 2025-09 on, whatever must not be too slow bounds the time limit from below; before,
-        /// what is accepted.
+        /// Whether it's a lower bound on the time limit: since 2025-09 if it must not time out, and before that if it's
+        /// in `accepted`.
         boolean forTimeLimit() {
             return switch (use) {
                 case "lower" -> true;
@@ -142,8 +142,8 @@ final class SubmissionsReader {
         }
     }
 
-    /// The same program in the language that `submissions.yaml` names. Where its only file is
-    /// called otherwise than files of that language, it gets their ending.
+    /// Overrides the program's language with the one in `submissions.yaml`. A single file with another extension is
+    /// renamed to match.
     private static ProgramSource spoken(ProgramSource source, String code) {
         for (Language language : Language.values()) {
             if (Metadata.code(language).equals(code)) {
@@ -167,7 +167,7 @@ final class SubmissionsReader {
         return new TreeMap<>(Map.of(base + "." + language.extension(), files.get(name)));
     }
 
-    /// The format asks something of each folder, and knows no `@EXPECTED_RESULTS@`: DOMjudge does.
+    /// Checks that DOMjudge's `@EXPECTED_RESULTS@`, which isn't part of the format, doesn't contradict the folder.
     private void requireAgreement(String folder, String file, Set<Verdict> annotated) {
         Set<Verdict> possible = overall(folder);
         boolean contradicts = !possible.isEmpty()
@@ -186,7 +186,7 @@ final class SubmissionsReader {
         }
     }
 
-    /// The verdicts that a submission can earn where its folder's demands are kept.
+    /// The overall verdicts that are consistent with a folder.
     private Set<Verdict> overall(String folder) {
         if (folder.equals("accepted") || folder.equals("partially_accepted")) {
             return AC;
@@ -231,7 +231,7 @@ final class SubmissionsReader {
             "message",
             "use_for_time_limit");
 
-    /// What one pattern asks: of all tests, and of those that further patterns in it name.
+    /// The expectations of one pattern: for all tests, and for those that its nested patterns select.
     private Map<String, Expectation> expected(String glob, Yaml own, Optional<Expectation> replaced) {
         var expected = new LinkedHashMap<String, Expectation>();
         if (own.has("permitted") || own.has("required") || own.has("score") || own.has("message")) {

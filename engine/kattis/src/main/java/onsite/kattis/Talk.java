@@ -5,13 +5,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import onsite.kattis.Interaction.Side;
 
-/// Who spoke last and who ended first while a submission and a validator talk.
+/// Tracks who wrote last and who exited first in an interactive run.
 ///
-/// Both may end within microseconds, and the system tells of their ends in any order. The order
-/// here is that of causes: an end is written down before the other side sees the end of its input,
-/// so whatever it does about that comes second, however fast it is. Thread-safe.
+/// Both may exit within microseconds, and the OS reports exits in any order. So this records the causal order: an exit
+/// is recorded before the other side sees EOF, so its reaction always comes second. Thread-safe.
 final class Talk {
-    /// How long a validator that had the last word may take to end after it.
+    /// The grace period for a validator that wrote last to exit.
     private static final long PARTING_MILLIS = 500;
 
     private final AtomicReference<Side> first = new AtomicReference<>(Side.NOBODY);
@@ -22,22 +21,22 @@ final class Talk {
         last.set(side);
     }
 
-    /// The status of the validator, once it has ended.
+    /// Completes with the validator's exit status.
     CompletableFuture<Integer> validator() {
         return validator;
     }
 
-    /// To be called before the submission sees the end of its input.
+    /// Call before the submission sees EOF.
     void validatorEnded(int status) {
         first.compareAndSet(Side.NOBODY, Side.VALIDATOR);
         validator.complete(status);
     }
 
-    /// To be called before the validator sees the end of its input.
+    /// Call before the validator sees EOF.
     ///
-    /// A submission that fails over the validator's last word is quicker with it than a validator
-    /// that still writes its reports. As long as the validator is told nothing, its verdict is its
-    /// own: so it gets the time to come to it. One that waits for an answer waits on.
+    /// A submission may crash on the validator's last message while the validator is still writing its reports. The
+    /// validator's verdict is independent until it sees EOF, so it gets a grace period to exit first. One that is
+    /// waiting for input just keeps waiting.
     void submissionEnded(int status) {
         if (status != 0 && last.get() != Side.SUBMISSION) {
             var _ = validator

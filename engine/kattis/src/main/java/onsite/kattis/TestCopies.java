@@ -8,10 +8,10 @@ import java.nio.file.StandardCopyOption;
 import onsite.workshop.Workplace;
 import onsite.workshop.sandbox.BuildFolder;
 
-/// Copies of a test's files that a sandbox's user can read, gone when closed. A validator sees
-/// these two and nothing else of the package.
+/// Temporary copies of a test's input and answer that the sandbox user can read, deleted on close. A validator sees
+/// nothing else of the package.
 ///
-/// @param feedback where reports go, ending in a slash: inside the sandbox where there is one
+/// @param feedback the folder for its reports, ending in a slash; inside the sandbox if there is one
 record TestCopies(Path folder, Path input, Path answer, String feedback) implements AutoCloseable {
     static TestCopies of(PackagedTest test, Workplace place) throws IOException {
         Path folder = Files.createTempDirectory(BuildFolder.open(place.cache()), "test");

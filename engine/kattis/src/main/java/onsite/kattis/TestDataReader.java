@@ -59,7 +59,7 @@ final class TestDataReader {
                 : new Grading.Points(Grading.Aggregation.SUM, 100, 0, List.of());
     }
 
-    /// What lies in one folder.
+    /// The tests and subfolders directly in one folder.
     private record Level(List<PackagedTest> tests, List<String> folders) {}
 
     private Level level(String folder, Handed handed) throws Unusable {
@@ -85,7 +85,7 @@ final class TestDataReader {
         return new Level(tests, folders);
     }
 
-    /// Every folder is a group in the one around it, as before 2025-09.
+    /// Reads every subfolder as a subgroup, as the versions before 2025-09 do.
     private TestNode.Group nested(String folder, Handed around, int depth) throws Unusable {
         requireShallow(folder, depth);
         Handed handed = settings(folder, around);
@@ -106,8 +106,7 @@ final class TestDataReader {
         return group(folder, tests, handed);
     }
 
-    /// Since 2025-09 the folders in `secret` are groups, and those in them are not (2025-09, Test
-    /// data groups).
+    /// Since 2025-09, only the direct subfolders of `secret` are groups (2025-09, Test data groups).
     private TestNode.Group secret(String folder, Handed around) throws Unusable {
         Handed handed = settings(folder, around);
         Level level = level(folder, handed);
@@ -126,7 +125,8 @@ final class TestDataReader {
         return group(folder, nodes, handed);
     }
 
-    /// Scores would not be clear; without scores every test has to pass in any case.
+    /// Blocks a scoring problem, whose scores would be ambiguous. Otherwise it's only a format violation, since every
+    /// test must pass anyway.
     private void refuse(String folder, String sentence) {
         if (metadata.scoring()) {
             findings.block(folder, 0, sentence);

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.Verdict;
 
-/// One test as it went.
+/// The result of one test.
 ///
 /// @param message one sentence, or what the validator reported
 /// @param line of the submission where it crashed
-/// @param actual the beginning of what it wrote; empty for an interactive problem
+/// @param actual the start of its output; empty for an interactive problem
 /// @param feedback the validator's reports by file name
 record TestOutcome(
         PackagedTest test,

@@ -3,20 +3,20 @@ package onsite.kattis;
 import java.util.Optional;
 import onsite.exercise.Verdict;
 
-/// The score of a test, from what its validator wrote.
+/// Computes a test's score from its validator's feedback files.
 final class TestScores {
     private static final String SCORE = "score.txt";
     private static final String MULTIPLIER = "score_multiplier.txt";
 
     private TestScores() {}
 
-    /// As `legacy` does it: any number, of either sign.
+    /// Scoring in `legacy`: any number, of either sign.
     static double byFlags(TestOutcome outcome, Grading.Flags flags) throws Unusable {
         Optional<Double> given = number(outcome, SCORE, Double.NEGATIVE_INFINITY);
         return outcome.accepted() ? given.orElse(flags.acceptScore()) : flags.rejectScore();
     }
 
-    /// As the versions after `legacy` do it (2025-09, Scoring test cases).
+    /// Scoring in the versions after `legacy` (2025-09, Scoring test cases).
     static double byPoints(TestOutcome outcome, Grading.Points points) throws Unusable {
         requireAllowed(outcome, points.aggregation());
         if (points.aggregation() == Grading.Aggregation.PASS_FAIL || !outcome.accepted()) {
@@ -25,7 +25,8 @@ final class TestScores {
         return score(outcome, points.testMaxScore());
     }
 
-    /// A submission that crashed is not the validator's doing, whatever it had written by then.
+    /// Rejects a score that the format forbids. If the submission crashed, the validator isn't at fault, whatever it
+    /// had written.
     private static void requireAllowed(TestOutcome outcome, Grading.Aggregation aggregation) throws Unusable {
         boolean rejected = outcome.verdict() == Verdict.WRONG_ANSWER;
         if (!rejected && !outcome.accepted()

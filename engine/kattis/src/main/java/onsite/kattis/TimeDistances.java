@@ -8,10 +8,9 @@ import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.workshop.language.Compilation;
 
-/// Whether a time limit that a package states is far enough from what its submissions take: a
-/// multiple of the slowest accepted one, and itself a multiple of it below the fastest that is too
-/// slow (2025-09, Problem timing; the draft says the same). `legacy` states no limits. What is said
-/// is no fault of the package: another machine may keep the distances.
+/// Checks the safety margins of a package's stated time limit: a multiple above the slowest accepted submission, and a
+/// multiple below the fastest too-slow one (2025-09, Problem timing; the draft says the same). `legacy` states no
+/// limits. A violation is only a note, because the margins may hold on another machine.
 final class TimeDistances {
     private final KattisSession session;
 
@@ -19,8 +18,8 @@ final class TimeDistances {
         this.session = session;
     }
 
-    /// @param walk over all tests
-    /// @return what is wrong, about the submission
+    /// @param walk a run of all tests
+    /// @return a note about the submission, if it violates a margin
     Optional<String> remark(KattisSubmission submission, Language language, Walk walk)
             throws IOException, InterruptedException {
         Optional<Duration> stated = session.pack().limits().time();
@@ -52,8 +51,7 @@ final class TimeDistances {
                 + " times that");
     }
 
-    /// Runs the tests that took too long once more, under a limit at the distance that is asked
-    /// for, until one takes too long again.
+    /// Reruns the tests that timed out under the limit times the required margin, until one times out again.
     private Optional<String> notSlowEnough(KattisSubmission submission, Language language, Walk walk, Duration stated)
             throws IOException, InterruptedException {
         List<PackagedTest> slow = walk.outcomes().stream()

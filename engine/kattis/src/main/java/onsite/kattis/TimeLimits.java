@@ -12,9 +12,8 @@ import onsite.exercise.Verdict;
 import onsite.workshop.Workplace;
 import onsite.workshop.language.Compilation;
 
-/// The time limit of a package, in CPU time: what it states, or a multiple of what the slowest of
-/// its submissions that must not be too slow takes on this machine, remembered for each version of
-/// a package.
+/// Determines a package's CPU time limit: the stated one, or a multiple of the time that its slowest must-pass
+/// submission takes on this machine. Cached per package version.
 final class TimeLimits {
     private static final Duration LONGEST = Duration.ofSeconds(30);
     private static final Duration UNKNOWN = Duration.ofSeconds(10);
@@ -25,7 +24,7 @@ final class TimeLimits {
         this.place = place;
     }
 
-    /// @param notes receives a sentence where the limit is a guess
+    /// @param notes receives a sentence if the limit is a guess
     Duration of(KattisSession session, List<String> notes) throws IOException, InterruptedException {
         KattisLimits limits = session.pack().limits();
         if (limits.time().isPresent()) {
@@ -52,16 +51,16 @@ final class TimeLimits {
         return limit.time();
     }
 
-    /// A limit as it is remembered.
+    /// A cached time limit.
     ///
-    /// @param notes sentences on why it is a guess
+    /// @param notes sentences on why it's a guess
     private record Limit(Duration time, List<String> notes) {
         String written() {
             return time.toMillis() + "\n" + String.join("\n", notes);
         }
     }
 
-    /// The smallest multiple of the resolution that is not below the product.
+    /// The slowest time multiplied by the factor, rounded up to the resolution.
     static Duration limit(KattisLimits limits, long slowestMicros) {
         double step = limits.timeResolution().toNanos() / 1e3;
         double steps = Math.max(1, Math.ceil(slowestMicros * limits.timeFactor() / step));
@@ -106,10 +105,9 @@ final class TimeLimits {
         }
     }
 
-    /// The CPU time of the slowest test: at least the longest that is measured for one that was not
-    /// awaited, which is then named.
+    /// The CPU time of the slowest test. A test that timed out counts as at least [#LONGEST].
     ///
-    /// @param tooSlow receives a sentence where that is so
+    /// @param tooSlow receives a sentence if one did
     static Optional<Long> slowest(String path, List<TestOutcome> outcomes, List<String> tooSlow) {
         outcomes.stream()
                 .filter(TimeLimits::wasTooSlow)

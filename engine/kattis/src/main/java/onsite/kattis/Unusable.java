@@ -1,6 +1,6 @@
 package onsite.kattis;
 
-/// A part of a package that can't be used, with a sentence without its full stop.
+/// Thrown when part of a package can't be used. The message has no final period.
 final class Unusable extends Exception {
     private static final long serialVersionUID = 1L;
 

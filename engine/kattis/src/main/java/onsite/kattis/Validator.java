@@ -20,7 +20,7 @@ import onsite.workshop.run.StandardRun;
 import onsite.workshop.run.StandardRunner;
 import onsite.workshop.sandbox.Confinement.Mount;
 
-/// A package's own validator, built and ready.
+/// A package's custom validator, compiled and ready to run.
 final class Validator implements AutoCloseable {
     static final int ACCEPTS = 42;
     private static final int REJECTS = 43;
@@ -43,7 +43,7 @@ final class Validator implements AutoCloseable {
         this.place = place;
     }
 
-    /// @throws Unusable if it is in a language that is missing here, or can't be compiled
+    /// @throws Unusable if its language isn't available here, or it doesn't compile
     static Validator build(ProgramSource source, KattisPackage.Contents pack, Workplace place)
             throws Unusable, IOException, InterruptedException {
         StandardLanguage language = switch (source.language()) {
@@ -83,10 +83,10 @@ final class Validator implements AutoCloseable {
         return name;
     }
 
-    /// What it made of an output.
+    /// The validator's result for one output.
     ///
-    /// @param accepts empty when it did not do its work
-    /// @param sentence why it did not; otherwise what it reported
+    /// @param accepts empty if the validator itself failed
+    /// @param sentence why it failed, or else its report
     record Finding(Optional<Boolean> accepts, String sentence, Map<String, String> feedback) {}
 
     Finding judge(PackagedTest test, Feed output) throws IOException, InterruptedException {
@@ -95,7 +95,7 @@ final class Validator implements AutoCloseable {
         }
     }
 
-    /// Talks with a submission.
+    /// Runs interactively against a submission.
     Interaction talk(PackagedTest test, Launch submission) throws IOException, InterruptedException {
         try (TestCopies copies = TestCopies.of(test, place)) {
             return Interaction.of(
@@ -105,7 +105,7 @@ final class Validator implements AutoCloseable {
         }
     }
 
-    /// Whether an input is taken by this input validator, or why not.
+    /// Explains why this input validator rejects an input; empty if it accepts it.
     Optional<String> refusal(PackagedTest test) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(test.inputArguments(ProgramSource.baseName(name)));
         arguments.addAll(test.arguments());
@@ -129,7 +129,7 @@ final class Validator implements AutoCloseable {
                 allowance(besides));
     }
 
-    /// @param besides how long it may wait for somebody else
+    /// @param besides extra wall time for waiting on the submission
     private Allowance allowance(Duration besides) {
         Duration time = limits.validationTime();
         return new Allowance(
@@ -140,7 +140,7 @@ final class Validator implements AutoCloseable {
                 PROCESSES);
     }
 
-    /// Only 42 and 43 are answers: a validator that crashes ends with another status, 0 included.
+    /// Only exit codes 42 and 43 are verdicts. Any other, including 0, means that the validator failed.
     Finding finding(StandardRun run) {
         String report = report(run);
         if (run.endedByItself() && run.exit().status() == ACCEPTS) {

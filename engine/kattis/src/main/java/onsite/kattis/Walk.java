@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import onsite.exercise.Verdict;
 
-/// Goes through the tests in their order and stops where the package's rules say that the rest no
-/// longer matters.
+/// Runs the tests in order, skipping those that no longer matter under the package's rules.
 final class Walk {
     /// Runs one test.
     interface Runs {
@@ -26,8 +25,8 @@ final class Walk {
     private final List<TestOutcome> inOrder = new ArrayList<>();
     private boolean over;
 
-    /// @param everyTest run them all, whatever fails
-    /// @param done told each outcome
+    /// @param everyTest whether to run all tests regardless of failures
+    /// @param done receives each outcome
     Walk(TestNode.Group all, boolean scoring, boolean everyTest, Runs runs, Consumer<TestOutcome> done) {
         this.all = all;
         this.scoring = scoring;
@@ -40,7 +39,7 @@ final class Walk {
         var _ = group(all);
     }
 
-    /// The same outcomes as a judge comes by them, who runs no test that no longer matters.
+    /// Reduces a run of every test to the outcomes that normal judging would have produced.
     Walk asJudged() throws IOException, InterruptedException {
         if (!everyTest || over) {
             return this;
@@ -50,7 +49,7 @@ final class Walk {
         return judged;
     }
 
-    /// Those that were run.
+    /// The outcomes of the tests that ran, in order.
     List<TestOutcome> outcomes() {
         return List.copyOf(inOrder);
     }
@@ -59,14 +58,14 @@ final class Walk {
         return Optional.ofNullable(outcomes.get(test.name()));
     }
 
-    /// The outcome that ended the walk, for no verdict can be trusted after it.
+    /// The Judge Error that ended the run, if any. No verdict can be trusted after it.
     Optional<TestOutcome> judgeError() {
         return inOrder.stream()
                 .filter(outcome -> outcome.verdict() == Verdict.JUDGE_ERROR)
                 .findFirst();
     }
 
-    /// @return whether the group counts as accepted for the group around it
+    /// @return whether the group counts as accepted for its parent
     private boolean group(TestNode.Group group) throws IOException, InterruptedException {
         if (!everyTest && group.grading() instanceof Grading.Points points && !met(points)) {
             return false;
@@ -108,7 +107,7 @@ final class Walk {
         };
     }
 
-    /// A verdict that does not count can't end anything either.
+    /// Whether the node's verdict is ignored, in which case it can't stop the run either.
     private static boolean isIgnored(TestNode.Group group, TestNode node) {
         return group.grading() instanceof Grading.Flags flags
                 && flags.ignoresSample()

@@ -10,16 +10,16 @@ import onsite.catalog.text.Wording;
 import onsite.catalog.yaml.YamlFile;
 import onsite.catalog.yaml.YamlValue;
 
-/// The settings of one file or of one mapping in it.
+/// The settings in one YAML file, or in one mapping within it.
 ///
-/// @param file how the package calls it
+/// @param file its path in the package
 record Yaml(String file, Map<String, YamlValue> values, Findings findings) {
 
     static Yaml empty(String file, Findings findings) {
         return new Yaml(file, Map.of(), findings);
     }
 
-    /// Nothing where there is no such file.
+    /// Empty settings if the file doesn't exist.
     static Yaml read(PackageTree tree, String file, Constants constants, Findings findings) {
         if (!tree.has(file)) {
             return empty(file, findings);
@@ -37,14 +37,13 @@ record Yaml(String file, Map<String, YamlValue> values, Findings findings) {
         }
     }
 
-    /// Refuses keys that the format does not know: whoever wrote one expects verdicts that it would
-    /// not get here.
+    /// Blocks on unknown keys, whose author expects grading that wouldn't happen here.
     void requireKnown(Set<String> keys, String of) {
         unknown(keys).forEach((key, value) -> refuse(key, value, of));
     }
 
-    /// The same where most keys say nothing about verdicts: only those are refused that are spelt
-    /// like a deciding one, and the others are faults.
+    /// For files in which most keys don't affect verdicts: blocks only on unknown keys that resemble a `deciding` one,
+    /// and reports the others as format violations.
     void requireKnown(Set<String> keys, String of, Set<String> deciding) {
         unknown(keys).forEach((key, value) -> {
             if (deciding.stream().anyMatch(each -> Wording.isSlipOf(key, each))) {
@@ -90,7 +89,7 @@ record Yaml(String file, Map<String, YamlValue> values, Findings findings) {
                 .orElseGet(() -> empty(file, findings));
     }
 
-    /// A text, or a list of them, as a list.
+    /// Reads a string or a list of strings as a list.
     List<String> texts(String key) {
         return get(key).map(Yaml::textsOf).orElse(List.of());
     }
@@ -109,7 +108,7 @@ record Yaml(String file, Map<String, YamlValue> values, Findings findings) {
         return texts;
     }
 
-    /// A number of at least `min`, or a block and the fallback.
+    /// Reads a number of at least `min`. Returns the fallback if it's missing or invalid; an invalid one also blocks.
     double number(String key, double min, double fallback) {
         Optional<String> text = text(key);
         if (text.isEmpty()) {

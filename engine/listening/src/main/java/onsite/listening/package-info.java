@@ -1,4 +1,4 @@
-/// What people mean, and what they said aloud.
+/// Local speech-to-text, and semantic matching of candidates' questions.
 @NullMarked
 package onsite.listening;
 

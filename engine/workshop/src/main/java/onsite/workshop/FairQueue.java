@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Lets people take turns: next is whoever had their last turn longest ago. So a hundred programs
-/// of one person delay nobody else's first. Each person's own programs are first come, first
-/// served. Thread-safe.
+/// A round-robin queue over users: the next item belongs to whoever was served least recently. So one user's hundred
+/// programs don't delay anyone else's first. Each user's own items are FIFO. Thread-safe.
 public final class FairQueue<T> implements WorkQueue<T> {
     private static final int REMEMBERED_MAX = 1_000;
 
     private record Waiting<T>(String owner, T work) {}
 
-    /// In the order in which they came.
+    /// The waiting items, in arrival order.
     private final List<Waiting<T>> all = new ArrayList<>();
 
-    /// When each person had their last turn, in turns since the start. Oldest first.
+    /// The sequence number of each user's last turn, oldest first.
     private final Map<String, Long> turns = new LinkedHashMap<>();
 
     private long turn;

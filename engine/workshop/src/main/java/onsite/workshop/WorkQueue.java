@@ -2,25 +2,25 @@ package onsite.workshop;
 
 import java.util.Optional;
 
-/// What waits for a worker, and whose turn it is.
+/// The queue of work that waits for a worker.
 ///
-/// [FairQueue] keeps it in memory. Workers on several machines can share a queue that a database
-/// keeps: they only ever ask for what's next.
+/// [FairQueue] keeps it in memory. Workers on several machines can share a database-backed queue, because they only
+/// ever ask for the next item.
 ///
-/// @param <T> what's waiting, told apart by `equals`
+/// @param <T> the work item, compared with `equals`
 public interface WorkQueue<T> {
 
-    /// @param owner who waits for it
+    /// @param owner the user who submitted it
     void add(String owner, T work);
 
-    /// Takes what a free worker should do now.
+    /// Removes and returns the next item for a free worker.
     Optional<T> next();
 
-    /// @return false if it doesn't wait any more, because a worker has taken it
+    /// @return false if it's no longer queued, because a worker has taken it
     boolean remove(T work);
 
     int size();
 
-    /// How many go first, if nobody else comes.
+    /// The number of items ahead of this one, assuming no new arrivals.
     int ahead(T work);
 }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntConsumer;
 
-/// Lets as many work at once as there are workers. The others wait in a queue. Thread-safe.
+/// A semaphore with one permit per worker, whose waiters are ordered by a [WorkQueue]. Thread-safe.
 final class Workers {
     private final WorkQueue<CountDownLatch> queue;
     private int free;
@@ -14,9 +14,9 @@ final class Workers {
         this.queue = queue;
     }
 
-    /// Waits for a worker, which [#leave] gives back.
+    /// Acquires a permit, which [#leave] releases.
     ///
-    /// @param waits told how many go first, unless a worker is free
+    /// @param waits receives the queue position, unless a permit is free
     void take(String owner, IntConsumer waits) throws InterruptedException {
         var turn = new CountDownLatch(1);
         queue.add(owner, turn);
@@ -51,7 +51,7 @@ final class Workers {
         admit();
     }
 
-    /// Waits until a worker has nothing to do.
+    /// Waits until a permit is free and nobody is queued.
     synchronized void awaitIdle() throws InterruptedException {
         while (free == 0 || queue.size() > 0) {
             wait();

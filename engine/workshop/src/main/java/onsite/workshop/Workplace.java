@@ -8,20 +8,19 @@ import onsite.workshop.language.StandardLanguages;
 import onsite.workshop.run.StandardRunner;
 import onsite.workshop.sandbox.Sandbox;
 
-/// A place in the workshop, where programs are compiled and run. Close it to let others work. For
-/// use by a single thread.
+/// A permit to compile and run programs, with the tools for that. Close it to release the permit. Not thread-safe.
 public final class Workplace implements AutoCloseable {
     private final Tools tools;
     private final Progress progress;
     private Optional<Workers> held;
     private boolean explaining;
 
-    /// What everybody at the workshop uses.
+    /// The resources that all slots share.
     ///
-    /// @param cache a folder of the workshop's own
+    /// @param cache the program runner's own folder
     /// @param toolchains see [#toolchains()]
-    /// @param patient workers for programs whose time isn't measured
-    /// @param explaining workers for what explains verdicts
+    /// @param patient the pool for programs that aren't timed
+    /// @param explaining the pool for runs that explain verdicts
     record Tools(
             StandardLanguages languages,
             StandardRunner runner,
@@ -31,7 +30,7 @@ public final class Workplace implements AutoCloseable {
             Workers patient,
             Workers explaining) {}
 
-    /// @param held gave a worker, and gets it back
+    /// @param held the pool whose permit this slot holds, and releases on close
     Workplace(Tools tools, Progress progress, Optional<Workers> held) {
         this.tools = tools;
         this.progress = progress;
@@ -50,26 +49,26 @@ public final class Workplace implements AutoCloseable {
         return tools.sandbox();
     }
 
-    /// A folder of the workshop's own.
+    /// The program runner's own cache folder.
     public Path cache() {
         return tools.cache();
     }
 
-    /// A folder for tools that take long to build. Other workshops may use it at the same time.
+    /// A folder for tools that take long to build. Other program runners may use it concurrently.
     public Path toolchains() {
         return tools.toolchains();
     }
 
-    /// Lets the next program run, because the verdict on this one takes seconds and doesn't depend
-    /// on time. Waits if many such programs are running.
+    /// Trades this permit for one in the untimed pool, because the verdict takes seconds and doesn't depend on timing.
+    /// Blocks if that pool is full.
     public void stepAside() throws InterruptedException {
         close();
         tools.patient().take(progress.owner(), progress::queued);
         held = Optional.of(tools.patient());
     }
 
-    /// Announces a verdict, and lets the next program run. What runs here from now on only explains
-    /// the verdict. So this waits until fewer explanations are running than there are workers.
+    /// Announces the verdict, and trades this permit for one in the explanation pool, so that the next program can run.
+    /// Blocks if that pool is full.
     public void explain(Judgement verdict) throws InterruptedException {
         if (!explaining) {
             close();

@@ -28,18 +28,16 @@ import onsite.workshop.sandbox.SharedLibraries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs everybody's programs: [#enter] waits for a place. All kinds of exercises wait in the same
-/// queue.
+/// Schedules and runs all untrusted programs: [#enter] waits for a slot. All kinds of exercises share one queue.
 ///
-/// As many programs are measured at the same time as there are workers. Beside them run slow ones
-/// whose time doesn't matter ([Workplace#stepAside]), and what explains verdicts
-/// ([Workplace#explain]); the number of both is limited. So nobody waits for a slow exercise of
-/// somebody else, or for an explanation. Holds the warm processes. Thread-safe.
+/// At most one timed program runs per worker. Separate bounded pools run slow untimed programs ([Workplace#stepAside])
+/// and explanations of verdicts ([Workplace#explain]), so neither delays anyone else's verdict. Owns the warm
+/// processes. Thread-safe.
 public final class Workshop implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Workshop.class);
 
-    /// Programs that aren't measured, for each worker. They also wait for compilers and for their
-    /// processes to start, so one of them doesn't keep a core busy.
+    /// Untimed programs per worker. They also wait for compilers and process starts, so one alone doesn't keep a core
+    /// busy.
     private static final int PATIENT = 2;
 
     private final Path cache;
@@ -79,7 +77,7 @@ public final class Workshop implements AutoCloseable {
         this.verdicts = new Workers(settings.workers(), new FairQueue<>());
     }
 
-    /// Finds toolchains and a sandbox, and begins to warm them up.
+    /// Finds the toolchains and a sandbox, and starts warming them up.
     ///
     /// @throws IOException if the cache folder can't be used
     public static Workshop open(WorkshopSettings settings) throws IOException {
@@ -121,32 +119,32 @@ public final class Workshop implements AutoCloseable {
         }
     }
 
-    /// Waits for a free place. People take turns, however many programs one of them has.
+    /// Waits for a free slot. Users are served round-robin, however many programs each has queued.
     public Workplace enter(Progress progress) throws InterruptedException {
         verdicts.take(progress.owner(), progress::queued);
         return new Workplace(tools, progress, Optional.of(verdicts));
     }
 
-    /// A place for what prepares later verdicts. Waits until a worker has nothing to do, and lets
-    /// others work from then on. So ask for another one before each step.
+    /// Returns a slot for background work once a worker is idle. It holds no permit, so ask for a new one before each
+    /// step.
     public Workplace aside() throws InterruptedException {
         verdicts.awaitIdle();
         return new Workplace(tools, Progress.NONE, Optional.empty());
     }
 
-    /// Whether somebody waits for a verdict or an explanation.
+    /// Whether anything is queued for a verdict or an explanation.
     public boolean someoneWaits() {
         return verdicts.someoneWaits()
                 || tools.patient().someoneWaits()
                 || tools.explaining().someoneWaits();
     }
 
-    /// Such as `bubblewrap+cgroup1`.
+    /// The sandbox's description, such as `bubblewrap+cgroup1`.
     public String sandbox() {
         return sandbox.description();
     }
 
-    /// A folder of the workshop's own.
+    /// The program runner's own cache folder.
     public Path cache() {
         return cache;
     }
@@ -163,7 +161,7 @@ public final class Workshop implements AutoCloseable {
         return java;
     }
 
-    /// For programs whose functions are called; [Workplace#languages] has those that read standard
+    /// The languages for function-style submissions. [Workplace#languages] has those for programs that read standard
     /// input.
     public List<LanguageSupport> languages() {
         return List.of(java, python, go);
@@ -177,7 +175,7 @@ public final class Workshop implements AutoCloseable {
         };
     }
 
-    /// Looks for every language, which can take a moment the first time.
+    /// Detects every language, which can take a moment the first time.
     public Environment environment() {
         return new Environment(
                 sandbox.description(),

@@ -5,13 +5,12 @@ import java.util.Optional;
 import onsite.exercise.Language;
 
 /// @param cacheDir the judge's own folder for generated tests and measured limits
-/// @param toolchains a folder for what the judge compiles once and several judges may share: Go's
-///   standard library and the workers' class caches
-/// @param workers how many submissions are judged at the same time
-/// @param only the language of the only submission that will be judged; nothing else is started,
-///   and nothing in advance
-/// @param go the Go to use, its folder or its program; the newest that is found if none is named
-/// @param onePerson whether all code is the same person's, so that a compiler may keep its state
+/// @param toolchains a folder for build products that several judges may share: Go's standard library and the workers'
+///     AOT caches
+/// @param workers how many submissions are judged concurrently
+/// @param only for judging a single submission, its language; nothing else is started, and nothing in advance
+/// @param go the GOROOT or `go` binary to use; defaults to the newest one found
+/// @param onePerson whether all code comes from one user, so that a compiler may keep its state
 public record WorkshopSettings(
         Path cacheDir, Path toolchains, int workers, Optional<Language> only, Optional<Path> go, boolean onePerson) {
     public WorkshopSettings {

@@ -1,19 +1,19 @@
-/// Runs every program that somebody else wrote: submissions, solutions, validators, and the code of
-/// cards. Knows nothing about exercises, tests or verdicts.
+/// Runs all untrusted programs: submissions, solutions, validators, and the code on cards. Independent of exercises,
+/// tests and verdicts.
 ///
-/// Whoever wants to run something asks the [Workshop] for a [Workplace], and gets it when it's
-/// their turn. [FairQueue] decides whose turn it is.
+/// To run something, ask the [Workshop] for a [Workplace], which blocks until one is free. [FairQueue] decides the
+/// order.
 ///
 /// ```java
-/// try (Workplace place = workshop.enter(progress)) {
-///     // compile with place.languages(), run with place.runner()
+/// try (Slot slot = programRunner.acquire(progress)) {
+///     // compile with slot.languages(), run with slot.runner()
 /// }
 /// ```
 ///
-/// - One program, to its end: [onsite.workshop.run.StandardRunner#run].
-/// - Several at the same time: [onsite.workshop.run.Job]. They can talk through their input and
-///   output, or on a network of their own. Each can be ended and started again at any moment.
-/// - A function, with many inputs: [onsite.workshop.run.Runner].
+/// - One program, to completion: [onsite.workshop.run.StandardRunner#run].
+/// - Several concurrently: [onsite.workshop.run.Job]. They can communicate through pipes or a private network, and each
+///   can be killed and restarted at any time.
+/// - A function, on many inputs: [onsite.workshop.run.Runner].
 @NullMarked
 package onsite.workshop;
 

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is known about an application.
+/// The state of one job application.
 ///
 /// @param role such as `Backend Engineer`; may be empty, like all other text except the company
 /// @param contact the name of a person, usually the recruiter
 /// @param topic what the candidate talked about in the last interview
 /// @param next the earliest date that the candidate entered, if any
 /// @param later their other dates, in order; empty if there are none, as in older entries
-/// @param link to the job posting
+/// @param link URL of the job posting
 public record Application(
         String company,
         String role,
@@ -41,7 +41,7 @@ public record Application(
         return text.matches("(?i)https?://[^\\s/]+\\.[^\\s/]+(/\\S*)?");
     }
 
-    /// The earliest first.
+    /// All appointments, earliest first.
     public List<Appointment> dates() {
         if (later.isEmpty()) { // the common case; a page may check thousands of applications
             return next.map(List::of).orElse(List.of());
@@ -69,13 +69,13 @@ public record Application(
                 Optional.empty());
     }
 
-    /// Without any dates. Also reopens an application that ended.
+    /// Returns a copy at this stage, with no appointments. Also reopens a closed application.
     public Application at(Stage stage) {
         return with(stage, Outcome.OPEN, List.of());
     }
 
-    /// Keeps the dates ahead that fit the new stage: people enter an onsite first, and move the
-    /// application afterward.
+    /// Changes the stage and keeps the upcoming dates that still apply: people often enter an onsite's date before they
+    /// change the stage.
     public Application movedTo(Stage to, LocalDate today) {
         LocalDate first = stage.isAnswered() ? today.plusDays(1) : today;
         return at(to).with(dates().stream()
@@ -116,7 +116,7 @@ public record Application(
         return outcome == Outcome.OPEN;
     }
 
-    /// The application after the candidate sent an email. What the email was about is done.
+    /// Returns the application after the candidate sent this email, without the appointments that the email settles.
     public Application after(Letter sent, LocalDate today) {
         return sent == Letter.DECLINE
                 ? ended(stage == Stage.OFFER ? Outcome.DECLINED : Outcome.WITHDRAWN)
@@ -125,7 +125,7 @@ public record Application(
                         .toList());
     }
 
-    /// Of several interviews today, only the first is surely over.
+    /// Whether the email settles this appointment. Of several interviews today, only the first counts as over.
     private boolean isDone(Appointment each, Letter sent, LocalDate today) {
         boolean isOver = each.date().isBefore(today) || each.date().equals(today) && next.equals(Optional.of(each));
         return switch (each.kind()) {

@@ -8,13 +8,13 @@ import onsite.exercise.Identified;
 
 /// A date that the candidate entered for an application.
 ///
-/// @param time empty if nobody knows it, or if it doesn't matter
-/// @param words such as `Coding, 45 min`; may be empty
+/// @param time empty if unknown or irrelevant
+/// @param words a description such as `Coding, 45 min`; may be empty
 public record Appointment(Kind kind, LocalDate date, Optional<LocalTime> time, String words) {
     static final Comparator<Appointment> IN_ORDER = Comparator.comparing(Appointment::date)
             .thenComparing(each -> each.time().orElse(LocalTime.MAX));
 
-    /// What happens on that day.
+    /// The type of appointment.
     public enum Kind implements Identified {
         INTERVIEW("Interview"),
         DECISION("They decide"),

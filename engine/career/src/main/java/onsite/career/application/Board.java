@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import onsite.career.application.Appointment.Kind;
 import org.jspecify.annotations.Nullable;
 
-/// All applications on one day. Immutable.
+/// A snapshot of all applications as of one day. Immutable.
 public final class Board {
-    /// Nobody waits longer than this for an answer to an offer.
+    /// The longest that a company is assumed to extend an offer's deadline.
     private static final int PATIENCE_DAYS = 21;
 
     private static final int WEEK = 7;
@@ -30,10 +30,10 @@ public final class Board {
     private final Optional<Tracked> signed;
     private final List<Tracked> scheduled;
 
-    /// Searching all applications for each role would be quadratic.
+    /// Index by company name, so that [#role] doesn't scan all applications.
     private final Map<String, List<Tracked>> companies;
 
-    /// Open applications at the onsite stage, by the day of their [#news], for the same reason.
+    /// Index of the open applications at the onsite stage, by the date of their [#news].
     private final NavigableMap<LocalDate, List<Tracked>> onsites;
 
     private @Nullable List<FollowUp> followUps;
@@ -91,24 +91,24 @@ public final class Board {
         return scheduled;
     }
 
-    /// The application that the candidate signed.
+    /// The application whose offer the candidate signed.
     public Optional<Tracked> signed() {
         return signed;
     }
 
-    /// What tells an application from others at the same company; empty if there are none.
+    /// The role, to tell apart applications at the same company; empty if this is the only one there.
     public String role(Tracked application) {
         boolean shared = companies.getOrDefault(application.company(), List.of()).stream()
                 .anyMatch(each -> !each.id().equals(application.id()));
         return shared ? application.now().role() : "";
     }
 
-    /// What happens next with one application, by date.
+    /// The follow-ups for one application, in date order.
     public List<FollowUp> followUps(Tracked application) {
         return new FollowUpRules(this).of(application, role(application));
     }
 
-    /// The same, by their [EventNumbers].
+    /// The follow-ups for one application, keyed by calendar event number; see [EventNumbers].
     public Map<Integer, FollowUp> events(Tracked application) {
         return new FollowUpRules(this).numbered(application, role(application));
     }
@@ -121,9 +121,8 @@ public final class Board {
                 .toList();
     }
 
-    /// What happens next with all applications. First come the interviews and deadlines of today
-    /// and tomorrow, and requests to move a deadline. Then what is due, the most advanced
-    /// application before others, and then everything else by date.
+    /// The follow-ups for all applications. Today's and tomorrow's interviews and deadlines come first, along with
+    /// requests for an extension. Next are the due ones, latest stage first, then the rest by date.
     public synchronized List<FollowUp> followUps() {
         if (followUps == null) {
             followUps = ranked(followUpsOf(all));
@@ -153,7 +152,7 @@ public final class Board {
                 .toList();
     }
 
-    /// In the order of [#followUps()]. Most pages ask, so this doesn't sort the others.
+    /// The due follow-ups, in the order of [#followUps()]. Most pages call this, so it doesn't sort the rest.
     public synchronized List<FollowUp> due() {
         if (due == null) {
             due = ranked(followUpsOf(all).filter(FollowUp::due));
@@ -161,10 +160,9 @@ public final class Board {
         return due;
     }
 
-    /// The onsite or decision of another company that the candidate should wait for before they
-    /// answer an offer.
+    /// Finds another application whose onsite or decision is worth waiting for before answering this offer.
     ///
-    /// @param deadline for the answer
+    /// @param deadline the offer's deadline
     public Optional<Tracked> laterNews(Tracked offer, LocalDate deadline) {
         return onsites.subMap(deadline, deadline.plusDays(PATIENCE_DAYS)).entrySet().stream()
                 .filter(day -> !day.getKey().isBefore(today))
@@ -180,7 +178,7 @@ public final class Board {
                 .findFirst();
     }
 
-    /// When to answer instead: a week later, and late enough to hear from the other company.
+    /// The new deadline to ask for: at least a week later, and late enough to hear from the other company.
     ///
     /// @param other from [#laterNews]
     public static LocalDate laterDeadline(LocalDate deadline, Optional<Tracked> other) {
@@ -195,7 +193,7 @@ public final class Board {
         return day;
     }
 
-    /// The offer of another company that needs an answer first.
+    /// The other offer with the nearest deadline.
     public Optional<Tracked> otherOffer(Tracked application) {
         return open().filter(each -> !each.equals(application))
                 .filter(each ->

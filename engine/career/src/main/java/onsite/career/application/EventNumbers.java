@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-/// Numbers an application's dates, so that a calendar recognizes each one after an edit.
+/// Assigns stable numbers to an application's dates, so that a calendar recognizes each event after an edit.
 public final class EventNumbers {
     private static final int NONE = 0;
 
-    /// Signs that two dates of the same kind are the same event, strongest first.
+    /// Heuristics for matching two appointments of the same kind, strongest first.
     private static final List<BiPredicate<Appointment, Appointment>> SAME = List.of(
             Appointment::equals,
             (a, b) -> !a.words().isEmpty() && a.words().equals(b.words()),
@@ -20,14 +20,15 @@ public final class EventNumbers {
 
     private EventNumbers() {}
 
-    /// 1, 2, 3 and so on. Versions that stored no numbers exported these.
+    /// Numbers the dates 1, 2, 3 and so on, as versions that stored no numbers did in their exports.
     public static List<Integer> byPosition(Application application) {
         return IntStream.rangeClosed(1, application.dates().size()).boxed().toList();
     }
 
-    /// A date that stays or moves keeps its number, and a new one gets the lowest that's free.
+    /// Renumbers after an edit. An unchanged or rescheduled date keeps its number, and a new one gets the lowest unused
+    /// number.
     ///
-    /// @param numbers of the dates before the edit, in their order
+    /// @param numbers the numbers of the dates before the edit, in order
     public static List<Integer> after(List<Appointment> before, List<Integer> numbers, List<Appointment> after) {
         List<Integer> result = new ArrayList<>(Collections.nCopies(after.size(), NONE));
         for (var same : SAME) {

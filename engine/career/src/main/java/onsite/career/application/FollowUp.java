@@ -4,15 +4,15 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Optional;
 
-/// What happens next with an application.
+/// A next step for an application: a to-do or an upcoming event.
 ///
 /// @param brief what to do, without the company, such as `Check in`
 /// @param title with the company, such as `Check in with Stripe`
 /// @param why one or two sentences; may be empty
-/// @param on the day on which the candidate should do it, or on which it happens
-/// @param letter the email to write, if that's what to do
+/// @param on the day it's due or takes place
+/// @param letter the email to write, if any
 /// @param due whether the candidate should do it today
-/// @param appointment the date that the candidate entered, if this is that date itself
+/// @param appointment the date that the candidate entered, if this follow-up is that event
 public record FollowUp(
         Tracked application,
         String brief,
@@ -23,7 +23,7 @@ public record FollowUp(
         boolean due,
         Optional<Appointment> appointment) {
 
-    /// Something that follows from the rules, and has no date of its own.
+    /// Creates a follow-up that the rules derived, with no appointment.
     FollowUp(
             Tracked application,
             String brief,
@@ -44,7 +44,7 @@ public record FollowUp(
         return is(Appointment.Kind.INTERVIEW) || is(Appointment.Kind.ANSWER);
     }
 
-    /// Whether it's fixed, and no later than tomorrow.
+    /// Whether it's an interview or a deadline that falls no later than tomorrow.
     public boolean isPressing(LocalDate today) {
         return isFixed() && !on.isAfter(today.plusDays(1));
     }

@@ -32,7 +32,7 @@ final class FollowUpRules {
         return all(each).map(next -> withRole(next, role)).toList();
     }
 
-    /// The same follow-ups, each under the number of the date that it comes from.
+    /// The application's follow-ups, keyed by the event number of the date that each comes from.
     Map<Integer, FollowUp> numbered(Tracked each, String role) {
         Map<Integer, FollowUp> events = new LinkedHashMap<>();
         List<Appointment> dates = each.now().dates();
@@ -105,8 +105,8 @@ final class FollowUpRules {
         };
     }
 
-    /// Nobody checks in before another date with the company, and one note thanks for several
-    /// interviews.
+    /// Whether a later appointment makes this email unnecessary: there's no need to check in before another date, and
+    /// one thank-you note covers several interviews.
     private boolean isOvertaken(Tracked each, Appointment past, FollowUp email) {
         List<Appointment> dates = each.now().dates();
         boolean thanks = email.letter().equals(Optional.of(Letter.THANKS));
@@ -239,7 +239,7 @@ final class FollowUpRules {
                 .findFirst();
     }
 
-    /// After signing, the candidate tells everyone else that they can stop.
+    /// After signing with one company, the candidate declines or withdraws from the others.
     private Optional<FollowUp> goodbye(Tracked each, Tracked signed) {
         boolean offer = each.now().stage() == Stage.OFFER;
         return !each.now().stage().isAnswered()

@@ -2,7 +2,7 @@ package onsite.career.application;
 
 import onsite.exercise.Identified;
 
-/// An email that candidates write around their interviews.
+/// The types of email that a candidate sends during an application.
 public enum Letter implements Identified {
     THANKS("Send a thank-you note", "Sent a thank-you note"),
     STATUS("Check in", "Checked in"),
@@ -25,7 +25,7 @@ public enum Letter implements Identified {
         return label;
     }
 
-    /// What the candidate did by sending it.
+    /// The label in the past tense, such as `Checked in`.
     public String sent() {
         return sent;
     }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.career.typed.Typed;
 
-/// Writes emails from what is known about an application.
+/// Drafts emails from an application's details.
 ///
 /// @param sender the candidate's name; may be empty
 public record Letters(Board board, String sender) {
-    /// Stands for the sender as long as it's empty.
+    /// Placeholder for an empty sender.
     public static final String NO_SENDER = "[your name]";
 
     /// The emails that make sense now, the most likely one first.
@@ -30,7 +30,7 @@ public record Letters(Board board, String sender) {
         };
     }
 
-    /// What the candidate does with an email.
+    /// The action label for an email, such as `Check in` or `Withdraw`.
     public static String title(Letter letter, Application now) {
         return letter == Letter.DECLINE && now.stage() != Stage.OFFER ? "Withdraw" : letter.label();
     }

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// How often the candidate's applications passed a stage.
+/// The pass rate of the candidate's applications at one stage.
 ///
-/// Applications that are still being decided don't count yet. Those without news for a month count
-/// as a no, because most rejections are silent. Withdrawn ones say nothing about the odds.
+/// Pending and withdrawn applications don't count. Those without news for a month count as rejections, because most
+/// rejections are silent.
 ///
-/// @param passed of `decided`
-/// @param waiting still being decided
+/// @param passed how many of `decided` passed
+/// @param waiting how many are pending
 public record Odds(Stage stage, int passed, int decided, int waiting) {
-    /// 95% of a normal distribution lie within this many standard deviations.
+    /// The z-score for 95% confidence.
     private static final double NINETY_FIVE_PERCENT = 1.959964;
 
     /// Probabilities from 0 to 1.
     public record Interval(double low, double high) {}
 
-    /// For each stage that a company decides about.
+    /// The pass rate of each stage at which the company decides.
     public static List<Odds> of(List<Tracked> all, LocalDate today) {
         return Stream.of(Stage.APPLIED, Stage.SCREEN, Stage.ONSITE)
                 .map(stage -> of(stage, all, today))
@@ -45,8 +45,7 @@ public record Odds(Stage stage, int passed, int decided, int waiting) {
         return new Odds(stage, passed, passed + failed, waiting);
     }
 
-    /// Where the real odds are with a probability of 95% (Wilson, 1927); empty before anything is
-    /// decided.
+    /// The 95% Wilson score interval (Wilson, 1927); empty if nothing is decided yet.
     public Optional<Interval> likely() {
         return decided == 0 ? Optional.empty() : Optional.of(wilson(passed, decided));
     }

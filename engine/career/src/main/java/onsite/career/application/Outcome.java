@@ -5,7 +5,7 @@ import onsite.exercise.Identified;
 /// Whether an application is still open, and if not, who ended it.
 public enum Outcome implements Identified {
     OPEN("Open"),
-    /// By the company.
+    /// The company rejected the candidate.
     REJECTED("Rejected"),
     /// The candidate declined an offer.
     DECLINED("Declined"),

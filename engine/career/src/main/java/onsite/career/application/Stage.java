@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.Optional;
 import onsite.exercise.Identified;
 
-/// How far an application has come.
+/// The pipeline stage of an application.
 public enum Stage implements Identified {
-    /// The candidate hasn't applied yet. Nobody owes them an answer, and no odds count it.
+    /// The candidate hasn't applied yet. Excluded from check-ins and pass rates.
     SAVED("Saved"),
     APPLIED("Applied"),
     SCREEN("Phone screen"),

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 ///
 /// @param changes oldest first; not empty
 public record Tracked(String id, List<Change> changes) {
-    /// After this many days without news, there probably won't be any.
+    /// After this many days without news, assume that the company won't reply.
     static final int SILENT_DAYS = 30;
 
-    /// @param after what was known after the change
+    /// @param after the application after the change
     /// @param sent the email that the candidate sent
-    /// @param on the day on which it happened, where the candidate lives
-    /// @param events the [EventNumbers] of its dates, in their order
+    /// @param on the date of the change, in the candidate's time zone
+    /// @param events the [EventNumbers] of its dates, in order
     public record Change(Application after, Optional<Letter> sent, Instant at, LocalDate on, List<Integer> events) {
         public Change {
             events = List.copyOf(events);
@@ -44,7 +44,7 @@ public record Tracked(String id, List<Change> changes) {
         return reached().on();
     }
 
-    /// The day on which the candidate applied, or else saved it.
+    /// The day the candidate applied, or saved the job if they haven't applied.
     LocalDate appliedOn() {
         return changes.stream()
                 .filter(change -> change.after().stage() != Stage.SAVED)
@@ -111,7 +111,7 @@ public record Tracked(String id, List<Change> changes) {
                 .orElseThrow();
     }
 
-    /// Whether the company seems to have forgotten the application.
+    /// Whether the company seems to have ghosted the candidate.
     public boolean isSilent(LocalDate today) {
         return now().isOpen()
                 && now().stage() != Stage.SAVED

@@ -1,7 +1,7 @@
-/// Applications: when to follow up ([FollowUpRules]), what to write ([Letters]), and the odds of
-/// each stage ([Odds]).
+/// Job application tracking: when to follow up ([FollowUpRules]), which email to write ([Letters]), and the pass rate
+/// of each stage ([Odds]).
 ///
-/// In: the changes of every application, and today's date.
+/// In: the change history of every application, and today's date.
 @NullMarked
 package onsite.career.application;
 

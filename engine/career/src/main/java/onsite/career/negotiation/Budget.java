@@ -2,11 +2,11 @@ package onsite.career.negotiation;
 
 import onsite.career.offer.Money;
 
-/// What the recruiter doesn't tell: drawn from the seed, and fixed from then on.
+/// The recruiter's hidden limits and traits, derived from the seed.
 ///
-/// @param most the most that the company would pay in each part
-/// @param reported what people at this level report to earn a year; never less than `most`
-/// @param frank whether one reason is enough to free all of it, so that nothing is held back
+/// @param most the company's maximum for each pay component
+/// @param reported the market rate for this level, per year; never less than `most`
+/// @param frank whether any one reason unlocks the whole budget
 /// @param checks whether the recruiter wants to see another company's offer letter
 /// @param withdraws whether the company withdraws its offer after a bluff
 record Budget(Terms most, Money reported, boolean frank, boolean checks, boolean withdraws) {
@@ -43,12 +43,12 @@ record Budget(Terms most, Money reported, boolean frank, boolean checks, boolean
         return now.plus(part.steps(of.cents() / 100 * percent));
     }
 
-    /// A number from `min` to `max`, each as likely as the others.
+    /// Uniform between `min` and `max`, inclusive.
     ///
-    /// Mixes the seed as SplitMix64 does (Steele, Lea and Flood: Fast Splittable Pseudorandom
-    /// Number Generators, 2014), so that neighboring seeds give unlike numbers.
+    /// Mixes the seed as SplitMix64 does (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014),
+    /// so that adjacent seeds give unrelated numbers.
     ///
-    /// @param which tells the draws of one seed apart
+    /// @param which distinguishes draws from the same seed
     private static int draw(long seed, int which, int min, int max) {
         long z = mix(mix(seed) + which * 0x9E3779B97F4A7C15L);
         return min + (int) Long.remainderUnsigned(z, max - min + 1L);

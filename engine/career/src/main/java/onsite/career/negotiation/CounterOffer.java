@@ -15,18 +15,18 @@ import onsite.career.typed.Typed;
 /// @param setup what they offered
 /// @param top the upper end of each range that is asked for; otherwise the same as `wanted`
 public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details, Note note) {
-    /// What an offer has beyond its [Terms].
+    /// Offer details that [Terms] doesn't cover.
     ///
-    /// @param stockYears over which the stock vests
+    /// @param stockYears the vesting period
     /// @param firstYearPercent how much of the stock vests in the first year
-    /// @param fixedBonus if the bonus is an amount, which doesn't grow with the base
+    /// @param fixedBonus a bonus stated as an amount, which doesn't grow with the base
     public record Details(int stockYears, BigDecimal firstYearPercent, Money fixedBonus) {}
 
-    /// The words around the numbers. Each text may be empty.
+    /// The free-text parts of the email. Each may be empty.
     ///
-    /// @param to the recruiter's name, written in any way
+    /// @param to the recruiter's name, in any format
     /// @param strength as in "I also bring …"
-    /// @param perks more to ask for, one line each
+    /// @param perks additional requests, one line each
     /// @param wouldWalk whether to say that the candidate can't accept the offer as it is
     public record Note(String to, String from, String strength, List<String> perks, boolean wouldWalk) {
         public Note {
@@ -34,7 +34,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
         }
     }
 
-    /// What the wanted offer pays in the first year, part by part.
+    /// First-year pay under the requested terms, by component.
     public record FirstYear(Money base, Money bonus, Money stock, Money signOn) {
         public Money total() {
             return base.plus(bonus).plus(stock).plus(signOn);
@@ -49,7 +49,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
                 wanted.signOn());
     }
 
-    /// One sentence for each part that asks for more than [Raise] advises.
+    /// One warning for each pay component that exceeds the limit in [Raise].
     public List<String> warnings() {
         Terms offered = setup.opening();
         Raise limit = Raise.limit(offered.base(), offered.stock());
@@ -154,7 +154,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
                 + ".";
     }
 
-    /// Empty if it's nothing.
+    /// Empty if the amount is zero.
     private Optional<String> part(Money amount, String what) {
         return amount.cents() == 0 ? Optional.empty() : Optional.of(exact(amount) + what);
     }

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.career.offer.Money;
 
-/// What each move did. All amounts are over four years.
+/// The debrief of a negotiation: what each move gained or missed. All amounts are over four years.
 ///
-/// What a move missed is the difference between the best possible end before and after it. So the
-/// gains add up to what was reached beyond the first offer, and the misses to what was left.
+/// A move's miss is the drop in the best achievable outcome. So the gains add up to the increase over the first offer,
+/// and the misses to the money left on the table.
 ///
-/// @param gained beyond the first offer; negative if the company withdrew it
-/// @param missed what the company would have paid on top
-/// @param next empty if nothing was missed
+/// @param gained the increase over the first offer; negative if the company withdrew it
+/// @param missed how much more the company would have paid
+/// @param next where to retry; empty if nothing was missed
 public record Hindsight(Money gained, Money missed, List<Row> rows, Optional<Next> next) {
-    /// @param day on which it was said, as in [State]
+    /// @param day the day of the move, as in [State]
     public record Row(int day, String said, String note, Money gained, Money missed) {}
 
     /// @param move how many moves to keep before trying something else

@@ -44,7 +44,7 @@ public record Move(Kind kind, Money amount, Money top) {
             return this == BLUFF || part().isPresent();
         }
 
-        /// The part that this kind of move asks for.
+        /// The pay component that this kind of move asks for.
         public Optional<Part> part() {
             return switch (this) {
                 case BASE -> Optional.of(Part.BASE);

@@ -8,7 +8,7 @@ import onsite.career.negotiation.Move.Kind;
 import onsite.career.negotiation.Step.Answer;
 import onsite.career.offer.Money;
 
-/// A practice, as far as it has come. Immutable.
+/// A practice negotiation, with its moves so far. Immutable.
 public final class Negotiation {
     private final Setup setup;
     private final Rules rules;
@@ -22,7 +22,7 @@ public final class Negotiation {
         this.steps = List.copyOf(steps);
     }
 
-    /// @param moves those after the end are ignored
+    /// @param moves any after the negotiation ends are ignored
     public static Negotiation replay(Setup setup, List<Move> moves) {
         var rules = new Rules(setup);
         List<Step> steps = new ArrayList<>();
@@ -36,7 +36,7 @@ public final class Negotiation {
         return new Negotiation(setup, rules, steps);
     }
 
-    /// Says something with the suggested amount.
+    /// Plays a move with its suggested amount.
     Negotiation say(Kind kind) {
         State state = state();
         if (!state.isOpen()) {
@@ -66,12 +66,12 @@ public final class Negotiation {
         return words;
     }
 
-    /// The most that the company would pay in each part. The candidate learns it at the end.
+    /// The company's maximum for each pay component, revealed at the end.
     public Terms most() {
         return rules.budget().most();
     }
 
-    /// What people at this level report to earn a year.
+    /// The market rate for this level, per year.
     public Money reported() {
         return rules.budget().reported();
     }
@@ -93,14 +93,14 @@ public final class Negotiation {
         return lines;
     }
 
-    /// What a number in a move of this kind has to exceed.
+    /// The current amount that a move of this kind has to exceed.
     public Money now(Kind kind) {
         return kind.part()
                 .map(state().table()::get)
                 .orElseGet(() -> state().table().average());
     }
 
-    /// What makes sense to say now.
+    /// The moves that the candidate can choose from now.
     public List<Saying> sayings() {
         State state = state();
         return Stream.of(Kind.values())
@@ -109,7 +109,7 @@ public final class Negotiation {
                 .toList();
     }
 
-    /// What the recruiter told the candidate so far.
+    /// The facts that the recruiter has revealed so far.
     public List<String> told() {
         State state = state();
         List<String> told = new ArrayList<>();
@@ -133,7 +133,7 @@ public final class Negotiation {
         return told;
     }
 
-    /// Those that the recruiter granted.
+    /// The perks that the recruiter granted.
     public List<Perk> perks() {
         return steps.stream()
                 .filter(step -> step.reply() == Reply.PERK)
@@ -141,7 +141,7 @@ public final class Negotiation {
                 .toList();
     }
 
-    /// What the candidate could still find out.
+    /// The questions that the candidate could still get answered.
     public List<String> unknown() {
         State state = state();
         List<String> unknown = new ArrayList<>();
@@ -194,8 +194,7 @@ public final class Negotiation {
                 .isPresent();
     }
 
-    /// The most that the candidate could still get from there, found by playing on with perfect
-    /// knowledge of the budget.
+    /// The best total achievable from this state, found by playing on with perfect knowledge of the budget.
     Money best(State from) {
         State state = from;
         for (Optional<Move> next = advice(state); next.isPresent(); next = advice(state)) {
@@ -204,7 +203,7 @@ public final class Negotiation {
         return state.table().total();
     }
 
-    /// The next move of someone who knows the budget: reasons first, then exact numbers.
+    /// The best next move, given full knowledge of the budget: reasons first, then exact numbers.
     Optional<Move> advice(State state) {
         if (!state.isOpen() || state.isFinal()) {
             return Optional.empty();

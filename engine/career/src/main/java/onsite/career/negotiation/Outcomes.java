@@ -10,19 +10,19 @@ import onsite.career.negotiation.State.End;
 import onsite.career.offer.Amounts;
 import onsite.career.offer.Money;
 
-/// What simple strategies lead to in many practices. Every strategy meets the same recruiters with
-/// the same budgets.
+/// The results of one strategy over many simulated negotiations. Every strategy faces the same recruiters with the same
+/// budgets.
 ///
 /// @param average gain over four years among the offers that weren't withdrawn, rounded to $1,000
-/// @param nothing how many practices of 1,000 ended with the first offer
-/// @param lost how many practices of 1,000 ended without an offer
+/// @param nothing how many of 1,000 negotiations ended with the first offer
+/// @param lost how many of 1,000 negotiations ended without an offer
 public record Outcomes(Strategy strategy, Money average, int nothing, int lost) {
     public static final int PRACTICES = 1_000;
 
-    /// The offer that they start from, which is the first of [PracticeOffer].
+    /// The opening offer of every simulation: the first [PracticeOffer].
     public static final Terms OPENING = PracticeOffer.GOOGLE.setup(0).opening();
 
-    /// What the numbers depend on.
+    /// The assumptions behind the results.
     public static final List<String> ASSUMPTIONS = List.of(
             "The recruiters are simulated. Their rules follow common advice, not data about real negotiations.",
             "The first offer is a $180K base with a 20% bonus, $280K in stock over four years, and a $50K sign-on bonus.",

@@ -3,7 +3,7 @@ package onsite.career.negotiation;
 import onsite.career.offer.Money;
 import onsite.exercise.Identified;
 
-/// What can change in a negotiation. The bonus can't, because it's a percentage of the base.
+/// A negotiable pay component. The bonus isn't one, because it's a percentage of the base.
 public enum Part implements Identified {
     BASE("base", 1_000, 10),
     STOCK("stock", 5_000, 20),
@@ -24,22 +24,21 @@ public enum Part implements Identified {
         return words;
     }
 
-    /// Recruiters only offer whole steps.
+    /// Rounds down to the increment in which recruiters raise this component.
     Money steps(long cents) {
         return new Money(cents - Math.floorMod(cents, stepCents));
     }
 
-    /// What a candidate might ask for: 10% more base, 20% more stock, or 10% of the base more to
-    /// sign.
+    /// A typical ask: 10% more base, 20% more stock, or a sign-on raised by 10% of the base.
     ///
-    /// @param times that much
+    /// @param times multiplies the increase
     Money more(Terms terms, int times) {
         Money of = this == SIGN_ON ? terms.base() : terms.get(this);
         long more = Math.max(2 * stepCents, of.cents() / 100 * percent);
         return up(terms.get(this).cents() + times * more);
     }
 
-    /// People ask for round numbers.
+    /// Rounds up to a multiple of 5,000, because people ask for round numbers.
     static Money up(long cents) {
         long unit = Money.of(5_000).cents();
         return new Money(Math.ceilDiv(cents, unit) * unit);

@@ -2,7 +2,7 @@ package onsite.career.negotiation;
 
 import onsite.career.negotiation.Move.Kind;
 
-/// What a candidate can ask for besides pay. None of it counts toward the gain.
+/// A benefit that the candidate can ask for besides pay. Perks don't count toward the gain.
 public enum Perk {
     REMOTE("remote work", "Could I work remotely two more days a week?"),
     RELOCATION("relocation", "Could you cover my relocation?"),

@@ -2,10 +2,9 @@ package onsite.career.negotiation;
 
 import onsite.exercise.Identified;
 
-/// The people you can practice with.
+/// The simulated recruiter personas.
 ///
-/// Each has money left in every part of the offer, and gives away more of it the better your
-/// reasons are.
+/// Each has headroom in every pay component, and concedes more of it the better your reasons are.
 
 @SuppressWarnings("ImmutableEnumChecker") // records of numbers
 public enum Recruiter implements Identified {
@@ -34,23 +33,22 @@ public enum Recruiter implements Identified {
             new Room(5, 12, 10, 20, 5, 10),
             new Temper(3, 2, 40, false));
 
-    /// How much of the money that is left each reason frees, in percent. They add up to at most
-    /// 100.
+    /// The percentage of the headroom that each reason unlocks. The sum is capped at 100.
     ///
     /// @param none you just ask
-    /// @param data you say what others earn
+    /// @param data you cite market data
     /// @param rival you have another offer
     /// @param best you ask whether this is the best offer
     record Reasons(int none, int data, int rival, int best) {}
 
-    /// How much is left, from and to, in percent: of the base, of the stock, and for the sign-on of
-    /// the base again.
+    /// The range of the headroom in each component, in percent of the opening amount; for the sign-on, in percent of
+    /// the base.
     record Room(int baseMin, int baseMax, int stockMin, int stockMax, int signOnMin, int signOnMax) {}
 
-    /// @param patience how many requests can lead to nothing before the offer is final
+    /// @param patience how many requests can fail before the offer is final
     /// @param extendsAt which request for more time is granted
     /// @param checksPercent how often they want to see another company's offer letter
-    /// @param sharesRange whether they say how far the base can go
+    /// @param sharesRange whether they reveal the maximum base
     record Temper(int patience, int extendsAt, int checksPercent, boolean sharesRange) {}
 
     private final String person;

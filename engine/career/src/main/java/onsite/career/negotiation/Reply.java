@@ -1,10 +1,9 @@
 package onsite.career.negotiation;
 
-/// What recruiters say, each in their own words: Sam, Maya, Ingrid and Rick.
+/// Templates of the recruiter's replies, one per persona: Sam, Maya, Ingrid and Rick.
 ///
-/// `{now}` is the amount that it's about, `{got}` the same with its part (`$320K in stock`),
-/// `{part}` the part alone, `{perk}` a perk, `{terms}` the whole offer, `{until}` the deadline, and
-/// `{rival}` the other company.
+/// `{now}` is the amount in question, `{got}` the same with its component (`$320K in stock`), `{part}` the component
+/// alone, `{perk}` a perk, `{terms}` the whole offer, `{until}` the deadline, and `{rival}` the other company.
 enum Reply {
     OPENING(
             "Hey, it’s Sam! Everyone here wants you on the team. We can do {terms}. Could you let me know by {until}?",

@@ -10,15 +10,15 @@ import onsite.career.negotiation.State.End;
 import onsite.career.negotiation.Step.Answer;
 import onsite.career.offer.Money;
 
-/// How a recruiter reacts.
+/// Decides how the recruiter reacts to a move.
 ///
-/// - Every reason frees some of the money that is left ([Recruiter.Reasons]); all of them free all.
-/// - Whoever names a number that the recruiter can pay gets exactly that, and can't ask again.
-/// - Whoever names a higher one gets what is free, after a day, and can ask again with new reasons.
-/// - Whoever names a range gets its middle, or what is free if that's less but within the range.
-/// - Current pay frees as much as market data, but the two don't add up.
+/// - Each reason unlocks part of the headroom ([Recruiter.Reasons]); together they unlock all of it.
+/// - A number within the unlocked amount is granted exactly, and can't be reopened.
+/// - A higher number gets the unlocked amount a day later, and can be reopened with new reasons.
+/// - A range gets its midpoint, or the unlocked amount if that's lower but within the range.
+/// - Current pay unlocks as much as market data, but the two don't stack.
 /// - Each recruiter grants some [Perk]s and refuses the others.
-/// - Requests that lead to nothing cost patience. Without any left, the offer is final.
+/// - Failed requests cost patience. At zero, the offer is final.
 final class Rules {
     static final int MORE_DAYS = 3;
     private static final int PERCENT = 100;
@@ -80,7 +80,7 @@ final class Rules {
                 : refuse(state, move, then, Answer.of(Reply.NO_PERK));
     }
 
-    /// A move that doesn't name what the candidate wants: the recruiter chooses what to raise.
+    /// Handles a move that gives a reason but no specific ask: the recruiter chooses which component to raise.
     private Step reason(State state, Move move) {
         Kind kind = move.kind();
         if (state.isFinal()) {
@@ -189,7 +189,7 @@ final class Rules {
         return state.used().stream().anyMatch(REASONS::contains);
     }
 
-    /// What the recruiter would pay now, given the reasons so far.
+    /// The most the recruiter would pay now, given the reasons so far.
     Money free(State state, Part part) {
         Recruiter.Reasons reasons = setup.recruiter().reasons();
         int percent = reasons.none()
@@ -202,7 +202,7 @@ final class Rules {
         return opening.plus(part.steps(room / PERCENT * Math.min(PERCENT, percent)));
     }
 
-    /// The part with the most free money, if any has some.
+    /// The component with the most unlocked headroom, if any.
     private Optional<Part> mostFree(State state) {
         return Stream.of(Part.values())
                 .filter(part -> !state.agreed().contains(part))
@@ -219,7 +219,7 @@ final class Rules {
         return new Step(before, move, after, List.of(new Answer(reply, Optional.of(part), amount)));
     }
 
-    /// Costs patience. With the last of it, the recruiter says that the offer is final.
+    /// Refuses the move, which costs patience. At zero, the recruiter declares the offer final.
     private static Step refuse(State before, Move move, State after, Answer answer) {
         State then = after.lessPatient(1);
         return new Step(before, move, then, then.isFinal() ? List.of(answer, Answer.of(Reply.FINAL)) : List.of(answer));

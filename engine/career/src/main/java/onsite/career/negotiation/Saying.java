@@ -3,9 +3,9 @@ package onsite.career.negotiation;
 import java.util.Optional;
 import onsite.career.offer.Money;
 
-/// A sentence of the candidate, in which a number may be still open.
+/// A line that the candidate can choose, possibly with a blank for an amount.
 ///
-/// @param amount to suggest; empty if the sentence is complete without one
+/// @param amount the suggested amount; empty if the sentence needs none
 public record Saying(Move.Kind kind, String before, Optional<Money> amount, String after) {
     Saying(Move.Kind kind, String text) {
         this(kind, text, Optional.empty(), "");

@@ -6,7 +6,7 @@ import onsite.career.negotiation.Move.Kind;
 import onsite.career.negotiation.Step.Answer;
 import onsite.career.offer.Money;
 
-/// The sentences of both sides.
+/// Builds the dialogue lines of both the candidate and the recruiter.
 final class Sentences {
     private final Setup setup;
     private final Budget budget;
@@ -57,14 +57,14 @@ final class Sentences {
         };
     }
 
-    /// A number to start from; zero if the sentence has none.
+    /// The suggested amount for a move; zero if it takes none.
     static Money suggested(Kind kind, State state) {
         return kind == Kind.BLUFF
                 ? Part.up(state.table().average().cents() / 10 * 11)
                 : kind.part().map(part -> part.more(state.table(), 1)).orElse(Money.ZERO);
     }
 
-    /// What the candidate can say, with a number to start from.
+    /// The candidate's line for a move, with a suggested amount.
     Saying saying(Kind kind, State state) {
         return switch (kind) {
             case SIGN -> new Saying(kind, "That works for me. I’m ready to sign.");
@@ -147,7 +147,7 @@ final class Sentences {
         return isNew ? "Could you add a " + name + " of" : "Could you raise the " + name + " to";
     }
 
-    /// Trading starts by accepting a no.
+    /// Acknowledges an earlier refusal before asking for something else.
     private static String understanding(State state) {
         return state.refused().isEmpty() ? "" : "I understand. ";
     }

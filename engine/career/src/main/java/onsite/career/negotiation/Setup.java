@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 import onsite.career.offer.Amounts;
 import onsite.career.offer.Money;
 
-/// How a practice starts.
+/// The starting conditions of a practice negotiation.
 ///
 /// @param rival a real offer from another company, if the candidate has one
-/// @param current what the candidate makes a year now, if they said so
-/// @param seed decides how much money is left, and how the recruiter takes a bluff
+/// @param current the candidate's current annual pay, if they entered it
+/// @param seed determines the recruiter's headroom and reaction to a bluff
 public record Setup(
         String company,
         Recruiter recruiter,
@@ -21,10 +21,10 @@ public record Setup(
         Optional<Money> current,
         long seed) {
 
-    /// @param average of its total a year, over four years
+    /// @param average annual total, averaged over four years
     public record Rival(String company, Money average) {}
 
-    /// The most that the candidate can have without this offer, a year.
+    /// The best annual pay available without this offer (the BATNA).
     public Optional<Money> alternative() {
         return Stream.concat(rival.map(Rival::average).stream(), current.stream())
                 .max(Money::compareTo);

@@ -7,16 +7,16 @@ import java.util.Locale;
 import java.util.Set;
 import onsite.career.negotiation.Move.Kind;
 
-/// Where a negotiation is between two moves.
+/// The state of a negotiation between two moves.
 ///
-/// @param table what the recruiter offers now
+/// @param table the current offer
 /// @param day 0 is the Monday on which the offer came; weekends don't count
 /// @param deadline the last day on which the candidate can sign
 /// @param patience how many more requests can be refused before the offer is final
 /// @param timeAsked how often the candidate asked for more time
-/// @param used what the candidate already said
-/// @param agreed parts for which the candidate named a number and got it
-/// @param refused parts of which the recruiter said that there's no more
+/// @param used the moves already played
+/// @param agreed components for which the candidate named a number and got it
+/// @param refused components that the recruiter won't raise further
 public record State(
         Terms table,
         int day,

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import onsite.career.offer.Money;
 
-/// One move and what came of it.
+/// One move, the recruiter's replies, and the state before and after.
 ///
 /// @param answers at least one
 record Step(State before, Move move, State after, List<Answer> answers) {
-    /// @param part what it is about
-    /// @param amount of that part
+    /// @param part the pay component that the reply is about
+    /// @param amount that component's amount
     record Answer(Reply reply, Optional<Part> part, Money amount) {
         static Answer of(Reply reply) {
             return new Answer(reply, Optional.empty(), Money.ZERO);

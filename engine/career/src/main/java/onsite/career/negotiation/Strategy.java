@@ -3,8 +3,7 @@ package onsite.career.negotiation;
 import java.util.List;
 import onsite.career.negotiation.Move.Kind;
 
-/// Simple ways to negotiate, to compare what they lead to. Each names the numbers that the practice
-/// suggests, and signs at the end.
+/// Scripted negotiation strategies, for comparing outcomes. Each asks for the suggested amounts and signs at the end.
 
 @SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
 public enum Strategy {

@@ -3,12 +3,12 @@ package onsite.career.negotiation;
 import java.math.BigDecimal;
 import onsite.career.offer.Money;
 
-/// The parts of an offer that recruiters talk about.
+/// The terms of an offer that recruiters discuss.
 ///
-/// @param base a year
-/// @param bonusPercent of the base
-/// @param stock over four years
-/// @param signOn all of it
+/// @param base per year
+/// @param bonusPercent percentage of the base
+/// @param stock total over four years
+/// @param signOn total over all installments
 public record Terms(Money base, BigDecimal bonusPercent, Money stock, Money signOn) {
     public static final int YEARS = 4;
 
@@ -36,7 +36,7 @@ public record Terms(Money base, BigDecimal bonusPercent, Money stock, Money sign
         return new Money(Math.addExact(YEARS * year, stock.plus(signOn).cents()));
     }
 
-    /// The total of one part over four years. With the base comes its bonus.
+    /// The four-year total of one component. The base includes its bonus.
     public Money total(Part part) {
         return NOTHING.with(part, get(part)).withBonus(bonusPercent).total();
     }
@@ -45,7 +45,7 @@ public record Terms(Money base, BigDecimal bonusPercent, Money stock, Money sign
         return new Terms(base, percent, stock, signOn);
     }
 
-    /// A year on average, rounded down to a cent.
+    /// The annual average, rounded down to a cent.
     public Money average() {
         return new Money(Math.floorDiv(total().cents(), YEARS));
     }

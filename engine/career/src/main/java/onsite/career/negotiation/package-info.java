@@ -1,11 +1,11 @@
-/// Practice with a recruiter who reacts.
+/// Salary negotiation practice against a simulated recruiter.
 ///
-/// In: an offer, a recruiter and a seed, then what the candidate says. Out: what the recruiter
-/// replies, what's on the table, and in the end what each sentence gained or missed ([Hindsight]).
-/// The same seed and the same moves always give the same conversation.
+/// In: an offer, a recruiter and a seed, then the candidate's moves. Out: the recruiter's replies, the current offer,
+/// and finally what each move gained or missed ([Hindsight]). The same seed and moves always give the same
+/// conversation.
 ///
-/// [Rules] decides how recruiters react, and [Recruiter] has their numbers. [Sentences] has what
-/// they say. [Outcomes] compares strategies for `docs/negotiation.md`.
+/// [Rules] decides how recruiters react, and [Recruiter] has their parameters. [Sentences] builds the dialogue.
+/// [Outcomes] compares strategies for `docs/negotiation.md`.
 @NullMarked
 package onsite.career.negotiation;
 

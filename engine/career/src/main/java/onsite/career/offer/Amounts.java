@@ -6,7 +6,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 
-/// Writes amounts as people do: `$146K`, `$1.2M`. [onsite.career.typed.Typed] reads them.
+/// Formats amounts the way people write them: `$146K`, `$1.2M`. [onsite.career.typed.Typed] parses them.
 public final class Amounts {
     private record Unit(int zeros, int decimals, String letter) {}
 
@@ -53,7 +53,7 @@ public final class Amounts {
         return symbol(currency) + plain(price);
     }
 
-    /// `$`, or `CHF` and a space that doesn't break.
+    /// `$`, or `CHF` and a non-breaking space.
     private static String symbol(Currency currency) {
         String symbol = currency.getSymbol(Locale.US);
         return Character.isLetter(symbol.charAt(symbol.length() - 1)) ? symbol + "\u00a0" : symbol;

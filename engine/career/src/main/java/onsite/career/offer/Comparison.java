@@ -6,10 +6,10 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 
-/// Offers side by side, over the same years.
+/// Offers compared over the same years.
 ///
-/// What an offer is worth depends only on that offer and on what the candidate chose: the years,
-/// the share price and the rates. So adding an offer never reorders the others.
+/// An offer's value depends only on that offer and on the candidate's settings: the years, the share price and the
+/// exchange rates. So adding an offer never reorders the others.
 ///
 /// @param pays in the order of the offers
 /// @param pricePercent the share price, as a percentage of today's
@@ -41,7 +41,7 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
         return rates.price(own).isPresent() ? rates.base() : own;
     }
 
-    /// An amount of this offer, to compare with those of the others. Not rounded.
+    /// Converts an amount of this offer to the common currency, without rounding.
     public BigDecimal worth(Pay pay, Money money) {
         return money.amount().multiply(rates.price(pay.offer().currency()).orElse(BigDecimal.ONE));
     }
@@ -50,7 +50,7 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
         return worth(pay, pay.total());
     }
 
-    /// Those that pay more first. Offers without a rate follow, one currency after the other.
+    /// Highest pay first. Offers without an exchange rate follow, grouped by currency.
     public List<Pay> ranked() {
         return pays.stream()
                 .sorted(Comparator.comparing((Pay pay) -> !unit(pay).equals(rates.base()))
@@ -59,7 +59,7 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
                 .toList();
     }
 
-    /// The offer that pays the most over all years; the first of those that pay the same.
+    /// The offer that pays the most over all years; the first one on a tie.
     public Pay best() {
         return ranked().getFirst();
     }
@@ -97,7 +97,7 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
                 .orElseThrow();
     }
 
-    /// What an offer needs to pay as much as the best, in its own currency.
+    /// The shortfall of an offer against the best one, in the offer's own currency.
     public Gap gap(Pay less) {
         Pay best = best();
         return Gap.to(

@@ -2,9 +2,9 @@ package onsite.career.offer;
 
 import java.math.BigDecimal;
 
-/// A price at which the company may be sold.
+/// An exit scenario: a price at which the company may be sold.
 ///
-/// @param percent how likely that is
+/// @param percent its probability
 public record Exit(Money value, BigDecimal percent) {
     public Exit {
         if (value.cents() < 0) {

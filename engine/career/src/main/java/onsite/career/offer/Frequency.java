@@ -12,7 +12,7 @@ public enum Frequency {
         this.months = months;
     }
 
-    /// Between two vesting dates.
+    /// The number of months between vesting dates.
     public int months() {
         return months;
     }

@@ -4,21 +4,22 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
 
-/// What would make one offer pay as much as another over the same years.
+/// The shortfall of one offer against another over the same years, and the raise in each component that would close it
+/// alone.
 ///
 /// @param total the difference over all years; negative if the offer already pays more
 /// @param firstYear the difference in the first year
-/// @param base a year; a bonus in percent grows with it
-/// @param stock more of the grant in the offer, or an even grant if there is none; empty if nothing
-///   of it would vest in these years
-/// @param signOn in the first year
+/// @param base per year; a percentage bonus grows with it
+/// @param stock added to the offer's grant, or as an evenly vesting grant if it has none; empty if none of it would
+///     vest in these years
+/// @param signOn paid in the first year
 public record Gap(Money total, Money firstYear, Money base, Optional<Money> stock, Money signOn) {
     private static final BigDecimal ALL = BigDecimal.valueOf(100);
 
-    /// Amounts are rounded up to a cent, so that they close the gap.
+    /// Rounds amounts up to a cent, so that they close the gap.
     ///
-    /// @param pricePercent as the pay was computed with
-    /// @param wanted over the same years and in the same currency
+    /// @param pricePercent the same share price that `less` was computed with
+    /// @param wanted the target total, over the same years and in the same currency
     public static Gap to(Pay less, Money wanted, Money wantedFirstYear, BigDecimal pricePercent) {
         Money total = wanted.minus(less.total());
         Offer offer = less.offer();
@@ -46,7 +47,7 @@ public record Gap(Money total, Money firstYear, Money base, Optional<Money> stoc
                         share(total, vested.amount().multiply(ALL).divide(probe.amount(), 12, RoundingMode.DOWN)));
     }
 
-    /// The amount of which `percent` % are `total`.
+    /// Returns `total * 100 / percent`, rounded up.
     private static Money share(Money total, BigDecimal percent) {
         return new Money(BigDecimal.valueOf(total.cents())
                 .multiply(ALL)

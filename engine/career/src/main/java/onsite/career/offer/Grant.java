@@ -5,10 +5,9 @@ import java.util.List;
 
 /// Stock that vests over several years.
 ///
-/// @param schedule the percentage that vests in each year of the grant; they add up to 100
-/// @param cliffMonths nothing vests earlier; what would have vests on that day
-/// @param afterMonths between the first day of work and the grant: 0 for the grant in the offer
-///   letter, 12 for a refresher after a year
+/// @param schedule the percentage that vests in each year of the grant; adds up to 100
+/// @param cliffMonths nothing vests before the cliff, and everything accrued by then vests on that day
+/// @param afterMonths months from the start date to the grant: 0 for the initial grant, 12 for a refresher after a year
 public record Grant(Stock stock, List<BigDecimal> schedule, int cliffMonths, Frequency frequency, int afterMonths) {
 
     private static final BigDecimal ALL = BigDecimal.valueOf(100);

@@ -4,20 +4,20 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 
-/// An exact amount in whole cents. The offer that it belongs to has the currency.
+/// An exact amount in cents. The currency is stored on the offer.
 ///
-/// @param cents negative if money is missing
+/// @param cents may be negative
 public record Money(long cents) implements Comparable<Money> {
     public static final Money ZERO = new Money(0);
 
-    /// @param amount such as dollars
+    /// @param amount in major units, such as dollars
     public static Money of(long amount) {
         return new Money(Math.multiplyExact(amount, 100L));
     }
 
     /// Rounds half a cent up.
     ///
-    /// @param amount such as dollars
+    /// @param amount in major units, such as dollars
     public static Money of(BigDecimal amount) {
         return new Money(
                 amount.movePointRight(2).setScale(0, RoundingMode.HALF_UP).longValueExact());
@@ -27,7 +27,7 @@ public record Money(long cents) implements Comparable<Money> {
         return amounts.stream().reduce(ZERO, Money::plus);
     }
 
-    /// Such as dollars, with two decimals.
+    /// The amount in major units, such as dollars, with two decimals.
     public BigDecimal amount() {
         return BigDecimal.valueOf(cents, 2);
     }

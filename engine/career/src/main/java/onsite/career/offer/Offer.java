@@ -5,12 +5,12 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 
-/// What a company offers.
+/// A job offer.
 ///
-/// @param level as the company calls it; may be empty
-/// @param base a year
+/// @param level the company's name for it; may be empty
+/// @param base per year
 /// @param bonusPercent the target, as a percentage of the base
-/// @param fixedBonus a year, for offers that state the bonus as an amount
+/// @param fixedBonus per year, for offers that state the bonus as an amount
 /// @param signOn paid in the first year, the second year, and so on
 /// @param grants stock, refreshers included
 /// @param benefitsPerYear what you'd otherwise pay yourself
@@ -46,7 +46,7 @@ public record Offer(
         return base.percent(bonusPercent).plus(fixedBonus);
     }
 
-    /// At today's price, without refreshers.
+    /// The value of the initial grants at today's price, without refreshers.
     public Money stock() {
         return Money.sum(grants.stream()
                 .filter(grant -> grant.afterMonths() == 0)

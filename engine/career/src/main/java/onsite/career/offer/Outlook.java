@@ -4,12 +4,12 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-/// What options may be worth.
+/// The possible payouts of stock options.
 ///
-/// @param sales what each exit pays; usual ones if the candidate named none
-/// @param nothingPercent how likely the options are to pay nothing, by the candidate's own
-///   estimate; exits that weren't named count as nothing. Empty without an estimate
-/// @param expected the average over all chances; zero without an estimate
+/// @param sales the payout for each exit; default exits if the candidate entered none
+/// @param nothingPercent the probability of no payout, by the candidate's own estimate; unlisted outcomes count as no
+///     payout. Empty without an estimate
+/// @param expected the expected value; zero without an estimate
 public record Outlook(List<Sale> sales, Optional<BigDecimal> nothingPercent, Money expected) {
     private static final BigDecimal ALL = BigDecimal.valueOf(100);
     private static final Money SMALL = Money.of(100_000_000);
@@ -37,8 +37,8 @@ public record Outlook(List<Sale> sales, Optional<BigDecimal> nothingPercent, Mon
                 expected);
     }
 
-    /// $250M, $500M and $1B; for a company that is much smaller or larger, half its last valuation,
-    /// the same, and twice as much.
+    /// The exit prices. Defaults to $250M, $500M and $1B, or for a much smaller or larger company to 0.5, 1 and 2 times
+    /// its last valuation.
     private static List<Money> prices(StockOptions options) {
         if (!options.exits().isEmpty()) {
             return options.exits().stream().map(Exit::value).toList();

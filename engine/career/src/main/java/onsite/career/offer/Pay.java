@@ -6,11 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What an offer pays, year by year. Options aren't included, because nobody knows whether they
-/// will ever pay: see [Sale].
+/// An offer's compensation, year by year. Excludes options, which may never pay out: see [Sale].
 public record Pay(Offer offer, List<YearOfPay> years) {
-    /// Most grants vest over four years. This never depends on the offers: with more years for one
-    /// of them, the grants of the others would run out, and their order could change.
+    /// The default horizon, since most grants vest over four years. It never depends on the offers: a longer horizon
+    /// for one would outlast the others' grants and could change their order.
     public static final int YEARS = 4;
 
     public Pay {
@@ -40,7 +39,7 @@ public record Pay(Offer offer, List<YearOfPay> years) {
                 .toList());
     }
 
-    /// Sign-on and stock from the offer letter that come after these years, at today's price.
+    /// The sign-on and initial stock that are paid after these years, at today's price.
     public Money later() {
         BigDecimal flat = BigDecimal.valueOf(100);
         Money later = Money.sum(offer.signOn().stream().skip(years.size()).toList());
@@ -62,7 +61,7 @@ public record Pay(Offer offer, List<YearOfPay> years) {
                 .filter(last -> last < years.size());
     }
 
-    /// Of all years together.
+    /// The total over all years.
     public Money total() {
         return Money.sum(years.stream().map(YearOfPay::total).toList());
     }

@@ -2,22 +2,22 @@ package onsite.career.offer;
 
 import java.math.BigDecimal;
 
-/// How much more to ask for in a counteroffer. It closes a gap as far as a candidate could
-/// reasonably ask: stock first, because it's usually the easiest to raise, then base, then sign-on.
+/// How much more to ask for in a counteroffer. Closes a gap as far as is reasonable: stock first, because it's usually
+/// the easiest to raise, then base, then sign-on.
 ///
-/// The limits are a rule of thumb, a little above the guide's example of a counteroffer: 11% more
-/// base, 14% more stock, and 14% of the base more to sign.
+/// The limits are a rule of thumb, a little above the guide's example of a counteroffer: 11% more base, 14% more stock,
+/// and a sign-on raised by 14% of the base.
 public record Raise(Money base, Money stock, Money signOn) {
     public static final int BASE_PERCENT = 15;
     public static final int STOCK_PERCENT = 30;
 
-    /// Of the base.
+    /// A percentage of the base.
     public static final int SIGN_ON_PERCENT = 20;
 
     /// In cents.
     private static final long THOUSAND = 100_000;
 
-    /// The most to ask for in each part.
+    /// The maximum raise to ask for in each component.
     public static Raise limit(Money base, Money stock) {
         return new Raise(
                 base.percent(BigDecimal.valueOf(BASE_PERCENT)),
@@ -52,7 +52,7 @@ public record Raise(Money base, Money stock, Money signOn) {
         return closing.cents() <= 0 ? 0 : (double) part.cents() / closing.cents();
     }
 
-    /// Whether no part is above that of the other.
+    /// Whether no component exceeds the other raise's.
     public boolean isWithin(Raise other) {
         return base.compareTo(other.base) <= 0
                 && stock.compareTo(other.stock) <= 0

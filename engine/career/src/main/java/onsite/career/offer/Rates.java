@@ -7,13 +7,12 @@ import java.util.Currency;
 import java.util.Map;
 import java.util.Optional;
 
-/// Exchange rates that the candidate has set. All of them lead to one currency, so they can't
-/// contradict each other.
+/// Exchange rates that the candidate entered. All are quoted in one base currency, so they can't contradict each other.
 public record Rates(Currency base, Map<Currency, Rate> rates) {
     public static final Rates NONE = new Rates(Currency.getInstance("USD"), Map.of());
 
-    /// @param price of one unit, in the base currency
-    /// @param on when that was the price
+    /// @param price the price of one unit, in the base currency
+    /// @param on the date of the quote
     public record Rate(BigDecimal price, LocalDate on) {
         public Rate {
             if (price.signum() <= 0) {
@@ -26,7 +25,7 @@ public record Rates(Currency base, Map<Currency, Rate> rates) {
         rates = Map.copyOf(rates);
     }
 
-    /// Of one unit, in the base currency.
+    /// The price of one unit, in the base currency.
     public Optional<BigDecimal> price(Currency currency) {
         return currency.equals(base)
                 ? Optional.of(BigDecimal.ONE)

@@ -9,25 +9,24 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Who gets what if a startup is sold. The first three amounts add up to the price.
+/// The liquidation waterfall when a startup is sold. `investors`, `others` and `yours` add up to the price.
 ///
-/// Investors get their preferences first, and convert their shares to common stock if that pays
-/// more. The price of a common share is the one at which everybody together gets the whole price of
-/// the company.
+/// Investors get their liquidation preferences first, and convert to common stock if that pays more. The common share
+/// price is the one at which all payouts add up to the sale price.
 ///
-/// @param investors for all preferred shares
-/// @param others for all common shares but yours
-/// @param yours for your shares, before you pay for them
-/// @param payout what's left after the strike price; nothing if your options aren't worth it
+/// @param investors paid for all preferred shares
+/// @param others paid for all common shares but yours
+/// @param yours paid for your shares, before the cost of exercising
+/// @param payout your proceeds after the strike price; zero if your options are underwater
 public record Sale(Money price, Money investors, Money others, Money yours, Money payout) {
     private static final MathContext EXACT = MathContext.DECIMAL128;
 
-    /// The shares that one round sold.
+    /// The preferred shares sold in one funding round.
     ///
-    /// @param preference for all of them
+    /// @param preference the liquidation preference of all these shares
     private record Round(BigDecimal shares, BigDecimal preference, boolean participating, Optional<BigDecimal> cap) {
 
-        /// What they get for a price of a common share.
+        /// The round's payout at this common share price.
         BigDecimal paid(BigDecimal share) {
             BigDecimal converted = shares.multiply(share);
             if (!participating) {
@@ -38,7 +37,7 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
                     .orElse(both);
         }
 
-        /// The prices of a common share at which investors choose something else.
+        /// The breakpoints: common share prices at which investors hit their cap or convert.
         Stream<BigDecimal> turns() {
             if (shares.signum() == 0) {
                 return Stream.empty();
@@ -69,8 +68,7 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
                 yours.compareTo(cost) > 0 ? yours.minus(cost) : Money.ZERO);
     }
 
-    /// The most that the options can pay at this price; more than the payout only if it's unknown
-    /// how much investors own.
+    /// The upper bound on the payout at this price. Exceeds `payout` only if the investors' share count is unknown.
     public Money payoutMax(StockOptions options) {
         boolean alwaysTakeBoth = options.participating() && options.cap().isEmpty();
         return options.lacksInvestors() && !alwaysTakeBoth && price.compareTo(options.preferences()) > 0
@@ -78,14 +76,14 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
                 : payout;
     }
 
-    /// The part of a payout that is yours if you've been there for this many years.
+    /// The vested part of a payout after this many years.
     public static Money vested(Money payout, StockOptions options, int years) {
         return Money.of(payout.amount()
                 .multiply(BigDecimal.valueOf(options.vested(years)))
                 .divide(BigDecimal.valueOf(options.shares()), EXACT));
     }
 
-    /// The lowest price of the company at which your options are worth anything.
+    /// The sale price above which your options are in the money.
     public static Money breakEven(StockOptions options) {
         List<Round> rounds = rounds(options);
         return Money.of(paid(rounds, options.strike())
@@ -120,8 +118,8 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
         return rounds.stream().map(round -> round.paid(share)).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /// The price of a common share. The sum that everybody gets grows with it, in straight lines
-    /// between the turns.
+    /// Solves for the common share price. The total payout is increasing and piecewise linear in it, so this
+    /// interpolates between breakpoints.
     private static BigDecimal share(StockOptions options, List<Round> rounds, BigDecimal price) {
         var turns = new TreeSet<BigDecimal>();
         rounds.forEach(round -> round.turns().forEach(turns::add));

@@ -7,7 +7,7 @@ public sealed interface Stock {
     /// At today's price.
     Money value();
 
-    /// An amount that becomes shares later.
+    /// A grant stated as an amount of money, which converts to shares later.
     record Value(Money value) implements Stock {
         public Value {
             if (value.cents() < 0) {

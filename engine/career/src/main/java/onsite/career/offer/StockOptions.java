@@ -4,20 +4,20 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-/// Options to buy shares of a startup, and who gets paid before them.
+/// Options to buy shares of a startup, and the investor terms that affect their payout.
 ///
-/// @param strike what one share costs you
+/// @param strike the exercise price per share
 /// @param preferredPrice what investors paid for a share in the latest round
 /// @param fullyDilutedShares all shares and options of the company, yours included
 /// @param preferredShares how many of them belong to investors
-/// @param preferences what investors get back first if the company is sold
-/// @param participating whether investors also get their part of the rest
-/// @param cap for participating investors: they get at most this multiple of their preferences,
-///   unless they convert their shares
+/// @param preferences the liquidation preferences: what investors get back first in a sale
+/// @param participating whether investors also share in the remainder
+/// @param cap for participating investors: they get at most this multiple of their preferences, unless they convert
+///     their shares
 /// @param dilution the percentage of the company that each future round sells
-/// @param exits what may happen; empty if nobody has estimated it
-/// @param vestingYears over which they vest evenly, month by month
-/// @param cliffMonths none vest before that
+/// @param exits exit scenarios; empty without an estimate
+/// @param vestingYears the options vest monthly and evenly over this period
+/// @param cliffMonths none vest before the cliff
 public record StockOptions(
         long shares,
         BigDecimal strike,
@@ -70,14 +70,14 @@ public record StockOptions(
         }
     }
 
-    /// How many of them are yours after this many years.
+    /// The number of options vested after this many years.
     public long vested(int years) {
         int months = 12 * Math.min(years, vestingYears);
         return months < cliffMonths ? 0 : shares * months / (12L * vestingYears);
     }
 
-    /// Whether investors have preferences, but nobody said how many shares they hold. Sales then
-    /// count every share as common stock, which is the worst case for you.
+    /// Whether investors have preferences but their share count is unknown. Payouts then treat every share as common
+    /// stock, which is the worst case for you.
     public boolean lacksInvestors() {
         return preferences.cents() > 0 && preferredShares == 0;
     }

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// When a grant turns into shares of your own.
+/// The vesting schedule of a grant.
 ///
-/// Each vesting date rounds down the shares vested so far, as plans usually do. So the last date
-/// brings whatever is left, and all dates together bring the whole grant.
+/// Each vesting date rounds the cumulative shares down, as most plans do. The last date vests the remainder, so the
+/// tranches add up to the whole grant.
 public final class Vesting {
     private static final BigDecimal CENT = new BigDecimal("0.01");
 
@@ -19,13 +19,13 @@ public final class Vesting {
         this.grant = grant;
     }
 
-    /// What vests on one day.
+    /// The portion that vests on one date.
     ///
-    /// @param month after the first day of work
+    /// @param month counted from the start date
     /// @param units shares, or cents for a grant that is stated as an amount
     public record Tranche(int month, long units) {}
 
-    /// Those with at least one unit, in order.
+    /// The non-empty tranches, in order.
     public List<Tranche> tranches() {
         var months = new TreeSet<Integer>();
         int step = grant.frequency().months();
@@ -65,7 +65,7 @@ public final class Vesting {
         };
     }
 
-    /// What has vested when this many months have passed since the first day of work.
+    /// The value vested this many months after the start date.
     ///
     /// @param pricePercent the share price then, as a percentage of today's
     public Money worth(int months, BigDecimal pricePercent) {

@@ -1,6 +1,6 @@
 package onsite.career.offer;
 
-/// What an offer pays in one year.
+/// An offer's compensation in one year.
 ///
 /// @param year 1 is the first
 /// @param cash base, bonus and sign-on

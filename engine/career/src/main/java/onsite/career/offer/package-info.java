@@ -1,7 +1,7 @@
-/// Job offers: what vests when ([Vesting]), what startup options may pay ([Sale]), and what would
-/// make one offer match another ([Gap]), and how much of that to ask for ([Raise]).
+/// Job offer math: vesting schedules ([Vesting]), startup option payouts ([Sale]), the gap between two offers ([Gap]),
+/// and how much of it to ask for ([Raise]).
 ///
-/// Amounts are exact. Whatever gets rounded says how.
+/// Amounts are exact. Each method that rounds documents how.
 @NullMarked
 package onsite.career.offer;
 

@@ -4,17 +4,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Which stories are good for what.
+/// Which behavioral topics the candidate's stories cover.
 ///
 /// @param topics what interviewers may ask about
 public record Coverage(List<Topic> topics, List<Story> stories) {
     private static final int OFTEN = 5;
     private static final int STORIES = 3;
 
-    /// A principle of a company, or a common question.
+    /// A company principle or a common question.
     ///
-    /// @param id as [Story#answers] has it
-    /// @param weight how often it's asked, compared with the others
+    /// @param id as used in [Story#answers]
+    /// @param weight how often it's asked, relative to the others
     public record Topic(String id, String name, int weight) {}
 
     public Coverage {
@@ -34,7 +34,7 @@ public record Coverage(List<Topic> topics, List<Story> stories) {
                 .toList();
     }
 
-    /// How many of the topics a story is good for.
+    /// The number of topics that a story covers.
     public int uses(Story story) {
         return (int) topics.stream()
                 .filter(topic -> story.answers().contains(topic.id()))

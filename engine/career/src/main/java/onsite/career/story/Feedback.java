@@ -12,18 +12,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What can be computed about a story.
+/// Automatic feedback on a story.
 ///
-/// @param shares of each part in the length, in percent; they add up to 100, or to 0 if the story
-///   is empty
+/// @param shares each section's share of the length, in percent; they add up to 100, or to 0 if the story is empty
 /// @param aloud how long it takes to tell at a normal pace
 /// @param we each "we" in the action that hides who did the work
-/// @param remarks what to fix, in the order of the parts; those about the whole story come last
+/// @param remarks what to fix, in section order; those about the whole story come last
 public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we, List<Remark> remarks) {
     /// People speak 130 to 150 words a minute when they tell a story.
     static final int WORDS_PER_MINUTE = 140;
 
-    /// What interviewers usually listen to before they ask something.
+    /// How long interviewers usually listen before they interrupt.
     public static final Duration TIME = Duration.ofMinutes(2);
 
     private static final Duration TOO_LONG = TIME.plusSeconds(15);
@@ -96,7 +95,7 @@ public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we,
         return Objects.requireNonNull(words.get(part));
     }
 
-    /// Rounds down, and gives what is missing to the parts that lost most.
+    /// Rounds to percentages that add up to 100, by the largest remainder method.
     private static Map<Part, Integer> shares(Map<Part, Integer> words, int all) {
         var shares = new EnumMap<Part, Integer>(Part.class);
         words.forEach((part, count) -> shares.put(part, all == 0 ? 0 : 100 * count / all));

@@ -2,8 +2,8 @@ package onsite.career.story;
 
 import java.util.regex.Pattern;
 
-/// Finds out whether a text has a number that says how much, how many, or how fast. Numbers can be
-/// words, such as "by half" or "twice as fast".
+/// Detects whether a text has a number that says how much, how many, or how fast. Numbers can be words, such as "by
+/// half" or "twice as fast".
 final class Numbers {
     /// Digits, except in names such as p99, S3, COVID-19 and HTTP/2.
     private static final Pattern DIGITS =

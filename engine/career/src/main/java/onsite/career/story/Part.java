@@ -2,7 +2,7 @@ package onsite.career.story;
 
 import onsite.exercise.Identified;
 
-/// The parts of a story, in the order in which people tell them.
+/// The sections of a story in the STAR format, in order.
 public enum Part implements Identified {
     SITUATION("Situation", "Where were you, and what was going on?"),
     TASK("Task", "What were you responsible for?"),

@@ -1,7 +1,7 @@
 package onsite.career.story;
 
-/// A part of a text.
+/// A range of characters in a text.
 ///
-/// @param start index of its first character
-/// @param end index after its last character
+/// @param start inclusive
+/// @param end exclusive
 public record Span(int start, int end) {}

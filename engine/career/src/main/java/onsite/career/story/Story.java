@@ -9,13 +9,12 @@ import java.util.TreeSet;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
-/// Something that a candidate did, told as an answer to a behavioral question.
+/// A candidate's story for behavioral questions.
 ///
-/// @param title by which the candidate remembers it
-/// @param parts may be empty texts while the story is unfinished
-/// @param numbers that prove it, for follow-up questions; may be empty
-/// @param answers the questions and principles that it's good for: slugs of questions and ids of
-///   their themes
+/// @param title the candidate's own name for it
+/// @param parts the STAR sections; may be empty strings while the story is unfinished
+/// @param numbers supporting metrics, for follow-up questions; may be empty
+/// @param answers the questions and principles that it fits: question slugs and theme ids
 public record Story(String title, Map<Part, String> parts, String numbers, SortedSet<String> answers) {
     public Story {
         var copy = new EnumMap<Part, String>(Part.class);

@@ -9,16 +9,16 @@ import java.util.regex.Pattern;
 
 /// Finds each "we" that hides who did the work.
 ///
-/// "We" is fine for what people do together: "we agreed", "Priya and I paired, and we found it". So
-/// this only looks at main clauses with a verb that means work, such as "We rewrote the importer",
-/// and only minds them if the story says "we" about as often as "I".
+/// "We" is fine for what people do together: "we agreed", "Priya and I paired, and we found it". So this only looks at
+/// main clauses with a verb that means work, such as "We rewrote the importer", and only flags them if the story says
+/// "we" about as often as "I".
 final class TeamWords {
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]+(?:['’][\\p{L}]+)*");
 
-    /// What somebody else said or wrote.
+    /// Matches quoted text, which is ignored.
     private static final Pattern QUOTE = Pattern.compile("“[^”]*”|\"[^\"]*\"|`[^`]*`");
 
-    /// The story names the people behind "we".
+    /// Matches phrases that name the people behind "we".
     private static final Pattern COMPANIONS =
             Pattern.compile("\\b(?:\\p{Lu}\\p{Ll}+|(?i:he|she|they|team|teammate|colleague|coworker|manager|lead"
                     + "|engineer|designer|intern|analyst|owner)) and I\\b"
@@ -130,7 +130,7 @@ final class TeamWords {
 
     /// @param action what the candidate did
     static List<Span> in(String action) {
-        // The same length, so that positions stay right.
+        // Blank out quotes at the same length, to preserve offsets.
         String text = QUOTE.matcher(action)
                 .replaceAll(quote -> " ".repeat(quote.group().length()));
         if (COMPANIONS.matcher(text).find()) {

@@ -1,8 +1,6 @@
-/// Stories for behavioral rounds: what to fix in one ([Feedback]), and which one to write next
-/// ([Coverage]).
+/// Stories for behavioral interviews: what to fix in one ([Feedback]), and which one to write next ([Coverage]).
 ///
-/// In: the texts that a candidate typed, finished or not. If the advice isn't sure about a
-/// weakness, it leaves it out.
+/// In: the texts that a candidate typed, finished or not. Feedback omits any weakness that it can't detect reliably.
 @NullMarked
 package onsite.career.story;
 

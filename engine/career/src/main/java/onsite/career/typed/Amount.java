@@ -4,11 +4,11 @@ import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Optional;
 
-/// Money as it was typed.
+/// A parsed amount of money.
 ///
 /// @param currency empty if the text didn't name one
 public record Amount(BigDecimal number, Optional<Currency> currency) {
-    /// Refuses an amount that names another currency than the offer's.
+    /// Rejects an amount whose currency differs from the offer's.
     public Reading<BigDecimal> in(Currency offer) {
         return currency.filter(named -> !named.equals(offer))
                 .map(named -> Reading.<BigDecimal>refuse(

@@ -2,9 +2,9 @@ package onsite.career.typed;
 
 import java.math.BigDecimal;
 
-/// A yearly bonus, which offers state in either of two ways.
+/// A yearly bonus: a percentage of the base, or a fixed amount.
 public sealed interface Bonus {
-    /// Of the base.
+    /// A percentage of the base.
     record Percent(BigDecimal percent) implements Bonus {}
 
     record Fixed(Amount amount) implements Bonus {}

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import onsite.career.typed.Reading.Choice;
 
-/// Reads numbers that aren't money.
+/// Parses counts, percentages and factors.
 final class Counts {
     private static final BigDecimal PERCENT_MAX = BigDecimal.valueOf(1000);
 

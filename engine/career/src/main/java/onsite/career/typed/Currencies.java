@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import onsite.career.typed.Reading.Choice;
 
-/// Signs, codes and names of currencies.
+/// Parses currency symbols, codes and names.
 final class Currencies {
-    /// Each line has the ways to write something, and the currencies that it can stand for.
+    /// Each line maps spellings to the currencies that they can stand for.
     private static final Map<String, List<Currency>> SIGNS = signs("""
                     $ dollar dollars = USD CAD AUD NZD SGD HKD MXN TWD ARS CLP COP
                     us$ = USD
@@ -43,7 +43,7 @@ final class Currencies {
                     ₱ = PHP
                     """);
 
-    /// Signs for which no currency is much more likely than the others.
+    /// Ambiguous symbols, for which no currency is much more likely than the others.
     private static final Set<String> SHARED = Set.of("¥", "￥", "kr", "kr.");
 
     private static final Set<String> DOTS_FOR_THOUSANDS = Set.of(

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.career.typed.Reading.Choice;
 
-/// Reads dates.
+/// Parses dates.
 ///
 /// @param isAhead whether a date without a year is today or later, rather than today or earlier
 record Days(String text, LocalDate today, boolean isAhead) {
@@ -32,10 +32,10 @@ record Days(String text, LocalDate today, boolean isAhead) {
     private static final Pattern WEEKDAY = Pattern.compile("(?:(next|last|this|on) )?([a-z]{3,9})\\.?(?:,? (.+))?");
     private static final Pattern RELATIVE = Pattern.compile("(in )?([0-9]{1,3}|an?) (day|week|month)s?( ago)?");
 
-    /// A date without a year that missed today by this much may well be meant as it is.
+    /// A date without a year that is up to this many days on the unexpected side of today is ambiguous.
     private static final int NEAR_DAYS = 14;
 
-    /// A past date that would be this close with the next year may have the wrong one.
+    /// A past date probably has the wrong year if adding a year puts it within this many months from today.
     private static final int SLIP_MONTHS = 3;
 
     /// The German months that don't begin like the English ones.
@@ -123,7 +123,7 @@ record Days(String text, LocalDate today, boolean isAhead) {
             int second = number(parts, 3);
             Reading<LocalDate> dayFirst = date(part(parts, 4), second, first);
             Reading<LocalDate> monthFirst = date(part(parts, 4), first, second);
-            // Whoever writes 12.03.2027 or 12.03. puts the day first.
+            // A date with two dots, like 12.03.2027 or 12.03., has the day first.
             boolean hasDots = date.matches(".*\\..*\\..*");
             if (second > 12 && first <= 12) {
                 return monthFirst;

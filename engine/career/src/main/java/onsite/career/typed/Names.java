@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds what to call a person in a greeting.
+/// Extracts the name to greet a person by.
 final class Names {
     private static final Pattern TITLE =
             Pattern.compile("(?i)(dr|prof|professor|mr|mrs|ms|mx|miss|sir|herr|frau|mme)\\.?");

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Digits with their separators, and a word such as `k` after them.
+/// A parsed number, with digit separators and an optional suffix such as `k`.
 ///
-/// A single dot or comma before three digits, as in `85.000`, can be read in two ways. The caller
-/// knows what the number stands for, so it decides or asks.
+/// A single dot or comma before three digits, as in `85.000`, is ambiguous. The caller knows what the number stands
+/// for, so it decides or asks.
 ///
 /// @param grouped the value if that mark separates thousands
-/// @param decimal the value if it starts the decimals
-/// @param mark `.` or `,` if the two differ
-/// @param zeros that the word adds, which both values include
+/// @param decimal the value if it's the decimal point
+/// @param mark `.` or `,` if the two values differ
+/// @param zeros the suffix's power of ten, already applied to both values
 record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
     static final BigDecimal MAX = BigDecimal.TEN.pow(13);
 
@@ -24,7 +24,7 @@ record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
     private static final Pattern EITHER = Pattern.compile("[1-9][0-9]{0,2}([.,])[0-9]{3}");
     private static final Pattern PLAIN = Pattern.compile("[0-9]{1,15}|[0-9]{0,15}[.,][0-9]{1,9}");
 
-    /// The groups of two digits are India's: 12,00,000.
+    /// Also matches Indian two-digit grouping: 12,00,000.
     private static final Pattern GROUPS = Pattern.compile("([1-9][0-9]{0,2}([.,_'’ ])[0-9]{3}(?:\\2[0-9]{3}){0,3}"
             + "|[1-9][0-9]?(?:,[0-9]{2}){1,4},[0-9]{3})(?:([.,])([0-9]{1,9}))?");
 
@@ -77,8 +77,8 @@ record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
                 : Optional.of(whole + "." + groups.group(4));
     }
 
-    /// The value as English writes it, unless people also write this text for the other one.
-    /// `85,000`, `1,250k` and `1.125M` are clear. `85.000`, `1.250k` and `1,125M` aren't.
+    /// The value by English convention; empty if the text is ambiguous. `85,000`, `1,250k` and `1.125M` are clear.
+    /// `85.000`, `1.250k` and `1,125M` aren't.
     Optional<BigDecimal> clear() {
         return switch (mark) {
             case "," -> zeros <= 3 ? Optional.of(grouped) : Optional.empty();
@@ -87,13 +87,13 @@ record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
         };
     }
 
-    /// Such as `85,000` or `12.5`. Three decimals get a fourth, so nobody has to ask again.
+    /// Formats as `85,000` or `12.5`. Pads three decimals to four, so that the result isn't ambiguous.
     static String written(BigDecimal number) {
         int decimals = Math.max(0, number.stripTrailingZeros().scale());
         return String.format(Locale.US, "%,." + (decimals == 3 ? 4 : decimals) + "f", number);
     }
 
-    /// Why this text isn't a number.
+    /// The error message for a text that isn't a number.
     static String whyNot(String text, String example) {
         String quoted = Typed.quoted(text);
         if (text.matches("[^0-9]{0,4}[-−–][^0-9]{0,4}[0-9].*")) {

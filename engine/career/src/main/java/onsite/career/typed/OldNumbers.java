@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What stored text meant before Onsite asked about ambiguous numbers. Offers and practice calls
-/// are stored as they were typed, so this keeps the old ones as they were. Never use it for new
-/// input.
+/// The number parser from before Onsite asked about ambiguous numbers. Offers and practice calls are stored as typed,
+/// so old ones need it to keep their meaning. Never use it for new input.
 public final class OldNumbers {
     private static final Pattern NUMBER =
             Pattern.compile("([0-9]{1,15}|[0-9]{1,3}(?:[,_][0-9]{3}){1,4})(\\.[0-9]{1,9})?([kmb]?)");

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// What a piece of typed text turned out to mean.
+/// The result of parsing user input: a value, a clarifying question, or an error.
 public sealed interface Reading<T> {
     record Value<T>(T value) implements Reading<T> {}
 
@@ -24,7 +24,7 @@ public sealed interface Reading<T> {
     /// One answer to a question.
     ///
     /// @param label what to show, such as `March 12, 2027`
-    /// @param text what to type instead; the same reader accepts it without a question
+    /// @param text the replacement input, which parses without a question
     record Choice(String label, String text) {
         public static Choice of(String text) {
             return new Choice(text, text);
@@ -48,7 +48,7 @@ public sealed interface Reading<T> {
         return this instanceof Value<T>(T value) ? Optional.of(value) : Optional.empty();
     }
 
-    /// For files and commands, which can't offer buttons: the refusal, or the question and what to
+    /// The error message for files and commands, which can't offer buttons: the error, or the question and what to
     /// write instead. Empty for a value.
     default String problem() {
         return switch (this) {

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.career.typed.Reading.Choice;
 
-/// Reads money: a number, and perhaps a currency and a period around it.
+/// Parses money: a number with an optional currency and an optional period such as `/yr`.
 final class Sums {
     enum Kind {
         TOTAL,
@@ -82,7 +82,7 @@ final class Sums {
                             : List.of(before.split(" |(?<=[A-Za-z]{3})(?=\\p{Sc})", -1)));
         }
         String rest = around.group(2);
-        // The longest start that is a number: in "5 kr" and "85kEUR", that's "5" and "85k".
+        // Take the longest numeric prefix: "5" in "5 kr", and "85k" in "85kEUR".
         for (int end = rest.length(); end > 0; end--) {
             Optional<Numeral> numeral = Numeral.of(rest.substring(0, end).strip());
             String after = rest.substring(end).strip();
@@ -103,7 +103,7 @@ final class Sums {
         return notANumber();
     }
 
-    /// A code settles a sign, as in `$120k CAD`.
+    /// A currency code disambiguates a symbol, as in `$120k CAD`.
     private Reading<Optional<Currency>> currency(List<String> signs, String number) {
         Optional<Currency> code = signs.stream()
                 .filter(sign -> sign.matches("[A-Za-z]{3}"))
@@ -170,7 +170,7 @@ final class Sums {
         return new Choice(code + written, code + (kind == Kind.PRICE ? written.replace(",", "") : written));
     }
 
-    /// Whoever writes the cents means the small amount.
+    /// Formats the amount with cents, which the parser takes to mean that it isn't in thousands.
     private static Choice cents(BigDecimal number, Optional<Currency> currency) {
         return Choice.of(currency.map(each -> each + " ").orElse("")
                 + number.setScale(2, RoundingMode.HALF_UP).toPlainString());

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.career.typed.Reading.Choice;
 
-/// Reads times of day and durations.
+/// Parses times of day and durations.
 final class Times {
     private static final String NUMBER = "([0-9]{1,5}(?:[.,][0-9]{1,2})?|[.,][0-9]{1,2})";
     private static final String MINUTES = " ?(?:m|mins?|minutes?)\\.?";

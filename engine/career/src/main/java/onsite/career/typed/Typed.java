@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The one reader for typed values. No method throws, whatever the text.
+/// The entry point for parsing values that users type. No method throws, whatever the text.
 ///
-/// The methods for money take the currency that the rest of the form or file has named, if any. It
-/// settles what `$` and `85.000` mean. The result has a currency only if the text itself names one.
+/// The methods for money take the currency that the rest of the form or file has named, if any, to disambiguate `$` and
+/// `85.000`. The result has a currency only if the text itself names one.
 public final class Typed {
     private static final Pattern RANGE =
             Pattern.compile("(.*?[0-9].*?) ?(?:[-–—]| to ) ?([^0-9]*[0-9][0-9.,' ]*([kKmM]\\b)?.*)");
@@ -48,8 +48,8 @@ public final class Typed {
                                         + " such as 20K."));
     }
 
-    /// The two ends of `195K-210K` or `$195 to 210k`, each for another method to read. Any other
-    /// text is its only end.
+    /// Splits a range such as `195K-210K` or `$195 to 210k` into its two bounds, unparsed. Any other text comes back as
+    /// a single element.
     public static List<String> ends(String text) {
         Matcher range = RANGE.matcher(tidy(text));
         if (!range.matches()) {
@@ -61,8 +61,7 @@ public final class Typed {
                 range.group(2));
     }
 
-    /// What follows "Hi": `Maya` for `Dr. Maya Chen` and for `Chen, Maya`. Empty if the text names
-    /// no person.
+    /// The name for a greeting: `Maya` for `Dr. Maya Chen` and for `Chen, Maya`. Empty if the text names no person.
     public static String firstName(String text) {
         return Names.first(tidy(text));
     }
@@ -87,12 +86,12 @@ public final class Typed {
         return Currencies.read(tidy(text));
     }
 
-    /// A whole number from 0: `10,000`, `10k`.
+    /// A non-negative integer: `10,000`, `10k`.
     public static Reading<Long> count(String text) {
         return Counts.count(tidy(text));
     }
 
-    /// A whole number within bounds, which are both included.
+    /// An integer between `min` and `max`, inclusive.
     public static Reading<Integer> count(String text, int min, int max) {
         return count(text)
                 .then(count -> count >= min && count <= max
@@ -111,13 +110,13 @@ public final class Typed {
         return Counts.factor(tidy(text));
     }
 
-    /// A date that is usually ahead, so `Mar 12` and `Friday` are the next such day.
+    /// A date that is usually in the future, so `Mar 12` and `Friday` mean the next occurrence.
     public static Reading<LocalDate> date(String text, LocalDate today) {
         return new Days(tidy(text), today, true).read();
     }
 
-    /// A date that is usually behind, so `Mar 12` and `Friday` are the latest such day. A full date
-    /// may still be in the future.
+    /// A date that is usually in the past, so `Mar 12` and `Friday` mean the most recent occurrence. A full date may
+    /// still be in the future.
     public static Reading<LocalDate> pastDate(String text, LocalDate today) {
         return new Days(tidy(text), today, false).read();
     }

@@ -16,15 +16,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A folder whose files are read with care.
+/// An untrusted folder. Reads are limited to small UTF-8 files inside it.
 public final class Folder {
     /// The largest file that a package may hold.
     public static final int FILE_BYTES_MAX = 1 << 20;
 
-    /// The most entries that one folder of a package may have.
+    /// The maximum number of entries in one folder of a package.
     public static final int ENTRIES_MAX = 1000;
 
-    /// What people read about a folder. Any folder may have one.
+    /// Allowed in any folder, and ignored.
     private static final String README = "README.md";
 
     private static final char REPLACEMENT = '\uFFFD';
@@ -50,9 +50,9 @@ public final class Folder {
         return path;
     }
 
-    /// A folder inside of this one.
+    /// Opens a subfolder.
     ///
-    /// @throws UnreadableException also if it leads out of this one
+    /// @throws UnreadableException if it's missing, isn't a folder, or links outside this one
     public Folder folder(String name) throws UnreadableException {
         Path real = inside(name);
         if (!Files.isDirectory(real)) {
@@ -61,7 +61,7 @@ public final class Folder {
         return new Folder(path.resolve(name), real);
     }
 
-    /// Whether there is an entry of this name, be it a broken link.
+    /// Whether an entry with this name exists. A broken symlink counts.
     public boolean has(String name) {
         return Files.exists(path.resolve(name), LinkOption.NOFOLLOW_LINKS);
     }
@@ -88,10 +88,10 @@ public final class Folder {
         }
     }
 
-    /// The text of a file, with line feeds only and without a byte order mark.
+    /// Reads a file, normalizing line endings to LF and stripping a byte order mark.
     ///
-    /// @throws UnreadableException if it is not there, leads out of the folder, is no plain file,
-    ///   too large, or no text in UTF-8
+    /// @throws UnreadableException if it's missing, links outside the folder, isn't a regular file, is too large, or
+    ///     isn't UTF-8 text
     public String read(String name) throws UnreadableException {
         Path real = inside(name);
         try {
@@ -170,7 +170,7 @@ public final class Folder {
                 .replace('\r', '\n');
     }
 
-    /// The replacement character stands for what can't be decoded, and sometimes for itself.
+    /// Decodes strictly, because U+FFFD may be either a decoding error or a real character in the file.
     private static void refuseMalformed(byte[] bytes) throws UnreadableException {
         var in = ByteBuffer.wrap(bytes);
         var result = StandardCharsets.UTF_8

@@ -1,6 +1,6 @@
 package onsite.catalog.file;
 
-/// A file that is refused, with a sentence that says why.
+/// Thrown when a file or folder is rejected. The message says why.
 public final class UnreadableException extends Exception {
     private static final long serialVersionUID = 1L;
     private final int line;
@@ -10,7 +10,7 @@ public final class UnreadableException extends Exception {
         this.line = line;
     }
 
-    /// From 1; 0 for the whole file.
+    /// 1-based; 0 for the whole file.
     public int line() {
         return line;
     }

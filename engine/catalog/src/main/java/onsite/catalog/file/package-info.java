@@ -1,5 +1,5 @@
-/// Reads the files of a folder that may come from a stranger. Refuses links that lead out of the
-/// folder, and large, binary and special files. Hidden files and `README.md` are ignored.
+/// Reads files from an untrusted folder. Rejects symlinks that escape the folder, and large, binary and special files.
+/// Ignores hidden files and `README.md`.
 @NullMarked
 package onsite.catalog.file;
 

@@ -6,14 +6,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import onsite.exercise.Slug;
 
-/// What the guide indicates that a company asks. An indication is no promise.
+/// The topics and problems that a company tends to ask, according to the interview guide.
 ///
-/// @param id for addresses, a slug
+/// @param id a slug, used in URLs
 public record CompanyTags(String id, String name, List<Indication> indications) {
 
-    /// @param about what is named for the company, in a few words
-    /// @param chapter of the guide that names it
-    /// @param problems of the catalog that are about it, at least one
+    /// @param about what the company asks, in a few words
+    /// @param chapter the guide's chapter that says so
+    /// @param problems the matching catalog problems; at least one
     public record Indication(String about, String chapter, SortedSet<Slug> problems) {
         public Indication {
             problems = Collections.unmodifiableSortedSet(new TreeSet<>(problems));

@@ -8,7 +8,7 @@ import onsite.catalog.yaml.Lines;
 import onsite.catalog.yaml.Mistakes;
 import onsite.exercise.Slug;
 
-/// `companies/tags.yaml`.
+/// The schema and validation of `companies/tags.yaml`.
 record CompanyTagsFile(List<Company> companies) {
 
     private record Company(String id, String name, List<Indication> indications) {}

@@ -3,11 +3,11 @@ package onsite.catalog.guide;
 import java.util.List;
 import onsite.exercise.Slug;
 
-/// Which problems exercise which algorithm of the guide.
+/// Maps the interview guide's algorithms to the problems that exercise them.
 public record Coverage(List<Section> sections) {
 
-    /// @param chapter of the guide
-    /// @param name of the part of the chapter
+    /// @param chapter the guide's chapter
+    /// @param name the section's name
     public record Section(String chapter, String name, List<Item> items) {
         public Section {
             items = List.copyOf(items);
@@ -16,7 +16,7 @@ public record Coverage(List<Section> sections) {
 
     /// An algorithm, a pattern or a worked example.
     ///
-    /// @param problems at least one; one that is not in the catalog yet is allowed
+    /// @param problems at least one; may include problems that aren't in the catalog yet
     public record Item(String name, List<Slug> problems) {
         public Item {
             problems = List.copyOf(problems);

@@ -3,11 +3,11 @@ package onsite.catalog.guide;
 import java.util.List;
 import java.util.Optional;
 
-/// What a content folder says about its problems as a whole.
+/// Metadata that spans problems: the roadmap, company tags, and coverage of the interview guide.
 ///
-/// @param roadmap empty where there is none or a broken one
-/// @param companies in the order of their file; none where there is no file or a broken one
-/// @param coverage empty where there is none or a broken one
+/// @param roadmap empty if its file is missing or invalid
+/// @param companies in file order; empty if their file is missing or invalid
+/// @param coverage empty if its file is missing or invalid
 public record Guide(Optional<Roadmap> roadmap, List<CompanyTags> companies, Optional<Coverage> coverage) {
     public static final Guide NONE = new Guide(Optional.empty(), List.of(), Optional.empty());
 

@@ -13,8 +13,7 @@ import onsite.catalog.yaml.Mistakes;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// Reads the files about the guide. One that is not there is simply not there; one with any mistake
-/// is left out.
+/// Reads the roadmap, coverage and company tag files. Each is optional, and one with any error is left out.
 public final class GuideFiles {
     public static final String ROADMAP = "roadmap.yaml";
     public static final String COVERAGE = "guide-coverage.yaml";
@@ -25,7 +24,7 @@ public final class GuideFiles {
 
     /// @param content the folder that holds `problems/`
     /// @param folders the names of all packages, broken ones included
-    /// @param mistakes who is told what is wrong with a file, by its path inside the content folder
+    /// @param mistakes gives the error sink for a file, by its path in the content folder
     public static Guide read(
             Folder content,
             SortedMap<Slug, Problem> problems,

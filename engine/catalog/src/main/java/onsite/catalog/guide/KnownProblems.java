@@ -9,10 +9,10 @@ import onsite.catalog.yaml.Lines;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// The problems that the guide's files may name.
+/// The problems that the guide's files may refer to.
 ///
-/// @param problems those without a mistake
-/// @param folders the names of all packages, including broken ones, which may be named as well
+/// @param problems the valid ones
+/// @param folders the names of all packages, including broken ones, which may be referred to as well
 record KnownProblems(Map<Slug, Problem> problems, Collection<String> folders) {
 
     /// Whether every package could be read.
@@ -20,7 +20,7 @@ record KnownProblems(Map<Slug, Problem> problems, Collection<String> folders) {
         return problems.size() == folders.size();
     }
 
-    /// Reports problems that don't exist, in the key `problems` of a record.
+    /// Reports unknown problems under a record's `problems` key.
     void requireKnown(Record record, List<Slug> named, Lines lines) {
         lines.requireKnown(record, "problems", named, folders, "problem");
     }

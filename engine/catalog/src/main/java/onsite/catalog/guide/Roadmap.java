@@ -7,13 +7,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import onsite.exercise.Slug;
 
-/// What to learn before what.
+/// The prerequisite graph of topics.
 ///
-/// A problem belongs to the topics it needs last: of all topics that its own words name, those that
-/// are no prerequisite of another one of them. So a topic holds what one can try once it is
-/// learned, and a new problem finds its place by itself.
+/// A problem belongs to the most advanced topics that match its tags: those that aren't a prerequisite of another
+/// match. So a topic holds the problems you can try once you've learned it, and new problems are placed automatically.
 ///
-/// @param topics each after its prerequisites
+/// @param topics in topological order
 public record Roadmap(List<Topic> topics, Targets targets) {
 
     /// How much it matters to know a topic, most important first.
@@ -31,10 +30,10 @@ public record Roadmap(List<Topic> topics, Targets targets) {
         ALMOST_NEVER
     }
 
-    /// @param id for addresses, a slug
-    /// @param sentence what it is good for
-    /// @param prerequisites the ids of topics that come directly before it
-    /// @param problems that belong to it, at least one
+    /// @param id a slug, used in URLs
+    /// @param sentence what the topic is useful for
+    /// @param prerequisites the ids of its direct prerequisites
+    /// @param problems at least one
     public record Topic(
             String id,
             String name,

@@ -18,7 +18,7 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// `roadmap.yaml`.
+/// The schema and validation of `roadmap.yaml`.
 record RoadmapFile(
         Map<Category, Optional<Integer>> problems, Map<Difficulty, Optional<Integer>> percent, List<Topic> topics) {
     // A longer name doesn't fit into the drawing.
@@ -80,7 +80,7 @@ record RoadmapFile(
         }
     }
 
-    /// @param left topics of which each needs another one
+    /// @param left topics that each depend on another one in this list
     private static void reportCycle(List<Topic> left, Lines lines) {
         List<Topic> path = new ArrayList<>();
         Topic next = left.getFirst();
@@ -131,8 +131,7 @@ record RoadmapFile(
         return present;
     }
 
-    /// Each topic after its prerequisites, and otherwise as in the file. Leaves out topics that
-    /// need a cycle.
+    /// Sorts the topics topologically, breaking ties by file order. Omits topics that depend on a cycle.
     private List<Topic> inOrder() {
         List<Topic> ordered = new ArrayList<>();
         Set<String> placed = new HashSet<>();
@@ -150,8 +149,8 @@ record RoadmapFile(
         return ordered;
     }
 
-    /// Of all topics that match a problem, it belongs to those that no other one builds on. It also
-    /// belongs to each topic that names it.
+    /// Assigns each problem to the matching topics that no other match builds on, and to each topic that lists it
+    /// explicitly.
     private Map<String, SortedSet<Slug>> problemsByTopic(KnownProblems known) {
         Map<String, SortedSet<Slug>> problems = new HashMap<>();
         for (Topic topic : topics) {
@@ -175,7 +174,7 @@ record RoadmapFile(
         return problems;
     }
 
-    /// The prerequisites of each topic, their prerequisites, and so on.
+    /// The transitive prerequisites of each topic.
     private Map<String, Set<String>> allBefore() {
         Map<String, Set<String>> allBefore = new HashMap<>();
         for (Topic topic : inOrder()) {

@@ -6,10 +6,10 @@ import java.util.Map;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
 
-/// How much the guide asks for.
+/// How many problems the interview guide recommends solving.
 ///
-/// @param problems to be solved in each category; a category may be missing
-/// @param percent of all solved problems that each difficulty should have; together 100
+/// @param problems the count per category; a category may be missing
+/// @param percent each difficulty's share of all solved problems; adds up to 100
 public record Targets(Map<Category, Integer> problems, Map<Difficulty, Integer> percent) {
     public Targets {
         problems = Collections.unmodifiableMap(copy(problems, Category.class));

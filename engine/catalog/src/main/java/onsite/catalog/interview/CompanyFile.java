@@ -23,7 +23,7 @@ import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Theme;
 
-/// `companies/SLUG.yaml`.
+/// The schema and validation of `companies/SLUG.yaml`.
 record CompanyFile(
         String name,
         List<Trait> focus,
@@ -35,10 +35,10 @@ record CompanyFile(
         List<Trait> culture,
         List<Fact> facts) {
 
-    /// One round, or several that are equal.
+    /// One round, or several identical ones.
     ///
-    /// @param name the type's label if empty
-    /// @param questions as many as the type usually has if empty
+    /// @param name defaults to the type's label
+    /// @param questions defaults to the type's usual count
     private record Rounds(
             Phase phase,
             RoundType type,
@@ -68,8 +68,7 @@ record CompanyFile(
         }
     }
 
-    /// Names of exercises that don't exist are reported, but don't remove the company: the exercise
-    /// may be broken.
+    /// Reports unknown exercises but keeps the company, because the exercise may just be broken.
     static Optional<Company> read(Slug slug, String text, Mistakes mistakes, Catalog catalog, Questions questions) {
         var binder = new Binder(mistakes)
                 .key("source", "rounds")

@@ -17,11 +17,12 @@ import onsite.exercise.interview.HiringProcess;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
 
-/// The companies and the interview's words of a content folder, and what is wrong with the rest.
+/// The companies, rubrics, questions and other interview content of a content folder, with diagnostics for invalid
+/// files.
 ///
-/// @param frames for the types of round that have one
-/// @param process empty when its file could not be read
-/// @param day empty when its file could not be read
+/// @param frames for the round types that have one
+/// @param process empty if its file couldn't be read
+/// @param day empty if its file couldn't be read
 /// @param diagnostics sorted by file and line
 public record InterviewContent(
         SortedMap<Slug, Company> companies,
@@ -43,11 +44,10 @@ public record InterviewContent(
         return Optional.ofNullable(companies.get(slug));
     }
 
-    /// Reads `companies/` and `interview/`. Whatever lies there, this answers: a mistake of an
-    /// author becomes a diagnostic.
+    /// Reads `companies/` and `interview/`. Never throws on bad content: an author's error becomes a diagnostic.
     ///
     /// @param contentRoot the folder that holds both
-    /// @param catalog the problems and topics that a company may name
+    /// @param catalog the problems and topics that a company may refer to
     public static InterviewContent read(Path contentRoot, Catalog catalog) {
         return new InterviewReader(contentRoot, catalog).read();
     }

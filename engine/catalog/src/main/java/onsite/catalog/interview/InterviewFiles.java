@@ -17,7 +17,7 @@ import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Span;
 
-/// Reads the files of `interview/` that look like their records.
+/// Reads the files in `interview/` that bind directly to their records.
 final class InterviewFiles {
     private InterviewFiles() {}
 

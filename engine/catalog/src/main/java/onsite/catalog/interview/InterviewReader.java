@@ -26,7 +26,7 @@ import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Theme;
 
-/// Reads both folders, all of their files even when the first is wrong.
+/// Reads `companies/` and `interview/`. Continues after an error, so that every file gets its diagnostics.
 final class InterviewReader {
     private static final String COMPANIES = "companies";
     private static final String INTERVIEW = "interview";
@@ -35,7 +35,7 @@ final class InterviewReader {
     private static final List<String> FILES =
             List.of("frame.yaml", "rubric.yaml", "process.yaml", "day.yaml", QUESTIONS);
 
-    /// Problems by company, which lie beside the companies and are read elsewhere.
+    /// The company tags file, which is in the same folder as the companies but is read elsewhere.
     private static final String TAGS = "tags.yaml";
 
     private static final List<String> QUESTION_FILES = Stream.of(RoundType.values())

@@ -9,7 +9,7 @@ import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Theme;
 
-/// Everything that is asked in rounds that take no problems.
+/// The question bank for rounds that don't use coding problems.
 public record Questions(List<Theme> themes, SortedMap<Slug, Question> questions) {
     public Questions {
         themes = List.copyOf(themes);

@@ -12,11 +12,11 @@ import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Theme;
 
-/// `questions/TYPE.yaml`: the themes of a type of round, and its questions.
+/// The schema of `questions/TYPE.yaml`: the themes and questions of one round type.
 record QuestionsFile(List<Theme> themes, List<Question> questions) {
 
-    /// @param themes takes the id of every theme
-    /// @param questions takes the slug of every question
+    /// @param themes receives the id of every theme
+    /// @param questions receives the slug of every question
     static Optional<QuestionsFile> read(
             RoundType round,
             String text,

@@ -1,5 +1,5 @@
-/// Reads `content/companies` and `content/interview`, and says what's wrong with a file: its line,
-/// and what to write instead. A file with a mistake is left out and never stops the others.
+/// Reads `content/companies` and `content/interview`, and reports each error with its line and fix. An invalid file is
+/// left out and never blocks the others.
 ///
 /// Start with [InterviewContent].
 @NullMarked

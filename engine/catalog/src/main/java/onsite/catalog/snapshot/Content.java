@@ -10,13 +10,13 @@ import onsite.catalog.Decks;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.interview.InterviewContent;
 
-/// All that a content folder holds, and what is wrong in it.
+/// The parsed contents of a content folder, with diagnostics.
 ///
-/// @param snapshot where it's kept for the next start, if it is
+/// @param snapshot its on-disk cache, if any
 public record Content(
         Path root, Catalog catalog, Decks decks, InterviewContent interview, Optional<Snapshot> snapshot) {
 
-    /// Whatever lies there, this answers: a mistake of an author becomes a diagnostic.
+    /// Parses the folder, bypassing the cache. Never throws on bad content: an author's error becomes a diagnostic.
     public static Content read(Path root) {
         Catalog catalog = Catalog.read(root);
         return new Content(root, catalog, Decks.read(root), InterviewContent.read(root, catalog), Optional.empty());
@@ -26,10 +26,10 @@ public record Content(
         return new Content(root, catalog, decks, interview, Optional.of(kept));
     }
 
-    /// Something that takes long to make from the folder, and depends on nothing else. It's kept
-    /// beside the snapshot until anything in the folder changes.
+    /// Computes an expensive value that depends only on the folder, and caches it next to the snapshot until the folder
+    /// changes.
     ///
-    /// @param name part of a file's name
+    /// @param name the suffix of the cache file's name
     public <R extends Record> R extract(String name, Class<R> type, Supplier<R> make) {
         return snapshot.map(kept -> kept.extract(name, type, make)).orElseGet(make);
     }

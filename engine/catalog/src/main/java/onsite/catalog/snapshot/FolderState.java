@@ -11,19 +11,19 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// What can be told of a folder without opening a file in it: each entry that is not hidden, with
-/// its kind, size and time of change. Every start waits for this, so it builds no list.
+/// A fingerprint of a folder's metadata: the name, type, size and modification time of each non-hidden entry. Every
+/// startup waits for this, so it opens no file and builds no list.
 ///
-/// @param digest of all that, and of where the folder is
-/// @param newest the latest of all times of change
+/// @param digest a hash of that metadata and the folder's path
+/// @param newest the latest modification time
 record FolderState(long digest, Instant newest) {
     private static final int ENTRIES_MAX = 100_000;
 
-    // Clocks of file systems tick; what changes twice within a tick can keep its time.
+    // File timestamps are coarse: a file that changes twice within one tick can keep its time.
     private static final Duration TICK = Duration.ofSeconds(2);
 
-    /// Empty where the folder can't be walked, holds too much to be worth it, or holds a link,
-    /// behind which things may change unseen.
+    /// Empty if the folder can't be walked, has too many entries, or contains a symlink, whose target could change
+    /// undetected.
     static Optional<FolderState> of(Path root) {
         var walk = new Walk();
         try {
@@ -35,7 +35,7 @@ record FolderState(long digest, Instant newest) {
         }
     }
 
-    /// Whether any change from then on would show in the digest.
+    /// Whether any change after that moment would alter the digest.
     boolean isSettledAt(Instant moment) {
         return newest.plus(TICK).isBefore(moment);
     }
@@ -48,7 +48,7 @@ record FolderState(long digest, Instant newest) {
         return mixed;
     }
 
-    /// The last step of SplitMix64.
+    /// The SplitMix64 finalizer.
     private static long mix(long hash, long value) {
         long mixed = hash + value + 0x9e3779b97f4a7c15L;
         mixed = (mixed ^ (mixed >>> 30)) * 0xbf58476d1ce4e5b9L;
@@ -57,7 +57,7 @@ record FolderState(long digest, Instant newest) {
     }
 
     private static final class Walk {
-        /// A sum, because folders list their entries in any order.
+        /// A sum, so that the order of directory listings doesn't matter.
         private long digest;
 
         private long newest;

@@ -13,11 +13,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
 
-/// A record in a file, for as long as a key stays the same. A file that can't be read or written is
-/// as good as none.
+/// A cache file that holds one record and is valid while its key is unchanged. An I/O error counts as a cache miss.
 ///
-/// @param file whose folder exists; written by the same build of the program
-/// @param key stands for everything that the record was made from
+/// @param file its folder must exist; only the same build of Onsite may have written it
+/// @param key a hash of everything that the record was computed from
 record KeptFile(Path file, long key) {
     private static final String FORM = "onsite content 2";
 
@@ -38,8 +37,8 @@ record KeptFile(Path file, long key) {
         }
     }
 
-    /// @param isDue gets the time on the clock of the file system
-    /// @return whether it was written
+    /// @param isDue decides whether to write, given the file system's current time
+    /// @return whether the file was written
     boolean write(Record value, Predicate<Instant> isDue) {
         try {
             Path part = Files.createTempFile(file.getParent(), file.getFileName() + ".", ".part");

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What a folder was read as. Reads it again if anything in it has changed.
+/// Caches a value parsed from a folder, and reloads it when anything in the folder changes.
 public final class Latest<T> implements Supplier<T> {
     private final Path folder;
     private final Supplier<T> reading;

@@ -25,12 +25,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Writes and reads records by their declared components: the types say what comes next, so that
-/// nothing but values is written. A record is made by its own constructor, which refuses what it
-/// would refuse from anybody.
+/// A binary serializer for records. The declared component types act as the schema, so only values are written.
+/// Deserialization calls the canonical constructor, so its validation still applies.
 ///
-/// Takes records, enums, sealed interfaces of both, texts, numbers, paths, durations, and lists,
-/// sets, maps and optionals of all of these.
+/// Supports records, enums, sealed interfaces of both, strings, numbers, paths, durations, and lists, sets, maps and
+/// optionals of all of these.
 final class RecordCodec {
     private final Type root;
     private final Map<Type, Codec> codecs = new HashMap<>();
@@ -63,7 +62,7 @@ final class RecordCodec {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /// A number of things, each of which takes a byte at least.
+    /// Checks a length against the remaining bytes, since each element takes at least one.
     private static int bounded(DataInputStream in, int number) throws IOException {
         if (number < 0 || number > in.available()) {
             throw new IOException(number + " of something can't follow");

@@ -5,18 +5,17 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// A file that holds what a content folder was read as, beside the state that the folder was in.
+/// An on-disk cache of a parsed content folder, keyed by the folder's fingerprint.
 ///
-/// @param file its extracts lie beside it, and their names begin with its name
-/// @param state of the folder
+/// @param file the cache file; derived values are cached next to it, with its name as their prefix
+/// @param state the folder's fingerprint
 public record Snapshot(Path file, long state) {
 
-    /// What the folder holds now: from the file where the folder is as it was when the file was
-    /// written, and otherwise from the folder, whereupon the file is written anew. A file that
-    /// can't be read or written is as good as none.
+    /// Loads the content from the cache file if the folder is unchanged. Otherwise parses the folder and rewrites the
+    /// file. An I/O error on the file counts as a cache miss.
     ///
     /// @param root the content folder, absolute
-    /// @param file whose folder exists; written by the same build of the program
+    /// @param file its folder must exist; only the same build of Onsite may have written it
     public static Content read(Path root, Path file) {
         Optional<FolderState> state = FolderState.of(root);
         if (state.isEmpty()) {
@@ -30,7 +29,7 @@ public record Snapshot(Path file, long state) {
         });
     }
 
-    /// Whether nothing in a content folder has changed since then, as far as can be told.
+    /// Whether a content folder is unchanged since that moment, judging by modification times.
     public static boolean isUnchangedSince(Path root, Instant moment) {
         return FolderState.of(root).filter(state -> state.isSettledAt(moment)).isPresent();
     }

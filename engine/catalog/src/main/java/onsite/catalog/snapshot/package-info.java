@@ -1,8 +1,8 @@
-/// Keeps what a content folder was read as, so that a start doesn't have to read thousands of
-/// files. Start with [Snapshot].
+/// Caches the parsed content folder on disk, so that startup doesn't have to read thousands of files. Start with
+/// [Snapshot].
 ///
-/// If the name, size or modification time of any file has changed, or the snapshot is damaged,
-/// Onsite reads the folder. `onsite content check` always reads it.
+/// If the name, size or modification time of any file has changed, or the snapshot is corrupt, Onsite rereads the
+/// folder. `onsite content check` always reads it.
 @NullMarked
 package onsite.catalog.snapshot;
 

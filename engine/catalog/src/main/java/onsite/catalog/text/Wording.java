@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Pieces of sentences about an author's or a candidate's text.
+/// Builds parts of error messages: quoted values, lists, and "did you mean" suggestions.
 public final class Wording {
     private static final int QUOTED_MAX = 60;
     private static final int LETTERS_FOR_A_SLIP = 4;
@@ -36,7 +36,7 @@ public final class Wording {
             case '\r' -> shown.append("\\r");
             case '\t' -> shown.append("\\t");
             default -> {
-                // Formats (such as right-to-left marks) and lone surrogates would garble the line.
+                // Format characters (such as right-to-left marks) and lone surrogates would garble the line.
                 int kind = Character.getType(character);
                 if (Character.isISOControl(character) || kind == Character.FORMAT || kind == Character.SURROGATE) {
                     shown.append(String.format(Locale.ROOT, "\\u%04x", character));
@@ -64,7 +64,7 @@ public final class Wording {
                 : String.join(", ", parts.subList(0, last)) + lastSeparator + parts.get(last);
     }
 
-    /// The option that was probably meant, if one is near enough.
+    /// The option with the smallest edit distance, if it's close enough to be a typo.
     public static Optional<String> nearest(String word, Collection<String> options) {
         if (word.isEmpty() || word.length() > COMPARED_MAX) {
             return Optional.empty();
@@ -76,15 +76,15 @@ public final class Wording {
                 .filter(option -> distance(plain, plain(option)) <= bearable);
     }
 
-    /// `; did you mean x?`-like ending for a message, or nothing.
+    /// A message suffix such as `; did you mean x?`, or an empty string.
     public static String suggestion(String word, Collection<String> options) {
         return nearest(word, options)
                 .map(near -> "; did you mean " + near + "?")
                 .orElse("");
     }
 
-    /// Whether a word is the meant one but for at most one slip in four letters: nearer than what
-    /// [#nearest] suggests, for where more than a suggestion follows from it.
+    /// Whether `word` is a typo of `meant`: at most one edit per four characters. Stricter than [#nearest], for callers
+    /// that act on the match instead of suggesting it.
     public static boolean isSlipOf(String word, String meant) {
         return distance(word, meant) <= Math.max(1, meant.length() / LETTERS_FOR_A_SLIP);
     }
@@ -93,7 +93,7 @@ public final class Wording {
         return word.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "").replace(" ", "");
     }
 
-    /// Levenshtein's distance, in one row.
+    /// The Levenshtein distance, computed with a single row.
     private static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j <= to.length(); j++) {

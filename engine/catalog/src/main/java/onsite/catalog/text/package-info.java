@@ -1,5 +1,5 @@
-/// Wording of messages: quotes offending values at a readable length, and suggests the nearest word
-/// that was probably meant.
+/// Formatting for error messages: quotes offending values at a readable length, and suggests the closest match for a
+/// typo.
 @NullMarked
 package onsite.catalog.text;
 

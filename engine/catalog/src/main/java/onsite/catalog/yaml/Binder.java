@@ -22,8 +22,8 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Span;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one YAML file into a record, and reports every mistake with its line. The package's
-/// description shows how.
+/// Binds one YAML file to a record, and reports every error with its line. See the package documentation for an
+/// example.
 ///
 /// A rule for a component applies to every component of that name in the file.
 public final class Binder {
@@ -50,47 +50,47 @@ public final class Binder {
         form(Slug.class, Slug::new);
     }
 
-    /// Reads what people write by hand: a key without a value counts as missing, lists may be
-    /// empty, and a single value stands for a list.
+    /// Relaxes the rules for users' own files: a key without a value counts as missing, lists may be empty, and a
+    /// single value counts as a list.
     ///
-    /// @param file what messages call it, such as `an offer`
+    /// @param file the file's name in error messages, such as `an offer`
     public Binder lenient(String file) {
         name = file;
         isLenient = true;
         return this;
     }
 
-    /// Sets the key of a component that has another name.
+    /// Maps a component to a YAML key with a different name.
     public Binder key(String component, String key) {
         keys.put(component, key);
         return this;
     }
 
-    /// Sets a component that isn't in the file.
+    /// Supplies a fixed value for a component that isn't a key in the file.
     public Binder given(String component, Object value) {
         given.add(component);
         return usual(component, value);
     }
 
-    /// Sets what a component is if the file leaves it out. This doesn't change an `Optional`.
+    /// Sets a component's default value. Has no effect on an `Optional`.
     public Binder usual(String component, Object value) {
         usual.put(component, value);
         return this;
     }
 
-    /// Sets the smallest and the largest number of a component; both are allowed.
+    /// Sets the minimum and maximum of a numeric component, both inclusive.
     public Binder range(String component, int least, int most) {
         ranges.put(component, new Span(least, most));
         return this;
     }
 
-    /// Sets what a message suggests if a component is missing.
+    /// Sets the example value that the error message suggests if a component is missing.
     public Binder example(String component, String value) {
         examples.put(component, value);
         return this;
     }
 
-    /// Reads a type from text.
+    /// Registers a parser for a custom scalar type.
     ///
     /// @param parse throws an `IllegalArgumentException` whose message says what to write instead
     public <T> Binder form(Class<T> type, Function<String, T> parse) {
@@ -98,25 +98,25 @@ public final class Binder {
         return this;
     }
 
-    /// Checks every record of a type that has no mistake so far.
+    /// Registers a validator, which runs on every record of this type that bound without errors.
     public <R extends Record> Binder check(Class<R> type, BiConsumer<R, Lines> check) {
         checks.put(type, (record, at) -> check.accept(type.cast(record), at));
         return this;
     }
 
-    /// Where the records are, for checks that follow the reading.
+    /// The source locations of the bound records, for validation after binding.
     public Lines lines() {
         return lines;
     }
 
-    /// Empty if the file has any mistake.
+    /// Empty if the file has any error.
     public <R extends Record> Optional<R> read(String text, Class<R> type) {
         return file(text, type).flatMap(file -> record(file, type)).map(type::cast);
     }
 
-    /// Reads a file that is a list.
+    /// Reads a file whose top level is a list.
     ///
-    /// @return the elements without a mistake
+    /// @return the valid elements
     public <R extends Record> List<R> readList(String text, Class<R> type) {
         return file(text, type).flatMap(YamlValue::list).orElse(List.of()).stream()
                 .flatMap(element -> record(element, type).stream())
@@ -187,7 +187,7 @@ public final class Binder {
         return Optional.empty();
     }
 
-    /// Anything if there is a mistake, because the record around it is left out anyway.
+    /// After an error, the result is arbitrary, because the enclosing record is discarded anyway.
     private Optional<?> value(YamlValue value, Type type, String name) {
         Class<?> raw = raw(type);
         Function<String, ?> form = forms.get(raw);
@@ -238,7 +238,7 @@ public final class Binder {
         return Optional.of(map);
     }
 
-    /// What to write for a missing value.
+    /// An example to suggest for a missing value.
     private String example(Type type, String name) {
         Class<?> raw = raw(type);
         if (examples.containsKey(name)) {

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Ids that must differ in several files. Within one list, [Binder] compares them.
+/// Checks that ids are unique across files. Within one list, [Binder] checks them.
 public final class Ids {
     private final Map<String, Place> places = new HashMap<>();
 
     private record Place(Path file, int line) {}
 
-    /// Takes the ids of one file, and reports those that another file already uses.
+    /// Returns a consumer for one file's ids, which reports those that another file already uses.
     public Consumer<YamlValue> in(Path file) {
         return id -> {
             var earlier = places.putIfAbsent(id.toString(), new Place(file, id.line()));

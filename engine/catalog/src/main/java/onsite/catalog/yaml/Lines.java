@@ -6,7 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where each record is in its file, so that a check can report a mistake at the right line.
+/// Maps each bound record to its place in the YAML file, so that validators can report errors at the right line.
 public final class Lines {
     private final IdentityHashMap<Record, Place> places = new IdentityHashMap<>();
 
@@ -37,11 +37,10 @@ public final class Lines {
                 .orElseThrow(() -> new IllegalArgumentException(record + " is not in this file"));
     }
 
-    /// Reports words that name nothing. If nothing is known, its files may be broken, so nothing is
-    /// reported.
+    /// Reports references that aren't in `known`. Reports nothing if `known` is empty, because its files may be broken.
     ///
-    /// @param key whose value the words are
-    /// @param what they should name, such as `theme`
+    /// @param key the key that holds the references
+    /// @param what the kind of thing they refer to, such as `theme`
     public void requireKnown(Record record, String key, Collection<?> words, Collection<String> known, String what) {
         for (Object word : words) {
             String text = word.toString();
@@ -51,7 +50,7 @@ public final class Lines {
         }
     }
 
-    /// Reports records that have the same text under a key. They may lack the key.
+    /// Reports records that have the same value for a key. Records without the key are ignored.
     public void requireDistinct(Collection<?> records, String key) {
         var lines = new HashMap<String, Integer>();
         for (Object record : records) {

@@ -1,9 +1,9 @@
 package onsite.catalog.yaml;
 
-/// Is told what is wrong with a file.
+/// Receives the errors found in one file.
 @FunctionalInterface
 public interface Mistakes {
-    /// @param line from 1; 0 for the whole file
-    /// @param sentence without its full stop, carrying the offending value and the way out
+    /// @param line 1-based; 0 for the whole file
+    /// @param sentence names the offending value and the fix, without a final period
     void at(int line, String sentence);
 }

@@ -10,7 +10,7 @@ import onsite.catalog.text.Wording;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Span;
 
-/// Reads the types that every file may use: text, words of an enum, numbers and ranges of numbers.
+/// Parses the built-in scalar types: strings, enum constants, integers and integer ranges.
 final class Scalars {
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,9}");
     private static final Set<String> NAMES = Set.of("name", "label");
@@ -18,7 +18,7 @@ final class Scalars {
 
     private Scalars() {}
 
-    /// Text; an `id` has to be a slug, and a `name` or `label` has to be short.
+    /// Parses a string. An `id` must be a slug, and a `name` or `label` must be short.
     static Optional<String> text(YamlValue value, String component) {
         Optional<String> text = value.text();
         if (component.equals("id") && text.filter(id -> !Slug.isSlug(id)).isPresent()) {
@@ -34,7 +34,7 @@ final class Scalars {
         return text;
     }
 
-    /// A constant is written in lower case, with hyphens.
+    /// An enum constant's YAML spelling: lower case, with hyphens.
     static String word(Object constant) {
         return constant.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -61,7 +61,7 @@ final class Scalars {
         return number;
     }
 
-    /// One number, or a list of the least and the most.
+    /// Parses a range: one number, or `[min, max]`.
     static Optional<Span> span(YamlValue value, Span range) {
         if (!value.isList()) {
             return number(value, range).map(number -> new Span(number, number));
@@ -79,7 +79,7 @@ final class Scalars {
         return Optional.of(new Span(numbers.getFirst(), numbers.getLast()));
     }
 
-    /// What to write for a missing value.
+    /// An example to suggest for a missing value.
     static String example(Class<?> type, Span range) {
         if (type.isEnum()) {
             Object[] constants = type.getEnumConstants();

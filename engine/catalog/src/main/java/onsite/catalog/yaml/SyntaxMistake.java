@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
-/// Turns the parser's error into its cause, as the author of the file would see it.
+/// Translates the YAML parser's syntax errors into messages that make sense to the file's author.
 final class SyntaxMistake {
     private static final String QUOTES = "put text that contains : # ' \" or brackets in quotes";
 

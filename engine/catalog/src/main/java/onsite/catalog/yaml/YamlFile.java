@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 
-/// Parses YAML into nodes. It never constructs the objects that a file names.
+/// Parses YAML into nodes. Never instantiates classes that a file names.
 public final class YamlFile {
     private static final int NESTING_MAX = 16;
     // The parser takes quadratic time for a single long word, so this also bounds the time.
@@ -24,8 +24,8 @@ public final class YamlFile {
 
     private YamlFile() {}
 
-    /// Repairs what text gets when it's copied from a web page or a document: no-break spaces where
-    /// YAML needs plain ones, and a last line of `---`. Line numbers stay the same.
+    /// Cleans up text pasted from a web page or a document: replaces non-breaking spaces where YAML needs plain ones,
+    /// and drops a trailing `---`. Preserves line numbers.
     public static String tidied(String text) {
         String spaced = SYNTAX_SPACES
                 .matcher(text)
@@ -33,20 +33,20 @@ public final class YamlFile {
         return LAST_SEPARATOR.matcher(spaced).replaceFirst("\n");
     }
 
-    /// The keys of a file, which may be empty.
+    /// Parses a file's top-level mapping. The file may be empty.
     ///
-    /// @param name what messages call it, such as `an offer`
-    /// @param known the keys that may occur; empty if any may
-    /// @return empty if the text isn't a mapping, which has been reported
+    /// @param name the file's name in error messages, such as `an offer`
+    /// @param known the allowed keys; empty to allow any
+    /// @return empty if the text isn't a mapping, after reporting the error
     public static Optional<Map<String, YamlValue>> read(
             String text, String name, List<String> known, Mistakes mistakes) {
         return read(text, name, mistakes).flatMap(file -> file.entries(file.isNothing() ? List.of() : known));
     }
 
-    /// The outermost value.
+    /// Parses the root value.
     ///
-    /// @param name what messages call it
-    /// @return empty if the text isn't YAML, which has been reported
+    /// @param name the file's name in error messages
+    /// @return empty if the text isn't YAML, after reporting the error
     static Optional<YamlValue> read(String text, String name, Mistakes mistakes) {
         if (text.length() > CHARACTERS_MAX) {
             mistakes.at(

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/// A value with its line. It returns itself in the form that a caller needs, or reports a mistake.
+/// A YAML node with its line. Each accessor returns the value in the requested form, or reports an error.
 public final class YamlValue {
     private static final int LISTED_MAX = 12;
 
@@ -33,7 +33,7 @@ public final class YamlValue {
         this.mistakes = mistakes;
     }
 
-    /// From 1; 0 for an empty file.
+    /// 1-based; 0 for an empty file.
     public int line() {
         return node == null ? 0 : node.getStartMark().getLine() + 1;
     }
@@ -42,9 +42,9 @@ public final class YamlValue {
         mistakes.at(line(), sentence);
     }
 
-    /// Reports that this is something else.
+    /// Reports that this value has the wrong type or format.
     ///
-    /// @param form such as `a whole number`
+    /// @param form the expected one, such as `a whole number`
     public void mustBe(String form) {
         mustBe(form, "");
     }
@@ -66,9 +66,9 @@ public final class YamlValue {
         return node instanceof SequenceNode;
     }
 
-    /// Reports a word that names nothing.
+    /// Reports a reference to something that doesn't exist.
     ///
-    /// @param what it should name, such as `theme`
+    /// @param what the kind of thing it should refer to, such as `theme`
     public void unknown(String word, Collection<String> known, String what) {
         mistake("there is no "
                 + what
@@ -82,7 +82,7 @@ public final class YamlValue {
                                         : ": use " + Wording.either(List.copyOf(known))));
     }
 
-    /// Builds something from this value.
+    /// Runs a factory, and reports its validation error at this value's line.
     ///
     /// @param build throws an `IllegalArgumentException` whose message says what to write instead
     public <T> Optional<T> built(Supplier<? extends T> build) {
@@ -94,13 +94,13 @@ public final class YamlValue {
         }
     }
 
-    /// Whether there is a key without a value, or a file without one.
+    /// Whether this is YAML null: a key without a value, or an empty file.
     public boolean isNothing() {
         return node == null || node.getTag().equals(Tag.NULL);
     }
 
-    /// Text without the line feeds at its end. Numbers and words such as `yes` are text, too; blank
-    /// text is a mistake.
+    /// The string, without trailing newlines. Numbers and words such as `yes` count as strings; a blank string is an
+    /// error.
     public Optional<String> text() {
         Optional<String> stripped = emptiableText();
         if (stripped.filter(String::isEmpty).isPresent()) {
@@ -120,7 +120,7 @@ public final class YamlValue {
         return text.substring(0, end);
     }
 
-    /// Stripped text, or nothing if this isn't text, which is not reported.
+    /// The stripped string; empty if this isn't a scalar. Reports no error.
     Optional<String> word() {
         return node instanceof ScalarNode scalar && Tag.standardTags.contains(node.getTag())
                 ? Optional.of(scalar.getValue().strip())
@@ -142,7 +142,7 @@ public final class YamlValue {
         return Optional.empty();
     }
 
-    /// Reads any of YAML's words for true and false, with or without capitals.
+    /// Parses YAML's spellings of true and false, ignoring case.
     public static Optional<Boolean> truthOf(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> Optional.of(true);
@@ -151,7 +151,7 @@ public final class YamlValue {
         };
     }
 
-    /// The elements of a list; an empty list is a mistake.
+    /// The elements of a list; an empty list is an error.
     public Optional<List<YamlValue>> list() {
         Optional<List<YamlValue>> list = emptiableList();
         if (list.filter(List::isEmpty).isPresent()) {
@@ -182,12 +182,12 @@ public final class YamlValue {
         return isList() ? emptiableList().orElse(List.of()) : List.of(this);
     }
 
-    /// All keys with their values, or none where there is nothing. A repeated key is a mistake.
+    /// The entries of a mapping; none for YAML null. A duplicate key is an error.
     public Optional<Map<String, YamlValue>> entries() {
         return entries(List.of());
     }
 
-    /// @param known the keys that may occur; empty if any may
+    /// @param known the allowed keys; empty to allow any
     public Optional<Map<String, YamlValue>> entries(List<String> known) {
         if (isNothing() && known.isEmpty()) {
             return Optional.of(Map.of());
@@ -248,7 +248,7 @@ public final class YamlValue {
         return false;
     }
 
-    /// For messages.
+    /// Describes the value for error messages.
     @Override
     public String toString() {
         return switch (node) {

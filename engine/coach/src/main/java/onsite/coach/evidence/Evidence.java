@@ -3,14 +3,14 @@ package onsite.coach.evidence;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What is known of one attempt at an exercise.
+/// The observed facts about one attempt at an exercise.
 ///
 /// @param accepted whether it was solved in the end
 /// @param submissions how many were judged; at least 1
-/// @param hints how many of the ladder were opened
+/// @param hints how many were opened
 /// @param editorialOpened before it was solved
-/// @param spent from opening to the last submission; empty where nobody looked at the clock
-/// @param expected for an exercise of its difficulty
+/// @param spent from opening to the last submission; empty if the attempt wasn't timed
+/// @param expected the expected time for its difficulty
 /// @param complexityRight whether the claimed complexity was right; empty if none was claimed
 public record Evidence(
         boolean accepted,

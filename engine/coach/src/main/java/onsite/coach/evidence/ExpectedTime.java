@@ -3,7 +3,7 @@ package onsite.coach.evidence;
 import java.time.Duration;
 import onsite.exercise.Difficulty;
 
-/// How long a candidate who is ready takes for an exercise, from reading it to its acceptance.
+/// The time that a well-prepared candidate needs for an exercise, from reading it to an accepted submission.
 ///
 /// A coding round of 45 to 60 minutes leaves about 35 for one medium problem.
 public final class ExpectedTime {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.coach.memory.Rating;
 
-/// The rule from evidence to a rating.
+/// Derives a spaced repetition rating from an attempt.
 ///
 /// | rating | when |
 /// |---|---|

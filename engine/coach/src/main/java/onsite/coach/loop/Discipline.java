@@ -4,7 +4,7 @@ import onsite.exercise.Exercise;
 import onsite.exercise.Identified;
 import onsite.exercise.interview.RoundType;
 
-/// What a round of interviews asks for, and what a candidate therefore practices.
+/// The skill area that an interview round tests.
 public enum Discipline implements Identified {
     CODING("Coding"),
     DESIGN("System design"),
@@ -22,8 +22,8 @@ public enum Discipline implements Identified {
         return label;
     }
 
-    /// What a round of that type asks for. To find a mistake, to read code and to use an interface
-    /// are coding; a past project and a talk with other teams are told like any other story.
+    /// Maps a round type to its skill area. Debugging, code review and integration count as coding; project and
+    /// cross-functional rounds count as behavioral.
     public static Discipline of(RoundType type) {
         return switch (type) {
             case CODING, CODE_REVIEW, DEBUGGING, INTEGRATION, ASSISTED -> CODING;
@@ -34,7 +34,7 @@ public enum Discipline implements Identified {
         };
     }
 
-    /// The one that an exercise trains most.
+    /// The skill area that an exercise mainly trains.
     public static Discipline of(Exercise exercise) {
         return exercise.rounds().stream().map(Discipline::of).findFirst().orElse(DOMAIN);
     }

@@ -6,13 +6,13 @@ import java.util.Map;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Round;
 
-/// How many rounds of each kind a company's interviews have.
+/// The number of rounds per discipline in a company's interview loop.
 ///
-/// @param id the word that commands use
-/// @param rounds at least one; a discipline that is not asked for is left out
+/// @param id the name used in commands
+/// @param rounds each count is at least 1; untested disciplines are omitted
 public record Loop(String id, String name, Map<Discipline, Integer> rounds) {
 
-    /// What large companies have in common: two rounds of coding, one of design, one of behavior.
+    /// The typical loop at a large company: two coding rounds, one design round and one behavioral round.
     public static final Loop TYPICAL = new Loop(
             "typical",
             "a typical company",

@@ -1,4 +1,4 @@
-/// What a candidate prepares for: the rounds of a company's interview, and what each one asks for.
+/// The interview loop that a candidate prepares for: a company's rounds, and the skill that each one tests.
 @NullMarked
 package onsite.coach.loop;
 

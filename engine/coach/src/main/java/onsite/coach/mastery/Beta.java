@@ -1,10 +1,9 @@
 package onsite.coach.mastery;
 
-/// What is believed of a chance: a Beta distribution, which counts successes and failures. The more
-/// was seen, the narrower it is.
+/// A Beta distribution over a success probability. It narrows as observations accumulate.
 ///
-/// @param successes over 0; need not be whole
-/// @param failures over 0; need not be whole
+/// @param successes alpha; positive, may be fractional
+/// @param failures beta; positive, may be fractional
 public record Beta(double successes, double failures) {
     public Beta {
         if (!(successes > 0 && failures > 0 && successes + failures < Double.POSITIVE_INFINITY)) {
@@ -12,10 +11,10 @@ public record Beta(double successes, double failures) {
         }
     }
 
-    /// One more observation.
+    /// Returns the posterior after one more observation.
     ///
     /// @param success from 0 to 1
-    /// @param weight how much it counts, at least 0
+    /// @param weight at least 0
     public Beta and(double success, double weight) {
         return new Beta(successes + weight * success, failures + weight * (1 - success));
     }

@@ -13,19 +13,17 @@ import java.util.TreeMap;
 import onsite.coach.memory.Scheduler;
 import onsite.exercise.ExerciseId;
 
-/// Mastery by topic. Each exercise that was practiced is an observation of its topics: it counts by
-/// its difficulty, and succeeds by the quality of the last attempt times the chance that it is
-/// still recalled.
+/// Estimates mastery per topic. Each practiced exercise is an observation of its topics, weighted by difficulty. Its
+/// success value is the last attempt's quality times the current recall probability.
 public final class Mastery {
-    /// Before anything is known, a topic is more likely unknown than known: as if two medium
-    /// problems had gone wrong more often than right.
+    /// A pessimistic prior with mean 0.3, as strong as two medium problems.
     public static final Beta PRIOR = new Beta(0.6, 1.4);
 
     private static final double FADING = 0.8;
 
     private Mastery() {}
 
-    /// @param topics that there are, practiced or not
+    /// @param topics all topics, practiced or not
     public static SortedMap<String, TopicMastery> of(
             Collection<PracticedExercise> practiced, Collection<String> topics, Scheduler scheduler, Instant now) {
         Map<String, List<PracticedExercise>> byTopic = new HashMap<>();

@@ -10,7 +10,7 @@ import onsite.exercise.Exercise;
 /// @param last how the last attempt was rated
 public record PracticedExercise(Exercise exercise, Memory memory, Rating last) {
 
-    /// How much it says of its topics.
+    /// The weight of this observation.
     double weight() {
         return weight(exercise.difficulty());
     }
@@ -23,7 +23,7 @@ public record PracticedExercise(Exercise exercise, Memory memory, Rating last) {
         };
     }
 
-    /// How much of a success the last attempt was.
+    /// The success value of a rating, from 0 to 1.
     static double quality(Rating rating) {
         return switch (rating) {
             case AGAIN -> 0;

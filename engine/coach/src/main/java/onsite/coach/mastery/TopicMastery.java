@@ -3,12 +3,12 @@ package onsite.coach.mastery;
 import java.util.List;
 import onsite.exercise.ExerciseId;
 
-/// How well a topic is known.
+/// The estimated mastery of one topic.
 ///
-/// @param now the belief as things are
-/// @param refreshed the belief if everything that fades were reviewed today
-/// @param practiced exercises of that topic
-/// @param fading ids of those whose recall has fallen below 80 %, the most forgotten first
+/// @param now the current posterior
+/// @param refreshed the posterior if all fading exercises were reviewed today
+/// @param practiced the number of practiced exercises on this topic
+/// @param fading exercises whose recall probability is below 80%, lowest first
 public record TopicMastery(Beta now, Beta refreshed, int practiced, List<ExerciseId> fading) {
 
     public TopicMastery {

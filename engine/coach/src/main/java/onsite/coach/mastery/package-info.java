@@ -1,6 +1,5 @@
-/// How well a candidate knows each topic: what they practiced, how it went, and how much they still
-/// remember today, with the uncertainty and the reason ([TopicMastery]). `docs/readiness.md` has
-/// the formula.
+/// Estimates how well a candidate knows each topic, from what they practiced, how it went, and how much they still
+/// remember. [TopicMastery] includes the uncertainty and the reason. `docs/readiness.md` has the formula.
 @NullMarked
 package onsite.coach.mastery;
 

@@ -3,10 +3,10 @@ package onsite.coach.memory;
 import java.time.Duration;
 import java.time.Instant;
 
-/// One thing that was learned, as it stood after its last review. What was never reviewed has none.
+/// The scheduling state of one card or problem after its last review. Unreviewed items have none.
 ///
-/// @param step which learning step it waits for, from 0; 0 outside of them
-/// @param due when it should be reviewed next; not before the last review
+/// @param step the current learning step, from 0; 0 outside the learning steps
+/// @param due the next review; not before the last review
 public record Memory(MemoryState state, Phase phase, int step, Instant lastReview, Instant due) {
 
     public Memory {
@@ -18,7 +18,7 @@ public record Memory(MemoryState state, Phase phase, int step, Instant lastRevie
         }
     }
 
-    /// The same memory, without a wait until the next review.
+    /// Returns a copy that is due immediately.
     public Memory dueAtOnce() {
         return new Memory(state, phase, step, lastReview, lastReview);
     }
@@ -27,7 +27,7 @@ public record Memory(MemoryState state, Phase phase, int step, Instant lastRevie
         return Duration.between(lastReview, due);
     }
 
-    /// Whole days since the last review; 0 where the clock was set back.
+    /// Whole days since the last review; 0 if the clock was set back.
     public long daysSince(Instant now) {
         return Math.max(0, Duration.between(lastReview, now).toDays());
     }

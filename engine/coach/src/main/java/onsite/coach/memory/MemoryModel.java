@@ -1,19 +1,18 @@
 package onsite.coach.memory;
 
-/// FSRS-6: three numbers describe a memory. *Retrievability* is the chance of recall now,
-/// *stability* the days until it falls to 90 %, *difficulty* how slowly stability grows. A review
-/// raises stability the more, the less likely it was to succeed.
+/// The FSRS-6 formulas. *Retrievability* is the current probability of recall, *stability* the days until it falls to
+/// 90%, and *difficulty* how slowly stability grows. The lower the retrievability, the more a successful review raises
+/// stability.
 ///
-/// After Ye, Su and Cao, "A Stochastic Shortest Path Algorithm for Optimizing Spaced Repetition
-/// Scheduling" (KDD 2022), in the form published as FSRS-6; the names follow its description. Time
-/// counts in whole days: within a day the curve stands still, and a second review takes the
-/// short-term formula. Immutable.
+/// Based on Ye, Su and Cao, "A Stochastic Shortest Path Algorithm for Optimizing Spaced Repetition Scheduling" (KDD
+/// 2022), as published in FSRS-6, whose names this follows. Time is in whole days: retrievability is constant within a
+/// day, and a same-day review uses the short-term formula. Immutable.
 public final class MemoryModel {
     static final double STABILITY_MIN = 0.001;
     static final double DIFFICULTY_MIN = 1;
     static final double DIFFICULTY_MAX = 10;
 
-    /// What stability means: the chance of recall after that many days.
+    /// The definition of stability: the recall probability after that many days.
     private static final double RECALL_AT_STABILITY = 0.9;
 
     private final double[] w;
@@ -33,18 +32,18 @@ public final class MemoryModel {
         return Math.pow(1 + factor * days / stability, decay);
     }
 
-    /// Days until the chance of recall has fallen to the desired one, before rounding.
+    /// The days until retrievability falls to the desired retention, before rounding.
     public double interval(double stability, double desiredRetention) {
         return stability / factor * (Math.pow(desiredRetention, 1 / decay) - 1);
     }
 
-    /// The memory that a first review leaves.
+    /// The state after a first review.
     public MemoryState first(Rating rating) {
         return new MemoryState(
                 Math.max(w[rating.number() - 1], STABILITY_MIN), clampDifficulty(firstDifficulty(rating)));
     }
 
-    /// The memory that another review leaves.
+    /// The state after a subsequent review.
     ///
     /// @param days whole days since the last review; 0 on the same day
     public MemoryState next(MemoryState before, long days, Rating rating) {
@@ -62,7 +61,7 @@ public final class MemoryModel {
         return new MemoryState(Math.max(after, STABILITY_MIN), nextDifficulty(difficulty, rating));
     }
 
-    /// D0(G) = w4 − e^(w5 · (G − 1)) + 1, not yet between 1 and 10.
+    /// D0(G) = w4 − e^(w5 · (G − 1)) + 1, before clamping to 1..10.
     private double firstDifficulty(Rating rating) {
         return w[4] - Math.exp(w[5] * (rating.number() - 1)) + 1;
     }
@@ -89,8 +88,8 @@ public final class MemoryModel {
                                 * easyBonus);
     }
 
-    /// w11 · D^−w12 · ((S + 1)^w13 − 1) · e^(w14 · (1 − R)), and never more than S / e^(w17 · w18):
-    /// to forget never strengthens.
+    /// w11 · D^−w12 · ((S + 1)^w13 − 1) · e^(w14 · (1 − R)), capped at S / e^(w17 · w18), so that a lapse never
+    /// increases stability.
     double forgetStability(double difficulty, double stability, double recall) {
         double forgotten = w[11]
                 * Math.pow(difficulty, -w[12])
@@ -99,7 +98,7 @@ public final class MemoryModel {
         return Math.min(forgotten, stability / Math.exp(w[17] * w[18]));
     }
 
-    /// S · e^(w17 · (G − 3 + w18)) · S^−w19; a success on the same day never weakens.
+    /// S · e^(w17 · (G − 3 + w18)) · S^−w19. A same-day success never decreases stability.
     double sameDayStability(double stability, Rating rating) {
         double increase = Math.exp(w[17] * (rating.number() - 3 + w[18])) * Math.pow(stability, -w[19]);
         return stability * (rating.recalled() ? Math.max(increase, 1) : increase);

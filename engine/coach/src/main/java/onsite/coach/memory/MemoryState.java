@@ -1,8 +1,8 @@
 package onsite.coach.memory;
 
-/// What FSRS knows of one memory.
+/// The FSRS memory state of one item.
 ///
-/// @param stability days until the chance of recall has fallen to 90 %; at least 0.001
+/// @param stability days until the recall probability falls to 90%; at least 0.001
 /// @param difficulty 1 (easy) to 10
 public record MemoryState(double stability, double difficulty) {
     public MemoryState {

@@ -1,7 +1,6 @@
 package onsite.coach.memory;
 
-/// Where a memory is on its way: in its first steps, on intervals of days, or back in steps after
-/// it was forgotten.
+/// The FSRS phase of an item: initial learning steps, reviews at intervals of days, or relearning steps after a lapse.
 public enum Phase {
     LEARNING,
     REVIEW,

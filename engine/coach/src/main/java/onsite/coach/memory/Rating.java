@@ -17,7 +17,7 @@ public enum Rating implements Identified {
         this.number = number;
     }
 
-    /// 1 to 4, as FSRS counts.
+    /// The FSRS grade, 1 to 4.
     public int number() {
         return number;
     }

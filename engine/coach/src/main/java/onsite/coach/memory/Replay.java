@@ -6,20 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What a history of reviews leaves, review by review.
+/// Replays a review history through the scheduler, and returns the state after each review.
 public final class Replay {
     private static final double MICROS_A_DAY = 86_400e6;
 
     private Replay() {}
 
-    /// One review of the past.
+    /// One past review.
     ///
-    /// @param day since the first review; fractions count
+    /// @param day days since the first review; may be fractional
     public record Review(Rating rating, double day) {}
 
-    /// What it left.
+    /// The result of one review.
     ///
-    /// @param retrievability the chance of recall just before it; 0 for the first review
+    /// @param retrievability the recall probability just before it; 0 for the first review
     public record Step(Review review, double retrievability, Memory memory) {
 
         /// Whole days to the next review; 0 for a step within the day.
@@ -28,13 +28,13 @@ public final class Replay {
         }
     }
 
-    /// @param reviews in any order of time: one that lies before the last counts as no time later
+    /// @param reviews need not be chronological: one dated before its predecessor counts as no elapsed time
     public static List<Step> of(Schedule schedule, List<Review> reviews) {
         var scheduler = new Scheduler(schedule);
         List<Step> steps = new ArrayList<>();
         Optional<Memory> memory = Optional.empty();
         for (Review review : reviews) {
-            // Rounded, so that 2.1 and 1.1 lie exactly one day apart.
+            // Round, so that 2.1 and 1.1 are exactly one day apart.
             Instant at = Instant.EPOCH.plus(micros(Math.round(review.day() * MICROS_A_DAY)));
             double recall = scheduler.retrievability(memory, at);
             Memory after = scheduler.review(memory, review.rating(), at);

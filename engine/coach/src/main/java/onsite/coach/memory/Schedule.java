@@ -3,13 +3,12 @@ package onsite.coach.memory;
 import java.time.Duration;
 import java.util.List;
 
-/// How reviews are spread.
+/// The parameters of the FSRS scheduler.
 ///
-/// @param desiredRetention the chance of recall at which something is due, over 0 and under 1
-/// @param learningSteps waits before a new memory gets intervals of days; none for the long-term
-///   schedule
-/// @param relearningSteps the same after a failure
-/// @param maximumIntervalDays no interval is longer
+/// @param desiredRetention the recall probability at which an item is due; strictly between 0 and 1
+/// @param learningSteps the delays before a new item graduates to intervals of days; empty for the long-term schedule
+/// @param relearningSteps the same after a lapse
+/// @param maximumIntervalDays the cap on intervals
 public record Schedule(
         Weights weights,
         double desiredRetention,
@@ -17,7 +16,7 @@ public record Schedule(
         List<Duration> relearningSteps,
         int maximumIntervalDays) {
 
-    /// As FSRS-6 was published: steps of 1 and 10 minutes, 10 after a failure, 90 %.
+    /// The published FSRS-6 defaults: learning steps of 1 and 10 minutes, a relearning step of 10, and 90% retention.
     public static final Schedule DEFAULT = new Schedule(
             Weights.DEFAULT,
             0.9,
@@ -42,7 +41,7 @@ public record Schedule(
         }
     }
 
-    /// Intervals of days from the first review on.
+    /// Returns a copy without learning steps, so that intervals are in days from the first review on.
     public Schedule withoutSteps() {
         return new Schedule(weights, desiredRetention, List.of(), List.of(), maximumIntervalDays);
     }

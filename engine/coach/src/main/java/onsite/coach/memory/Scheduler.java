@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides when something is due again: short steps while it is new or was just forgotten, then
-/// intervals of whole days from its stability. Immutable.
+/// Computes when an item is next due: short learning steps while it's new or after a lapse, then intervals of whole
+/// days based on its stability. Immutable.
 public final class Scheduler {
     private final Schedule schedule;
     private final MemoryModel model;
@@ -21,16 +21,16 @@ public final class Scheduler {
         return new Scheduler(schedule.withoutSteps());
     }
 
-    /// The chance that it is recalled at an instant. What was never reviewed is not recalled: 0.
+    /// The recall probability at an instant; 0 for an item that was never reviewed.
     public double retrievability(Optional<Memory> memory, Instant at) {
         return memory.map(known -> model.retrievability(known.state().stability(), (double) known.daysSince(at)))
                 .orElse(0.0);
     }
 
-    /// The memory after a review.
+    /// Returns the item's state after a review.
     ///
     /// @param before empty for the first review
-    /// @param at a moment before the last review counts as that same day: no time has passed
+    /// @param at an instant before the last review counts as no elapsed time
     public Memory review(Optional<Memory> before, Rating rating, Instant at) {
         if (before.isEmpty()) {
             return scheduled(model.first(rating), Phase.LEARNING, 0, rating, at);
@@ -68,8 +68,8 @@ public final class Scheduler {
         };
     }
 
-    /// Hard stays at its step; at the first one it waits for one and a half of it, or for the mean
-    /// of the first two.
+    /// The delay after Hard, which repeats the step. On the first step, it's the mean of the first two steps, or 1.5
+    /// times the only one.
     private static Duration hardWait(List<Duration> steps, int step) {
         if (step > 0) {
             return steps.get(step);
@@ -88,8 +88,8 @@ public final class Scheduler {
         return new Memory(state, Phase.REVIEW, 0, at, at.plus(Duration.ofDays(days)));
     }
 
-    /// Whole days until the chance of recall has fallen to the desired one: at least a day, at most
-    /// the maximum; halves are rounded to even.
+    /// Whole days until retrievability falls to the desired retention, clamped between 1 and the maximum. Rounds half
+    /// to even.
     public long intervalDays(double stability) {
         double days = Math.rint(model.interval(stability, schedule.desiredRetention()));
         return (long) Math.clamp(days, 1, schedule.maximumIntervalDays());

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.exercise.Growth;
 
-/// What an interviewer can tell from the words of an approach. It can't tell whether the approach
-/// works, only whether there is one: it names a technique or a step.
+/// Keyword analysis of a candidate's description of their approach. It can't tell whether the approach works, only
+/// whether the text names a technique or a step.
 public record ApproachWords(String text) {
     private static final Pattern TECHNIQUE = Pattern.compile("\\b(?:" + """
                             array|single pass|one pass|brute.?force|(?:every|each|all) pair|loop|iterat|simulat
@@ -37,7 +37,7 @@ public record ApproachWords(String text) {
     private static final Pattern PAIRS = Pattern.compile("nested (?:for )?loop|two (?:for )?loops|(?:every|all) pair");
     private static final Pattern SORTING = Pattern.compile("\\bsort (?:the|it|them|by|all|first)\\b");
 
-    /// People who name a slow approach often go on to reject it, or to improve it.
+    /// Matches signs that the candidate goes on to reject or improve a slow approach.
     private static final Pattern MORE =
             Pattern.compile("\\b(?:instead|better|but|avoid|rather|without|would|could|not?|don.t|faster"
                     + "|bucket|counting|radix|topological|each|map|hash|pointers?)");
@@ -60,12 +60,12 @@ public record ApproachWords(String text) {
         return !techniques().isEmpty() && !isList();
     }
 
-    /// Whether it has enough different words to say anything.
+    /// Whether the text has enough distinct words to be meaningful.
     public boolean isSentence() {
         return WORD.matcher(text).results().map(MatchResult::group).distinct().count() > LIST_MIN;
     }
 
-    /// Whether it only strings techniques together, without saying what to do with them.
+    /// Whether the text only lists techniques, without saying how to use them.
     public boolean isList() {
         long named = TECHNIQUE.matcher(text).results().count();
         long others =
@@ -92,7 +92,7 @@ public record ApproachWords(String text) {
         return foreign >= FOREIGN_MIN && 4 * foreign > own.size();
     }
 
-    /// How its longer words begin, so that endings and most typos don't matter.
+    /// The first four letters of each word that has at least four, so that endings and most typos don't matter.
     public Set<String> stems() {
         return STEM.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
     }

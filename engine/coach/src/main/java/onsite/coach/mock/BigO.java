@@ -2,7 +2,7 @@ package onsite.coach.mock;
 
 import onsite.exercise.Growth;
 
-/// Writes complexity as people read it.
+/// Formats complexities in big O notation.
 public final class BigO {
     private BigO() {}
 

@@ -23,7 +23,7 @@ final class Chance {
         return z ^ (z >>> 31);
     }
 
-    /// One of the options, each as likely as its weight says; all alike when no weight is positive.
+    /// Picks an option with probability proportional to its weight; uniformly if no weight is positive.
     ///
     /// @param options not empty
     <T> T pick(List<T> options, ToIntFunction<T> weight) {

@@ -9,7 +9,7 @@ import onsite.exercise.Growth;
 import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Verdict;
 
-/// What a candidate did about one coding problem. Times are by the problem's clock.
+/// The record of a candidate's work on one coding problem. Times are measured on the problem's own timer.
 ///
 /// @param early whether the round ended in its first third
 /// @param plans in order, like `attempts` and `hints`
@@ -27,14 +27,14 @@ public record CodingEvidence(
         List<Duration> hints,
         boolean readSolution) {
 
-    /// What became of the candidate's questions before their approach, from worst to best.
+    /// The outcome of the clarifying questions that the candidate asked before their approach, from worst to best.
     public enum Questioned {
         NONE,
         NOT_UNDERSTOOD,
         UNDERSTOOD
     }
 
-    /// What became of a test that the candidate wrote before submitting, from worst to best.
+    /// The outcome of a test that the candidate wrote before submitting, from worst to best.
     public enum Tested {
         NONE,
         EXAMPLE,
@@ -72,7 +72,7 @@ public record CodingEvidence(
             return verdict != Verdict.COMPILE_ERROR;
         }
 
-        /// What can't be measured isn't held against anyone.
+        /// The measured complexity, or the expected one if measuring was inconclusive.
         public Growth growth(Growth expected) {
             return measured.orElse(expected);
         }

@@ -17,8 +17,8 @@ import onsite.exercise.Growth;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
 
-/// The table of points for a coding problem. First, the code has to work: until then, nobody gets
-/// more than 4 points. `docs/grades.md` has the table and its reasons.
+/// The scoring rubric for a coding problem. Code that doesn't work gets at most 4 points. `docs/grades.md` has the
+/// table and its rationale.
 public final class CodingScore {
     private static final int HINTS_THAT_TELL = 3;
 
@@ -118,7 +118,7 @@ public final class CodingScore {
     private Score table() {
         Mark complexity = complexity();
         Mark solved = solved();
-        // Nobody gets hired if they can't explain their code, even after the fact.
+        // No hire unless the candidate explains their code, if only afterward.
         boolean explained = round.plans().stream().anyMatch(Plan::named);
         List<Mark> marks = complexity.points() == 0 || !explained
                 ? List.of(solved, complexity, approach(), question(round), test(round))
@@ -152,7 +152,7 @@ public final class CodingScore {
                 .orElseGet(() -> solution(4, best.at(), "Accepted. It passed every test.", "", ""));
     }
 
-    /// What a strong yes would need beyond points.
+    /// The requirements for a strong yes, other than points, that the candidate missed.
     private List<String> lacks() {
         return Stream.of(
                         round.difficulty() == Difficulty.EASY ? "a medium or hard problem" : "",
@@ -234,7 +234,7 @@ public final class CodingScore {
                         : "Trace your code with a small input before you submit.");
     }
 
-    /// What's said after the verdict doesn't count, because the verdict shows the complexity.
+    /// Scores the approach. Explanations after the verdict don't count, because the verdict reveals the complexity.
     private Mark approach() {
         Duration first = round.attempts().getFirst().at();
         List<Plan> plans = round.plans().stream()

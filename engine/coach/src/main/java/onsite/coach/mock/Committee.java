@@ -8,22 +8,22 @@ import onsite.coach.mock.Decision.Outcome;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Phase;
 
-/// Decides over a loop from its rounds' votes. No company publishes such rules; these are made for
-/// practice, to be strict where committees are known to be strict:
+/// Makes the hiring decision from the rounds' votes. No company publishes such rules; these are for practice, and are
+/// strict where real committees are known to be:
 ///
-/// 1. While a round is not graded, nothing is decided.
-/// 2. A screen that was not passed ends it: there would have been no onsite.
-/// 3. A no in a round with a veto ends it.
-/// 4. If none says no, it is a hire.
-/// 5. If half of the rounds or more say no, it is no hire.
-/// 6. Two strong noes end it. A single one ends it too, unless it is the only no and another round
-///    of the same type says yes: then the two disagree, and the type is asked again.
-/// 7. A single no is outweighed by a strong yes of the same kind: technical rounds among
-///    themselves, rounds about people among themselves. Otherwise that round is repeated.
-/// 8. Several noes are repeated if each kind has at least as many strong yeses as noes; otherwise
-///    it is no hire.
+/// 1. If any round is ungraded, there's no decision.
+/// 2. A failed screen means no hire: there would have been no onsite.
+/// 3. A no in a round with a veto means no hire.
+/// 4. If no round votes no, it's a hire.
+/// 5. If at least half of the rounds vote no, it's no hire.
+/// 6. Two strong noes mean no hire. So does one, unless it's the only no and another round of the same type votes yes:
+///    then that type is repeated.
+/// 7. A single no is outweighed by a strong yes of the same kind (technical or non-technical). Otherwise that round is
+///    repeated.
+/// 8. With several noes, the rounds are repeated if each kind has at least as many strong yeses as noes; otherwise it's
+///    no hire.
 ///
-/// Screens count only as the gate that they are. A better grade never makes the outcome worse.
+/// Screens count only as a gate. A better grade never makes the outcome worse.
 public final class Committee {
     private Committee() {}
 

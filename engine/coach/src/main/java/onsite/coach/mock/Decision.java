@@ -2,16 +2,16 @@ package onsite.coach.mock;
 
 import java.util.List;
 
-/// What a hiring committee concludes.
+/// A hiring committee's decision.
 ///
 /// @param reasons sentences, the deciding one first; not empty
 public record Decision(Outcome outcome, List<String> reasons) {
-    /// From worst to best, but for the first.
+    /// Ordered from worst to best, apart from `UNDECIDED`.
     public enum Outcome {
         UNDECIDED("Not decided yet"),
         NO_HIRE("No hire"),
         REPEAT_INTERVIEW("Another interview"),
-        /// Every round that has a vote says so, but some have none.
+        /// The graded rounds add up to a hire, but some rounds are ungraded.
         PASSED_SO_FAR("Passed the graded rounds"),
         HIRE("Hire");
 

@@ -6,13 +6,13 @@ import java.util.stream.Collectors;
 import onsite.coach.mock.Decision.Outcome;
 import onsite.coach.mock.MockLoop.LoopRound;
 
-/// Decides a loop that is over. Only rounds that Onsite measured or another person graded have a
-/// vote, and nobody is hired unless every round has one.
+/// Makes the decision for a finished loop. Only rounds that Onsite measured or another person graded have a vote, and a
+/// hire needs a vote from every round.
 public final class LoopDecision {
     private LoopDecision() {}
 
-    /// @param votes of the rounds that have one, in order
-    /// @param unheard discussion rounds that nobody else listened to
+    /// @param votes of the graded rounds, in order
+    /// @param unheard discussion rounds that had no human interviewer
     /// @param uncounted how many rounds have too little evidence, and can be repeated
     public static Decision of(List<RoundVote> votes, List<LoopRound> unheard, int uncounted) {
         List<String> reasons = new ArrayList<>();

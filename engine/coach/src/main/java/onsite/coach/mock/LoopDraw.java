@@ -24,19 +24,18 @@ import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Theme;
 
-/// Fills a company's rounds with exercises.
+/// Fills a company's rounds with randomly drawn exercises.
 ///
-/// For each place in a round, in order:
-/// 1. Nothing is taken twice in a loop, and nothing that is asked by nobody but other companies.
-/// 2. What takes far longer than its share of the round comes last. The round's difficulties come
-///    before others, and among those what the candidate has not done before what they have.
-/// 3. A difficulty is drawn by the level (juniors get nothing hard and others nothing easy, unless
-///    nothing else is left), less likely if little of it is left.
-/// 4. An exercise is drawn: four times as likely if the company names it, twice if it names its
-///    topic; by how often its theme is asked about; and half as likely for each one of its group
-///    that the loop has already.
+/// For each slot in a round, in order:
+/// 1. Exclude exercises that are already in the loop, and those that only other companies ask.
+/// 2. Avoid exercises that take far longer than their share of the round. Prefer the round's difficulties, and among
+///    those, exercises that the candidate hasn't done.
+/// 3. Draw a difficulty, weighted by level (no hard ones for juniors and no easy ones for others, unless nothing else
+///    is left) and by how many exercises remain.
+/// 4. Draw an exercise, weighted by how often its theme is asked: times 4 if the company lists it, times 2 if it lists
+///    its topic, and halved for each exercise of the same group in the loop.
 ///
-/// What can't be filled is a gap, and said.
+/// A slot that can't be filled is reported as a gap.
 public final class LoopDraw {
     private static final int NAMED = 4;
     private static final int TOPIC_NAMED = 2;
@@ -55,7 +54,7 @@ public final class LoopDraw {
     private LoopDraw(LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
         this.request = request;
         this.chance = new Chance(request.seed());
-        // In an order of their own, so that the one in which they are handed in does not matter.
+        // Sort, so that the input order doesn't affect the draw.
         this.exercises =
                 exercises.stream().sorted(Comparator.comparing(Exercise::id)).toList();
         this.done = done;
@@ -63,7 +62,7 @@ public final class LoopDraw {
     }
 
     /// @param exercises in any order; may be few, or none
-    /// @param themes that say how often they are asked about
+    /// @param themes provide how often each theme is asked
     /// @param done whether the candidate has solved an exercise, or answered it before
     public static MockLoop draw(
             LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
@@ -177,7 +176,7 @@ public final class LoopDraw {
                 options.stream().filter(e -> e.difficulty() == difficulty).toList(), this::weight);
     }
 
-    /// How well a difficulty suits a level; 0 for not at all.
+    /// The weight of a difficulty at a level; 0 if it's unsuitable.
     private static int suits(Level level, Difficulty difficulty) {
         return switch (level) {
             case JUNIOR ->
@@ -224,8 +223,8 @@ public final class LoopDraw {
         };
     }
 
-    /// The round's minutes, divided: what is asked beside its own type has its usual minutes, but
-    /// all of that together half of the round at most.
+    /// Divides the round's time among its exercises. Secondary types get their usual minutes, but together at most half
+    /// of the round.
     private static List<RoundExercise> shared(Round round, List<Exercise> own, Map<RoundType, Exercise> also) {
         int usual = also.keySet().stream().mapToInt(LoopDraw::minutesBeside).sum();
         int most = round.minutes() / 2;
@@ -257,7 +256,7 @@ public final class LoopDraw {
         return new RoundExercise(type, exercise.id(), exercise.difficulty(), Duration.ofMinutes(minutes));
     }
 
-    /// Minutes of the part with this index, so that all parts add up.
+    /// Splits the minutes evenly into `parts` that add up exactly, and returns the one at `index`.
     private static int part(int minutes, int parts, int index) {
         return minutes / parts + (index < minutes % parts ? 1 : 0);
     }

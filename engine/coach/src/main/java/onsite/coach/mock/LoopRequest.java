@@ -5,9 +5,9 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Round;
 
-/// Which loop is wanted.
+/// The parameters for generating a mock loop.
 ///
-/// @param withOptionalRounds whether rounds take place that only some roles have
+/// @param withOptionalRounds whether to include rounds that only some roles have
 /// @param seed any number; the same one gives the same loop
 public record LoopRequest(Company company, Level level, boolean withOptionalRounds, long seed) {
     /// The rounds that take place, in order; all of them if all are optional.

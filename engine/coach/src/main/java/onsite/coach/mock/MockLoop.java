@@ -9,14 +9,14 @@ import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
-/// A loop that has been drawn and can be run, round by round.
+/// A generated mock interview loop, ready to run round by round.
 ///
 /// @param rounds in order, numbered from 1; not empty
 public record MockLoop(Slug company, Level level, long seed, List<LoopRound> rounds) {
 
     /// @param number from 1
-    /// @param exercises in the order of their asking; of one type the easier ones come first
-    /// @param gaps what could not be drawn, as sentences for the candidate; usually empty
+    /// @param exercises in the order they're asked; easier ones first within a type
+    /// @param gaps messages for the candidate about slots that couldn't be filled; usually empty
     public record LoopRound(int number, Round round, List<RoundExercise> exercises, List<String> gaps) {
         public LoopRound {
             exercises = List.copyOf(exercises);
@@ -29,8 +29,8 @@ public record MockLoop(Slug company, Level level, long seed, List<LoopRound> rou
         }
     }
 
-    /// @param type of the round, or one that the round has also
-    /// @param share of the round's time; the shares of a round without gaps add up to it
+    /// @param type the round's type, or one of its secondary types
+    /// @param share its part of the round's time; in a round without gaps, the shares add up to the whole
     public record RoundExercise(RoundType type, ExerciseId exercise, Difficulty difficulty, Duration share) {}
 
     public MockLoop {

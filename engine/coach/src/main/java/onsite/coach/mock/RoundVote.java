@@ -5,16 +5,16 @@ import java.util.Optional;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.exercise.interview.Grade;
 
-/// What a round's interviewer says to the committee.
+/// A round's vote in the hiring committee.
 ///
-/// @param grade empty while the round is not graded
+/// @param grade empty until the round is graded
 public record RoundVote(LoopRound round, Optional<Grade> grade) {
     private static final double STRONG = 1.5;
 
-    /// From the grades of all criteria:
-    /// 1. The mean of their points (−2, −1, 1, 2): from 1.5 a strong yes, above 0 a yes, above −1.5
-    ///    a no, otherwise a strong no. Exactly 0 is a doubt, and a doubt is a no.
-    /// 2. With a strong no in one criterion the round is no strong yes; with two it is no yes.
+    /// Combines the grades of all criteria:
+    /// 1. Average their points (−2, −1, 1, 2). At least 1.5 is a strong yes, above 0 a yes, above −1.5 a no, and the
+    ///    rest a strong no. Exactly 0 is a no.
+    /// 2. One strong no caps the vote at yes, and two cap it at no.
     ///
     /// @param grades not empty
     public static Grade of(Collection<Grade> grades) {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.interview.Grade;
 
-/// What was measured about one exercise of a round.
+/// The scorecard for one exercise of a round.
 ///
-/// @param vote empty if there's not enough to tell
+/// @param vote empty if there's too little evidence
 /// @param headline what worked and what didn't, in one or two short sentences
-/// @param weakest where the most points were lost; empty if none were
-/// @param withheld why enough points aren't a strong yes, as a sentence; may be empty
+/// @param weakest the row that lost the most points; empty if none did
+/// @param withheld why it isn't a strong yes despite enough points, as a sentence; may be empty
 public record Score(
         List<Mark> marks, Optional<Grade> vote, List<String> headline, Optional<Mark> weakest, String withheld) {
     public static final int MOST = 20;
@@ -18,12 +18,12 @@ public record Score(
     private static final int YES = 14;
     private static final int NO = 5;
 
-    /// One row of the table.
+    /// One row of the scorecard.
     ///
-    /// @param at when it was decided, by the exercise's clock
+    /// @param at when it was decided, on the exercise's timer
     /// @param measured the reason for the points, as a sentence
-    /// @param flaw a headline for when points are missing
-    /// @param advice what to do about that
+    /// @param flaw the headline if points were lost
+    /// @param advice how to improve
     public record Mark(String name, int points, int most, Duration at, String measured, String flaw, String advice) {
         int lost() {
             return most - points;

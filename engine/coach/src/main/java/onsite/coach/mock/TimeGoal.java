@@ -28,7 +28,7 @@ public record TimeGoal(Growth total, boolean perCall) {
                         && (size.equals("calls") || size.endsWith(" plus calls")));
     }
 
-    /// What a stated time means for the whole input, in the candidate's favor.
+    /// Converts a stated complexity to one for the whole input, resolving ambiguity in the candidate's favor.
     public Growth read(Growth stated) {
         return perCall && stated != total ? TIMES_N.getOrDefault(stated, stated) : stated;
     }

@@ -1,9 +1,8 @@
-/// Mock interviews: fills a company's rounds with exercises ([LoopDraw]), scores a coding round by
-/// what was measured ([CodingScore]), and decides like a hiring committee ([LoopDecision]). What
-/// candidates think of themselves never gets here.
+/// Mock interviews: fills a company's rounds with exercises ([LoopDraw]), scores a coding round from measurements
+/// ([CodingScore]), and decides like a hiring committee ([LoopDecision]). Self-assessments play no part.
 ///
-/// The same seed and the same exercises give the same interview. Content changes, so store what was
-/// drawn instead of drawing it again.
+/// The same seed and the same exercises give the same interview. Content changes, so store the drawn exercises instead
+/// of drawing again.
 @NullMarked
 package onsite.coach.mock;
 

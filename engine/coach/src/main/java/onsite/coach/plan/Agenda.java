@@ -10,10 +10,10 @@ import onsite.coach.plan.Session.Kind;
 import onsite.exercise.Exercise;
 import onsite.exercise.interview.RoundType;
 
-/// The day that is being filled: its sessions so far, the minutes that are left, and how long
-/// things take on it. Also keeps the minutes that each type of round is owed, from day to day.
+/// The day being planned: its sessions so far, its remaining minutes, and how long each activity takes. Also carries
+/// each round type's time deficit from day to day.
 final class Agenda {
-    /// A session of this many minutes is long.
+    /// The minimum length of a long session, in minutes.
     static final int LONG = 45;
 
     private final Timeline timeline;
@@ -28,7 +28,7 @@ final class Agenda {
     private int reviewed;
     private Limits limits = new Limits(0);
 
-    /// @param owed minutes from the days before, by type of round
+    /// @param owed each round type's deficit from earlier days, in minutes
     Agenda(Timeline timeline, Shares shares, Reviews reviews, Map<RoundType, Double> owed) {
         this.timeline = timeline;
         this.shares = shares;
@@ -47,7 +47,7 @@ final class Agenda {
         shares.parts().forEach((type, part) -> owed.merge(type, part * minutes, Double::sum));
     }
 
-    /// Of the study day, from 0.
+    /// The index of the study day, from 0.
     int number() {
         return number;
     }
@@ -56,7 +56,7 @@ final class Agenda {
         return date;
     }
 
-    /// The minutes of the whole day.
+    /// The day's total minutes.
     int whole() {
         return limits.minutes();
     }
@@ -70,12 +70,12 @@ final class Agenda {
         return limits;
     }
 
-    /// In the order in which they were added.
+    /// The sessions in insertion order.
     Stream<Session> sessions() {
         return sessions.stream();
     }
 
-    /// Adds a session whose time counts for no type of round.
+    /// Adds a session without charging its time to any round type.
     void add(Session session) {
         sessions.add(session);
         rest -= session.minutes();
@@ -120,7 +120,7 @@ final class Agenda {
         return Math.min(Minutes.again(exercise), limits.reviewMinutes());
     }
 
-    /// On the day before the interview, nothing is new.
+    /// Whether this is the last study day, which gets no new material.
     boolean isLast() {
         return number == timeline.size() - 1 && number > 0;
     }

@@ -17,23 +17,23 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// Chooses new problems for plans that cover a lot: those of more than six weeks, and those that
-/// follow a list. [Syllabus] limits each category so that a few problems touch everything. With
-/// many problems that happens anyway, and the limits would only leave time unused.
+/// Chooses new problems for broad plans: those longer than six weeks, and those that follow a list. [Syllabus] caps
+/// each category so that a few problems cover everything. With many problems that happens anyway, and the caps would
+/// only leave time unused.
 ///
-/// It takes 30% easy, 60% medium and 10% hard problems, as long as there are any left. Within each
-/// difficulty, what's asked most comes first. A list comes before all other problems.
+/// Picks 30% easy, 60% medium and 10% hard problems while they last. Within each difficulty, the most frequently asked
+/// come first. A list comes before all other problems.
 final class Breadth {
     private static final Map<Difficulty, Integer> PERCENT =
             Map.of(Difficulty.EASY, 30, Difficulty.MEDIUM, 60, Difficulty.HARD, 10);
 
-    /// A problem about one of the company's topics counts as asked this much more.
+    /// The weight multiplier for a problem on one of the company's topics.
     private static final double TYPICAL = 2;
 
-    /// So that weak and typical topics can overtake even the best-known problems.
+    /// Added to every rank, so that weak topics and the company's topics can overtake even the best-known problems.
     private static final int HEAD_START = 10;
 
-    /// How often the plan goes through the roadmap, at most.
+    /// The maximum number of passes through the roadmap.
     private static final int PASSES = 4;
 
     private final PlanCatalog catalog;
@@ -43,7 +43,7 @@ final class Breadth {
     /// Every new problem. A plan that has time for fewer takes the first ones.
     private final List<Exercise> all = new ArrayList<>();
 
-    /// @param problems that fit the level, what's asked most first
+    /// @param problems those that fit the level, most frequently asked first
     Breadth(PlanCatalog catalog, List<Exercise> problems, Syllabus syllabus, History history) {
         this.catalog = catalog;
         this.syllabus = syllabus;
@@ -72,7 +72,7 @@ final class Breadth {
         return catalog.list().contains(problem.id());
     }
 
-    /// Each time from the difficulty that is furthest behind its share.
+    /// Appends the problems, always picking from the difficulty that is furthest behind its share.
     private void take(Stream<Exercise> problems, Map<Difficulty, Integer> counts) {
         Map<Difficulty, Deque<Exercise>> left = problems.collect(
                 Collectors.groupingBy(Exercise::difficulty, TreeMap::new, Collectors.toCollection(ArrayDeque::new)));

@@ -10,7 +10,7 @@ import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
 
-/// The part of each day that belongs to cards, and to the code reviews that share it.
+/// Schedules each day's flashcard time, and the code review exercises that share it.
 final class CardTime {
     private static final int CARD_MINUTES = 2;
     private static final int FIRST_READING = 4;
@@ -20,7 +20,7 @@ final class CardTime {
     private final Reading reading;
     private final Deque<Exercise> cards;
 
-    /// In minutes.
+    /// The flashcard time deficit, in minutes.
     private double owed;
 
     CardTime(Agenda agenda, Timeline timeline, Reading reading, List<Exercise> cards) {

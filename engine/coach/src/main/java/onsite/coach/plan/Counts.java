@@ -4,7 +4,7 @@ import java.util.Collection;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 
-/// How many problems of each difficulty.
+/// Problem counts by difficulty.
 public record Counts(int easy, int medium, int hard) {
     static Counts of(Collection<Exercise> problems) {
         return new Counts(

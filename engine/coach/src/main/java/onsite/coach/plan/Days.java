@@ -14,11 +14,11 @@ import onsite.coach.plan.Solving.Urge;
 import onsite.exercise.Exercise;
 import onsite.exercise.interview.RoundType;
 
-/// Fills the days ahead, one by one. As long as there is time left, a day gets failed problems, a
-/// mock round, reviews, questions from the other rounds, new problems, and cards, in this order.
+/// Fills the remaining days, one by one. While time is left, a day gets failed problems, a mock round, reviews,
+/// questions for the other rounds, new problems, and cards, in this order.
 ///
-/// Every day adds to the time that each type of round is owed. One day pays it to a few types, and
-/// the next day to others. The [Agenda] keeps that account, and the day so far.
+/// Every day adds to each round type's time deficit, and pays it down for only a few types, so the types alternate. The
+/// [Agenda] tracks the deficits and the current day.
 final class Days {
     private final Timeline timeline;
     private final Shares shares;
@@ -32,8 +32,8 @@ final class Days {
 
     private int lastMock;
 
-    /// @param questions for the other rounds, the most useful first
-    /// @param owed minutes from the days before, by type of round
+    /// @param questions for the non-coding rounds, the most useful first
+    /// @param owed each round type's deficit from earlier days, in minutes
     Days(
             Timeline timeline,
             Shares shares,
@@ -102,7 +102,7 @@ final class Days {
         if (timeline.isShort()) {
             review(false);
         }
-        // The days after this one make up for it.
+        // Allow some overdraft, which later days pay back.
         askWhatIsOwed(-0.5);
         if (problems.hasPlenty() && agenda.owed(RoundType.CODING) > shares.minutes(RoundType.CODING)) {
             extraMock(RoundType.CODING);
@@ -116,7 +116,7 @@ final class Days {
                 .toList();
     }
 
-    /// Failed problems come back after two study days, before anything new.
+    /// Schedules retries of failed problems after two study days, before anything new.
     ///
     /// @return whether there was time for all
     private boolean retry() {
@@ -156,7 +156,8 @@ final class Days {
         }
     }
 
-    /// First reviews come before other rounds, and second ones get what's left of the day's fifth.
+    /// Schedules due reviews. First reviews come before other rounds; second reviews get what's left of the day's 20%
+    /// review budget.
     private void review(boolean onlyFirst) {
         for (Exercise due : whileReviewsFit(reviews::due)) {
             if (agenda.fitsReview(agenda.again(due)) && (reviews.isFirst(due) || !onlyFirst)) {
@@ -165,13 +166,13 @@ final class Days {
         }
     }
 
-    /// After years of practice, these lists are long, and a day only has time for their beginning.
+    /// Iterates lazily and stops when no review fits. After years of practice, these lists are much longer than a day.
     private Iterable<Exercise> whileReviewsFit(Function<LocalDate, List<Exercise>> list) {
         List<Exercise> all = agenda.fitsAnyReview() ? list.apply(agenda.date()) : List.of();
         return () -> all.stream().takeWhile(_ -> agenda.fitsAnyReview()).iterator();
     }
 
-    /// @param part of a question's time that a type of round must be owed
+    /// @param part the minimum deficit that a round type needs, as a fraction of its next question's time
     private void askWhatIsOwed(double part) {
         shares.parts().keySet().stream()
                 .filter(type -> type != RoundType.CODING)
@@ -192,7 +193,7 @@ final class Days {
         return questions.getOrDefault(type, new ArrayDeque<>());
     }
 
-    /// A new question, or a mock round if there are no more.
+    /// Schedules a new question, or a mock round if there are no more.
     private void ask(RoundType type) {
         Exercise next = questions(type).peek();
         if (agenda.number() > 0 && agenda.number() >= timeline.newProblemDays()) {
@@ -206,8 +207,7 @@ final class Days {
         }
     }
 
-    /// Time that is more than cards need goes to any round that has something left, or to a mock
-    /// round.
+    /// Spends the time that cards don't need on any round type with exercises left, or on a mock round.
     private void useTheRest(boolean bringsNew) {
         for (int before = agenda.rest() + 1;
                 agenda.rest() < before && agenda.rest() > Math.max(Minutes.AGAIN, cards.kept() + 10); ) {

@@ -4,20 +4,20 @@ import java.time.LocalDate;
 import java.util.Map;
 import onsite.exercise.ExerciseId;
 
-/// What a candidate has done so far.
+/// A candidate's practice history.
 ///
 /// @param startedOn the first day of the plan; its weeks count from there
-/// @param past what they did with each exercise and card, also with those that are gone
+/// @param past their history with each exercise and card, including deleted ones
 /// @param minutesDone by day
-/// @param mastery of topics, from 0 to 1; a topic that is not in it is unknown
+/// @param mastery by topic, from 0 to 1; unknown for topics that aren't in the map
 public record History(
         LocalDate startedOn,
         Map<ExerciseId, Past> past,
         Map<LocalDate, Integer> minutesDone,
         Map<String, Double> mastery) {
 
-    /// @param on the last day
-    /// @param times that they finished it
+    /// @param on the day of the last attempt
+    /// @param times how often they finished it
     /// @param failed whether they couldn't solve it the last time, or only with the editorial
     public record Past(LocalDate on, int times, boolean failed) {}
 

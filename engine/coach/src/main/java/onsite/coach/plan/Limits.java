@@ -1,18 +1,18 @@
 package onsite.coach.plan;
 
-/// How much of each thing one day can hold. Longer days hold more.
+/// Daily caps on problems and reviews, which grow with the day's length.
 ///
-/// @param minutes of a whole day
+/// @param minutes the day's total
 record Limits(int minutes) {
-    /// Ten new cards a day and their reviews never take longer.
+    /// The cap on card time: enough for ten new cards a day and their reviews.
     static final int CARD_MINUTES = 30;
 
-    /// New problems: three at two hours a day, five at four.
+    /// The cap on new problems: three at two hours a day, five at four.
     int problems() {
         return heavy() + 1;
     }
 
-    /// Those that are medium or hard.
+    /// The cap on new medium and hard problems.
     int heavy() {
         return Math.max(2, minutes / 60);
     }

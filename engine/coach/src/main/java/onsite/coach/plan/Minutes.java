@@ -7,7 +7,7 @@ import onsite.exercise.interview.RoundType;
 
 /// How much time the plan allows for each exercise.
 final class Minutes {
-    /// Doing a question again, and going over a mock round.
+    /// The time for repeating a question, or for debriefing a mock round.
     static final int AGAIN = 15;
 
     /// The shortest review, that of an easy problem.
@@ -15,7 +15,7 @@ final class Minutes {
 
     private Minutes() {}
 
-    /// For the first time.
+    /// The time for a first attempt.
     static int of(Exercise exercise, boolean isShort) {
         if (exercise.rounds().getFirst() == RoundType.DEBUGGING) {
             return exercise.minutes();
@@ -26,7 +26,7 @@ final class Minutes {
         return exercise.id().is(ExerciseId.PROBLEM) ? 3 * again(exercise) : exercise.minutes();
     }
 
-    /// For a question, or a problem of medium difficulty.
+    /// The time for a question, or for a medium problem.
     static int of(RoundType type, boolean isShort) {
         return switch (type) {
             case CODING, DEBUGGING -> 30;
@@ -53,7 +53,7 @@ final class Minutes {
         return exercise.rounds().getFirst() == RoundType.CODING;
     }
 
-    /// Whether it's a short round of code reviews, which people can do again and again.
+    /// Whether it's a short, repeatable code review exercise.
     static boolean isReading(Exercise exercise) {
         return exercise.rounds().getFirst() == RoundType.CODE_REVIEW && exercise.minutes() < AGAIN;
     }

@@ -52,7 +52,7 @@ final class Mocks {
         return on;
     }
 
-    /// Whether a scheduled round lies before this day.
+    /// Whether a mock round is scheduled before this day.
     boolean began(int day) {
         return byDay.keySet().stream().anyMatch(each -> each < day);
     }

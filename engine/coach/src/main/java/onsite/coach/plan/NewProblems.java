@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 
-/// The chosen problems that no day has yet, and whether it's time for the next one.
+/// The chosen problems that aren't scheduled yet, and their pacing.
 final class NewProblems {
     private final Deque<Exercise> others = new ArrayDeque<>();
     private final Deque<Exercise> hard = new ArrayDeque<>();
@@ -20,10 +20,9 @@ final class NewProblems {
     private final boolean hasPlenty;
 
     /// @param problems in order
-    /// @param begin number of the first day to fill
-    /// @param isBroad whether [Breadth] chose them; then hard ones begin halfway, not after 65% of
-    ///   the days
-    /// @param hasPlenty whether there is more time than problems; then they are spread over it
+    /// @param begin the index of the first day to fill
+    /// @param isBroad whether [Breadth] chose them; then hard ones begin halfway, not after 65% of the days
+    /// @param hasPlenty whether there is more time than problems; then they are spread evenly
     NewProblems(List<Exercise> problems, Timeline timeline, int begin, boolean isBroad, boolean hasPlenty) {
         problems.forEach(each -> (each.difficulty() == Difficulty.HARD ? hard : others).add(each));
         this.allOthers = others.size();
@@ -39,18 +38,18 @@ final class NewProblems {
         return hasPlenty;
     }
 
-    /// Hard ones don't count, because the plan can do without them.
+    /// The number of unscheduled problems. Hard ones don't count, because they're optional.
     int left() {
         return others.size();
     }
 
-    /// Easy and medium problems that a day may take, in order. None if the rest wouldn't last.
+    /// The easy and medium problems available on a day, in order. Empty if taking one would use them up too early.
     Stream<Exercise> others(int day) {
         int later = allOthers * (end - 1 - day) / Math.max(1, end - begin);
         return !hasPlenty || others.size() + 6 > later ? others.stream() : Stream.empty();
     }
 
-    /// Likewise. They are spread evenly, with a few days to spare.
+    /// The hard problems available on a day. They are spread evenly, with a few days to spare.
     Stream<Exercise> hard(int day) {
         int until = end - (end - hardFrom) / 4;
         int later = allHard * (until - 1 - day) / Math.max(1, until - hardFrom);

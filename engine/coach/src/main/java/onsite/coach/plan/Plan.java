@@ -3,10 +3,10 @@ package onsite.coach.plan;
 import java.time.LocalDate;
 import java.util.List;
 
-/// A plan from today to the day before the interview.
+/// A study plan from today to the day before the interview.
 ///
-/// @param days on which one studies; days off are left out
-/// @param planned problems, those that were solved before included
+/// @param days the study days; days off are omitted
+/// @param planned problem counts, including those already solved
 /// @param gaveWay what didn't fit, in sentences
 public record Plan(
         Target target, LocalDate from, List<PlanDay> days, Counts planned, Standing standing, List<String> gaveWay)

@@ -7,15 +7,13 @@ import java.util.Set;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// What can be planned.
+/// The exercises and cards available to the planner.
 ///
-/// @param exercises with unique ids; what interviewers ask most comes first
-/// @param cards and other brief exercises, in the order in which people should learn them
-/// @param places the position of each problem's topic on the roadmap, from 0; problems without one
-///   come first
-/// @param list the problems that the candidate wants to work through before any others; may be
-///   empty
-/// @param seldom problems that interviewers seldom ask, for plans that have time for all the others
+/// @param exercises with unique ids, most frequently asked first
+/// @param cards and other brief exercises, in learning order
+/// @param places the position of each problem's topic on the roadmap, from 0; problems without one come first
+/// @param list the problems that the candidate wants to work through before any others; may be empty
+/// @param seldom rarely asked problems, for plans that have time for all the others
 public record PlanCatalog(
         List<Exercise> exercises,
         List<Exercise> cards,

@@ -11,7 +11,7 @@ public record PlanDay(LocalDate date, StudyPhase phase, int doneMinutes, List<Se
         sessions = List.copyOf(sessions);
     }
 
-    /// Of all sessions.
+    /// The total minutes of all sessions.
     public int minutes() {
         return sessions.stream().mapToInt(Session::minutes).sum();
     }

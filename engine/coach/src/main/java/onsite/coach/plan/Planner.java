@@ -44,7 +44,7 @@ public final class Planner {
     private final Mocks mocks;
     private final List<Exercise> reading;
 
-    /// As they are today. Each trial plan gets a copy.
+    /// The review queue as of today. Each trial plan gets a copy.
     private final Reviews reviews;
 
     private Planner(Target target, PlanCatalog catalog, History history, LocalDate today) {
@@ -199,7 +199,7 @@ public final class Planner {
                 .toList();
     }
 
-    /// How much time each type of round should have had by today, minus what it got. At most half a
+    /// Each round type's time deficit: the minutes it should have had by today, minus those it got. Clamped to half a
     /// day, so that missed days don't crowd the next ones.
     private Map<RoundType, Double> owed() {
         int past = timeline.before(today).size();

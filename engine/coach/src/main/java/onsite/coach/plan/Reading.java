@@ -9,7 +9,7 @@ import java.util.Optional;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// Rounds of code reviews: one a week, and each kind in turn.
+/// Schedules code review exercises: one a week, rotating through the kinds.
 final class Reading {
     private static final int DAYS = 7;
 
@@ -26,7 +26,7 @@ final class Reading {
         return Optional.ofNullable(past.get(round.id())).map(History.Past::on).orElse(LocalDate.MIN);
     }
 
-    /// The next round, if it's due and fits into the minutes. From then on, it counts as done.
+    /// Returns the next exercise and marks it done, if it's due and fits into the minutes.
     Optional<Exercise> take(LocalDate date, int minutes) {
         if (rounds.isEmpty()
                 || date.isBefore(last.plusDays(DAYS))

@@ -13,10 +13,10 @@ import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
 
-/// When exercises come back: problems 2 to 6 days after the first time, and all but the easy ones
-/// once more 7 to 28 days later. Assumes that planned exercises go well.
+/// The planner's review queue. Problems come back 2 to 6 days after the first attempt, and all but the easy ones once
+/// more 7 to 28 days later. Assumes that planned exercises go well.
 ///
-/// Every day of every trial plan asks, so the lists stay sorted instead of being sorted each time.
+/// Every day of every trial plan queries this, so the lists are kept sorted.
 final class Reviews {
     private static final Comparator<Done> BY_PLACE = Comparator.comparingInt(Done::place);
     private static final Comparator<Done> BY_URGENCY = Comparator.comparing((Done each) -> !each.isFirst())
@@ -25,10 +25,10 @@ final class Reviews {
     private static final Comparator<Done> BY_TIMES =
             Comparator.comparingInt(Done::times).thenComparingLong(Done::on).thenComparing(BY_PLACE);
 
-    /// Before the plan. Copies share it.
+    /// The history before the plan, shared between copies.
     private final Map<ExerciseId, Done> past;
 
-    /// What the plan has changed or added.
+    /// Entries that the plan has changed or added.
     private final Map<ExerciseId, Done> planned = new HashMap<>();
 
     private int places;
@@ -38,8 +38,8 @@ final class Reviews {
     /// Those of [#solved] that still get a review.
     private final List<Done> waiting = new ArrayList<>();
 
-    /// @param place among the exercises, which breaks ties
-    /// @param on the last time, in days since 1970
+    /// @param place the exercise's index, which breaks ties
+    /// @param on the epoch day of the last attempt
     private record Done(Exercise exercise, int place, boolean coding, long on, int times, boolean failed) {
         boolean isFirst() {
             return times == 1;
@@ -59,7 +59,7 @@ final class Reviews {
         }
     }
 
-    /// @param exercises that can come back
+    /// @param exercises those eligible for review
     Reviews(List<Exercise> exercises, Map<ExerciseId, Past> past) {
         this.past = new HashMap<>();
         for (Exercise exercise : exercises) {
@@ -131,7 +131,7 @@ final class Reviews {
                 .toList();
     }
 
-    /// Problems that are due on a day, the most urgent first, and those that are too late last.
+    /// The problems due on a day, most urgent first, and those past their window last.
     List<Exercise> due(LocalDate date) {
         long day = date.toEpochDay();
         List<Exercise> due = new ArrayList<>();
@@ -145,7 +145,8 @@ final class Reviews {
         return due;
     }
 
-    /// A candidate who is late still gets a second review, but we never plan to be late for one.
+    /// Whether the plan itself let the second review's window pass. A candidate who is late still gets that review, but
+    /// we never plan a late one.
     private boolean isMissedByPlan(Done each, long day) {
         return each.getsReview()
                 && !each.isFirst()
@@ -166,7 +167,7 @@ final class Reviews {
         return Objects.requireNonNull(done(problem)).isFirst();
     }
 
-    /// Whether no more problems have waited three weeks for their second review than have had it.
+    /// Whether second reviews keep up: at least as many problems have had theirs as have waited three weeks for it.
     boolean keepsUp(LocalDate date) {
         long day = date.toEpochDay();
         long missed = waiting.stream()

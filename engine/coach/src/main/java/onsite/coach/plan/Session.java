@@ -7,16 +7,16 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Identified;
 import onsite.exercise.interview.RoundType;
 
-/// One item of a day.
+/// One scheduled activity of a day.
 ///
-/// @param round that it prepares for; domain for cards
+/// @param round the round type that it prepares for; `DOMAIN` for cards
 /// @param items the exercises or cards; empty for a mock round, which chooses its own
 /// @param minutes at least 1
 /// @param link to the exercise, if it's on another site
 public record Session(
         Kind kind, RoundType round, String title, List<ExerciseId> items, int minutes, Optional<String> link) {
 
-    /// In the order of the day.
+    /// The type of activity, in the order of the day.
     public enum Kind implements Identified {
         /// A problem that the candidate couldn't solve.
         RETRY,

@@ -8,12 +8,11 @@ import onsite.exercise.interview.Phase;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
-/// The rounds of an interview, and how much of the time each type of round gets. Cards get the
-/// rest.
+/// Divides study time among the interview's round types. Cards get the rest.
 ///
-/// @param rounds how many there are of each type
-/// @param minutes how long the longest one of each type is
-/// @param parts of the time, from 0 to 1
+/// @param rounds the number of rounds of each type
+/// @param minutes the length of each type's longest round
+/// @param parts each type's fraction of the time, from 0 to 1
 record Shares(Map<RoundType, Integer> rounds, Map<RoundType, Integer> minutes, Map<RoundType, Double> parts) {
     static final double CARDS = 0.07;
 
@@ -28,7 +27,7 @@ record Shares(Map<RoundType, Integer> rounds, Map<RoundType, Integer> minutes, M
     private static final Map<RoundType, Double> OF_FEW_DAYS =
             Map.of(RoundType.CODING, 0.72, RoundType.DESIGN, 0.2, RoundType.BEHAVIORAL, 0.08);
 
-    /// @param isShort whether there is only time for what every interview with coding asks for
+    /// @param isShort whether there is only time for the basics: coding, design and behavioral rounds
     static Shares of(Target target, boolean isShort) {
         Map<RoundType, Integer> rounds = new EnumMap<>(RoundType.class);
         Map<RoundType, Integer> minutes = new EnumMap<>(RoundType.class);

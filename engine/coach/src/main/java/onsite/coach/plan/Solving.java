@@ -10,12 +10,13 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.interview.RoundType;
 
-/// Decides whether a day takes another new problem, and adds it.
+/// Decides whether a day has room for another new problem, and schedules it.
 final class Solving {
-    /// How many days of first reviews may wait. With more, some would come after their sixth day.
+    /// The maximum backlog of first reviews, in days. With more, some would miss their six-day window.
     private static final int BACKLOG_DAYS = 4;
 
-    /// One on each topic that every plan has, even if there is no time to review it.
+    /// The number of medium problems that a plan always gets, one per core topic, even if there is no time to review
+    /// them.
     private static final int CORE_PROBLEMS = 5;
 
     private final Agenda agenda;
@@ -25,13 +26,13 @@ final class Solving {
     private final NewProblems problems;
     private final CardTime cards;
 
-    /// New problems of the day.
+    /// The difficulties of the day's new problems.
     private final List<Difficulty> solved = new ArrayList<>();
 
-    /// On all days so far.
+    /// The number of medium problems scheduled on all days so far.
     private int mediums;
 
-    /// Why a day takes a new problem.
+    /// The reason for scheduling a new problem.
     enum Urge {
         OPENING,
         OWED,
@@ -55,14 +56,14 @@ final class Solving {
         return solved.contains(Difficulty.MEDIUM);
     }
 
-    /// Adds the next problem that isn't hard.
+    /// Schedules the next easy or medium problem.
     ///
-    /// @return whether the day took it
+    /// @return whether it fit
     boolean next(Urge urge) {
         return solve(problems.others(agenda.number()), urge);
     }
 
-    /// The same for a hard one.
+    /// Schedules the next hard problem, if it fits.
     boolean nextHard() {
         return solve(problems.hard(agenda.number()), Urge.OWED);
     }
@@ -75,7 +76,7 @@ final class Solving {
         if (next == null || !hasRoomFor(next)) {
             return false;
         }
-        // Hard problems have only a few days, so they don't wait until coding is owed time.
+        // Hard problems have only a few days, so they don't wait for a coding deficit.
         boolean insists = urge != Urge.OWED || next.difficulty() == Difficulty.HARD;
         boolean isAhead = !timeline.isShort() && agenda.owed(RoundType.CODING) < 0;
         if (agenda.minutes(next) > agenda.rest() - (insists ? 0 : cards.kept()) || (isAhead && !insists)) {

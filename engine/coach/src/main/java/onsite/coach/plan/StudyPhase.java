@@ -2,8 +2,8 @@ package onsite.coach.plan;
 
 import onsite.exercise.Identified;
 
-/// The three months of the usual plan, whatever they are scaled to; the last two of its twelve
-/// weeks are for mock interviews.
+/// The phases of the standard 12-week plan, scaled to the plan's actual length. The last two weeks are for mock
+/// interviews.
 public enum StudyPhase implements Identified {
     FOUNDATIONS("Foundations"),
     INTERMEDIATE("Intermediate"),
@@ -21,7 +21,7 @@ public enum StudyPhase implements Identified {
     }
 
     /// @param day from 0
-    /// @param days in all
+    /// @param days the total number of study days
     static StudyPhase of(int day, int days) {
         // In twelfths: 4 weeks, 4 weeks, 2 and 2.
         long twelfth = 12L * day / days;

@@ -49,7 +49,7 @@ final class Syllabus {
     private static final double TREES_LEAST = 0.25;
     private static final double MASTERY_UNKNOWN = 0.5;
 
-    /// The least known problem waits until its topic could have had this many others.
+    /// The rank penalty of the least-known problem: it waits until its topic could have had this many others.
     private static final double KNOWN = 10;
 
     private final PlanCatalog catalog;
@@ -111,7 +111,7 @@ final class Syllabus {
                 .orElse(MASTERY_UNKNOWN);
     }
 
-    /// The company asks this problem, or the candidate added it.
+    /// Whether the company asks this problem, or the candidate added it.
     boolean isNamed(Exercise problem) {
         return !problem.id().is(ExerciseId.PROBLEM)
                 || typical.problems().contains(problem.id().slug());
@@ -133,8 +133,7 @@ final class Syllabus {
         return ordered(choice.chosen);
     }
 
-    /// What no plan should miss: the core topics, the company's problems, and one for each of its
-    /// topics.
+    /// The must-have problems: the core topics, the company's problems, and one for each of its topics.
     Set<ExerciseId> essential() {
         return new Choice(ranked.size()).chosen.keySet();
     }
@@ -157,7 +156,7 @@ final class Syllabus {
                 .toList();
     }
 
-    /// A topic that other companies seldom ask about moves up if this company does.
+    /// The problem's position on the roadmap. A rarely asked topic moves up if this company asks about it.
     int place(Exercise problem) {
         boolean movesUp = problem.topics().stream()
                 .limit(1)
@@ -165,8 +164,8 @@ final class Syllabus {
         return movesUp ? catalog.place(problem) / 2 : catalog.place(problem);
     }
 
-    /// The largest part that problems of a kind may make up, by kind, for each kind that a problem
-    /// is of. Numbers from 1 on count problems.
+    /// The quota of each group that the problem belongs to. A value below 1 is a fraction of the plan; any other is a
+    /// number of problems.
     private Map<String, Double> limits(Exercise problem) {
         Map<String, Double> limits = new HashMap<>();
         if (problem.difficulty() == Difficulty.HARD) {
@@ -245,7 +244,7 @@ final class Syllabus {
             return this;
         }
 
-        /// Adds the one that needs the fewest other topics, preferably one that the company asks.
+        /// Adds the matching problem with the fewest prerequisites, preferably one that the company asks.
         private void addOne(Predicate<Exercise> wanted) {
             if (solved.stream().noneMatch(wanted) && chosen.values().stream().noneMatch(wanted)) {
                 ranked.stream()

@@ -9,14 +9,13 @@ import onsite.exercise.Language;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 
-/// What a candidate prepares for, and how much time they have. The values aren't checked here, but
-/// in [TargetCheck].
+/// The interview that a candidate prepares for, and how much time they have. [TargetCheck] validates the values.
 ///
 /// @param company empty for a typical loop
 /// @param date of the interview; nothing is planned on that day
-/// @param minutesADay on every day that is not off
-/// @param daysOff of each week
-/// @param datesOff single days
+/// @param minutesADay on every study day
+/// @param daysOff weekly days off
+/// @param datesOff individual days off
 /// @param languages that the candidate interviews in
 public record Target(
         Optional<Company> company,

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// Says what is wrong with a target, in a sentence with the way out.
+/// Validates a plan's target. Each error is a sentence that includes the fix.
 public final class TargetCheck {
     static final int MINUTES_LEAST = 20;
     static final int MINUTES_MOST = 24 * 60;
@@ -17,7 +17,7 @@ public final class TargetCheck {
         return ofTime(target.minutesADay()).or(() -> ofDate(target, today));
     }
 
-    /// @param minutes a day
+    /// @param minutes per day
     public static Optional<String> ofTime(int minutes) {
         if (minutes <= 0) {
             return Optional.of(hours(minutes)

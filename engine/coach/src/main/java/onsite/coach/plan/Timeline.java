@@ -3,7 +3,7 @@ package onsite.coach.plan;
 import java.time.LocalDate;
 import java.util.List;
 
-/// The days of a plan on which one studies, from its first day to the day before the interview.
+/// The study days of a plan, from its first day to the day before the interview.
 final class Timeline {
     private static final int SHORT = 18;
 
@@ -42,7 +42,7 @@ final class Timeline {
         return studyDays.stream().filter(studyDay -> !studyDay.isBefore(day)).toList();
     }
 
-    /// @param number from 0; below that, days before the plan
+    /// @param number from 0; negative for days before the plan
     LocalDate day(int number) {
         return number < 0 ? studyDays.getFirst().plusDays(number) : studyDays.get(Math.min(number, size() - 1));
     }

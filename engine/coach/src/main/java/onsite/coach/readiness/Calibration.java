@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 
-/// By how much practice promises too much or too little, as mock rounds showed.
+/// Corrects the practice-based prediction with the results of mock rounds.
 ///
-/// A shift δ of the log-odds, with a normal prior around 0 (Platt's scaling with the slope held at
-/// 1): the most likely δ given the outcomes, and its variance from the curvature there. A mock
-/// loses half of its weight in 60 days.
+/// Fits a log-odds shift δ with a normal prior around 0 (Platt scaling with the slope fixed at 1): the MAP estimate of
+/// δ, and its variance from the curvature there. A mock's weight has a half-life of 60 days.
 ///
 /// @param shift of the log-odds
 /// @param variance of the shift
@@ -37,7 +36,7 @@ record Calibration(double shift, double variance) {
         return new Calibration(shift, 1 / curvature);
     }
 
-    /// As it would be after one more mock that goes as foreseen.
+    /// The calibration after one more mock that goes as predicted.
     Calibration afterOneAsForeseen(double chance) {
         return new Calibration(shift, 1 / (1 / variance + chance * (1 - chance)));
     }

@@ -3,10 +3,10 @@ package onsite.coach.readiness;
 import java.util.Map;
 import onsite.coach.loop.Discipline;
 
-/// Which topics a round draws on.
+/// The topics that a round tests, with their weights.
 ///
-/// @param weights how often each topic is asked for, relative to the others; over 0; not empty
-/// @param names of topics; one without a name is called by its id
+/// @param weights how often each topic is asked, relative to the others; positive; not empty
+/// @param names display names of topics; the id is the fallback
 public record Demand(Discipline discipline, Map<String, Double> weights, Map<String, String> names) {
     public Demand(Discipline discipline, Map<String, Double> weights) {
         this(discipline, weights, Map.of());

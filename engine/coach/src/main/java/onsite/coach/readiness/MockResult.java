@@ -3,9 +3,9 @@ package onsite.coach.readiness;
 import java.time.Instant;
 import onsite.coach.loop.Discipline;
 
-/// How a mock round went, beside what was foreseen.
+/// A mock round's outcome, with the prediction for it.
 ///
-/// @param predicted the readiness on the morning of it, before any mock was counted
+/// @param predicted the readiness on that morning, before calibration by any mock
 /// @param outcome 0 strong no, 1/3 no, 2/3 yes, 1 strong yes
 public record MockResult(Discipline discipline, double predicted, double outcome, Instant at) {
     public MockResult {

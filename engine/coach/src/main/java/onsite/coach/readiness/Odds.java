@@ -1,8 +1,8 @@
 package onsite.coach.readiness;
 
-/// Chances and their log-odds.
+/// Converts between probabilities and log-odds.
 final class Odds {
-    /// Nothing is impossible and nothing certain.
+    /// Probabilities are clamped this far from 0 and 1.
     private static final double LEAST = 0.01;
 
     private Odds() {}

@@ -1,7 +1,7 @@
 package onsite.coach.readiness;
 
-/// Something that would raise readiness.
+/// An action that would raise readiness.
 ///
-/// @param sentence what to do, and what it would bring
-/// @param gain of the lower end of the interval, from 0 to 1
+/// @param sentence what to do, and what it would gain
+/// @param gain the increase in the interval's lower bound, from 0 to 1
 public record Raise(String sentence, double gain) {}

@@ -15,9 +15,9 @@ import onsite.coach.mastery.Beta;
 import onsite.coach.mastery.Mastery;
 import onsite.coach.mastery.TopicMastery;
 
-/// Readiness for each kind of round that a loop has.
+/// Estimates the probability of passing each kind of round in a loop.
 public final class Readiness {
-    /// Of a normal distribution: 80 % lie within that many standard deviations.
+    /// The z-score for an 80% interval.
     private static final double EIGHTY_PERCENT = 1.2816;
 
     private static final int RAISES = 3;
@@ -45,7 +45,7 @@ public final class Readiness {
         this.calibration = Calibration.of(ofThisKind, now);
     }
 
-    /// @param mastery by topic; a topic that is not in it was never practiced
+    /// @param mastery by topic; a missing topic was never practiced
     /// @param mocks of all kinds
     public static RoundReadiness of(
             Demand demand, Map<String, TopicMastery> mastery, Collection<MockResult> mocks, Instant now) {
@@ -69,7 +69,7 @@ public final class Readiness {
                 raises(interval));
     }
 
-    /// The mean mastery of what the round asks for.
+    /// The weighted mean mastery of the round's topics.
     private double knowledge(Map<String, Beta> of) {
         double sum = 0;
         double weights = 0;
@@ -94,7 +94,7 @@ public final class Readiness {
         return of.getOrDefault(topic, Mastery.PRIOR);
     }
 
-    /// In log-odds, where uncertainties add up; the delta method carries that of knowledge there.
+    /// Computes the interval in log-odds, where variances add. The delta method converts the variance of mastery.
     private Interval interval(Map<String, Beta> of, Calibration with) {
         double knowledge = knowledge(of);
         double spread = knowledge * (1 - knowledge);
@@ -196,8 +196,7 @@ public final class Readiness {
                 .orElseThrow();
     }
 
-    /// Where the candidate stands, in one or two short sentences. Only evidence earns an "on
-    /// track".
+    /// Summarizes readiness in one or two short sentences. Self-ratings alone never earn an "on track".
     ///
     /// @param rounds not empty
     /// @param selfRated rounds whose estimate rests mostly on the candidate's own ratings

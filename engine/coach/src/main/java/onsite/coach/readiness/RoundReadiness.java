@@ -3,15 +3,15 @@ package onsite.coach.readiness;
 import java.util.List;
 import onsite.coach.loop.Discipline;
 
-/// The chance to pass one kind of round.
+/// The estimated probability of passing one kind of round.
 ///
-/// @param practice the chance predicted from practice alone; mock rounds are compared with it later
-/// @param low the lower end of the 80 % interval
-/// @param high its upper end
+/// @param practice the probability predicted from practice alone; mock rounds are compared with it later
+/// @param low the lower bound of the 80% interval
+/// @param high its upper bound
 /// @param practiced how many of its topics were practiced
 /// @param mocks how many mock rounds of this kind count
 /// @param reason in a sentence or two
-/// @param raises at most three, the best first
+/// @param raises at most three suggestions, the best first
 public record RoundReadiness(
         Discipline discipline,
         double practice,
@@ -43,7 +43,7 @@ public record RoundReadiness(
         return (int) Math.round(10 * chance);
     }
 
-    /// Such as `Coding: 45–72%`. It is not shown without its reason.
+    /// Such as `Coding: 45–72%`. Always show it with its reason.
     public String range() {
         return discipline.label() + ": " + Math.round(100 * low) + "–" + Math.round(100 * high) + "%";
     }

@@ -6,16 +6,16 @@ import java.util.Set;
 import onsite.exercise.Identified;
 import onsite.exercise.Slug;
 
-/// How a company, or a kind of company, interviews. Only its [Fact]s have a source; everything else
-/// is an indication.
+/// The interview profile of a company, or a kind of company. Only its [Fact]s have a source; everything else is a rough
+/// guide.
 ///
-/// @param focus what it weighs, the heaviest first; not empty
+/// @param focus what it values, the most important first; not empty
 /// @param style how its interviews feel; not empty
-/// @param basis where the rounds come from
+/// @param basis the source of the rounds
 /// @param rounds in their usual order; not empty
 /// @param tips for the candidate; not empty
 /// @param typical what it likes to ask
-/// @param culture how it is said to be to work there; may be empty
+/// @param culture its reputation as a workplace; may be empty
 /// @param facts the newest first; may be empty
 public record Company(
         Slug slug,
@@ -29,11 +29,11 @@ public record Company(
         List<Trait> culture,
         List<Fact> facts) {
 
-    /// Something about the company that can change, and how we know it.
+    /// A claim about the company that may go out of date, with its source.
     ///
     /// @param year of the source; empty if it has no date
     public record Fact(String says, Optional<Integer> year, Origin from) {
-        /// The most reliable first.
+        /// The kind of source, from most to least reliable.
         public enum Origin implements Identified {
             COMPANY("the company itself"),
             NEWS("news reports"),
@@ -53,22 +53,22 @@ public record Company(
         }
     }
 
-    /// A word and what is meant by it.
+    /// A named trait and its explanation.
     public record Trait(String name, String meaning) {}
 
-    /// Where a company's rounds come from.
+    /// The source of a company's list of rounds.
     ///
-    /// @param note what is known and what is taken from elsewhere
+    /// @param note what is known and what is assumed from other companies
     public record Basis(Source source, String note) {
         public enum Source implements Identified {
             /// The company's own rounds.
             OWN,
-            /// The loop that large companies have in common, for want of the company's own.
+            /// The typical loop of large companies, used when the company's own is unknown.
             TYPICAL
         }
     }
 
-    /// What a company likes to ask. A preference: a loop has other exercises too.
+    /// The topics and exercises that a company likes to ask. Only a preference: a loop has other exercises too.
     ///
     /// @param topics of problems in the catalog
     /// @param problems in the catalog

@@ -2,15 +2,15 @@ package onsite.exercise.interview;
 
 import java.util.List;
 
-/// What helps on the day of an interview, the day before it and after it.
+/// Checklists and calming exercises for before, during and after the interview day.
 ///
-/// @param lists in the order of the day
-/// @param wins prompts for the notebook of wins
+/// @param lists in chronological order
+/// @param wins prompts for the candidate's notebook of wins
 public record Day(List<DayList> lists, Breathing breathing, List<Reframe> reframes, List<String> wins) {
 
     /// @param id a slug
-    /// @param dos to be ticked off
-    /// @param donts to be left alone
+    /// @param dos items to check off
+    /// @param donts things to avoid
     public record DayList(String id, String name, List<String> dos, List<String> donts) {
         public DayList {
             dos = List.copyOf(dos);
@@ -27,7 +27,7 @@ public record Day(List<DayList> lists, Breathing breathing, List<Reframe> refram
         }
     }
 
-    /// A thought that hurts, and a kinder one that is truer.
+    /// A negative thought, and a kinder and more accurate one to replace it.
     public record Reframe(String thought, String kinder) {}
 
     public Day {

@@ -2,9 +2,9 @@ package onsite.exercise.interview;
 
 import java.util.List;
 
-/// How the minutes of a round are spent.
+/// The time breakdown of a round into stages.
 ///
-/// @param minutes of the whole
+/// @param minutes of the whole round
 /// @param stages in order; not empty
 public record Frame(RoundType round, String name, Span minutes, List<Stage> stages) {
 
@@ -26,7 +26,7 @@ public record Frame(RoundType round, String name, Span minutes, List<Stage> stag
         }
     }
 
-    /// From the sum of the shortest stages to that of the longest.
+    /// The range of the stages' total minutes.
     public Span minutesOfStages() {
         return stages.stream().map(Stage::minutes).reduce(new Span(0, 0), Span::plus);
     }

@@ -4,7 +4,7 @@ import onsite.exercise.Identified;
 
 /// How often a theme is asked about.
 public enum Frequency implements Identified {
-    /// Only where a company likes to ask it.
+    /// Asked only by companies that favor it.
     NONE,
     LOW,
     MEDIUM,

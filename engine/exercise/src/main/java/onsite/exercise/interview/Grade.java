@@ -3,8 +3,8 @@ package onsite.exercise.interview;
 import java.util.Optional;
 import onsite.exercise.Identified;
 
-/// What an interviewer concludes, of one criterion or of a round; from worst to best. There is no
-/// middle: an interviewer has to take a side.
+/// An interviewer's grade for one criterion or a whole round, from worst to best. There is no neutral grade: an
+/// interviewer has to take a side.
 public enum Grade implements Identified {
     STRONG_NO("Strong no", -2, 0),
     NO("No", -1, 1),

@@ -3,18 +3,18 @@ package onsite.exercise.interview;
 import java.util.List;
 import java.util.Optional;
 
-/// The way from an application to the first day. Figures are usual ones, none a promise.
+/// The hiring process, from application to start date. All figures are typical values.
 ///
 /// @param weeks from application to offer
 /// @param stages in order; not empty
-/// @param funnel how many of a usual candidate's applications come how far, in order
-/// @param notes what to know of the figures, and what to do in between
+/// @param funnel how many of a typical candidate's applications reach each stage, in order
+/// @param notes caveats about the figures, and what to do between stages
 public record HiringProcess(Span weeks, List<ProcessStage> stages, List<FunnelStep> funnel, List<String> notes) {
 
-    /// @param rounds how many conversations it has
-    /// @param minutes of one conversation
-    /// @param passPercent how many of those who come here go on
-    /// @param waitDays from this stage to word of the next
+    /// @param rounds the number of interviews in this stage
+    /// @param minutes per interview
+    /// @param passPercent the share of candidates at this stage who advance
+    /// @param waitDays until the candidate hears about the next stage
     public record ProcessStage(
             String id,
             String name,

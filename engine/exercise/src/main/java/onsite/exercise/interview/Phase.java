@@ -3,7 +3,7 @@ package onsite.exercise.interview;
 import java.util.Optional;
 import onsite.exercise.Identified;
 
-/// When a round takes place. Who does not pass the screen is not asked to the onsite.
+/// The phase of the loop that a round belongs to. Only candidates who pass the screen get an onsite.
 public enum Phase implements Identified {
     SCREEN("Phone screen"),
     ONSITE("Onsite");

@@ -5,14 +5,14 @@ import java.util.Optional;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
 
-/// Something to ask where nothing is judged by running it.
+/// An interview question that is discussed rather than judged by running code.
 ///
-/// @param round any type that takes no problems
-/// @param theme of its type, by which companies prefer it
-/// @param asks what the interviewer says, with the scope where there is one
-/// @param code to be read, in Java; only where it is reviewed
-/// @param followUps for whoever is quick
-/// @param touches what a good answer touches; not empty
+/// @param round any type that doesn't use coding problems
+/// @param theme the id of its theme, which companies may favor
+/// @param asks the interviewer's prompt, including any scope
+/// @param code Java code to read; only for code reviews
+/// @param followUps for candidates who finish early
+/// @param touches the points that a good answer covers; not empty
 public record Question(
         Slug slug,
         RoundType round,

@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.Difficulty;
 
-/// One conversation of a company's loop.
+/// One interview in a company's loop.
 ///
-/// @param name as the company calls it, or the type's label
-/// @param also types of which one question is asked beside the round's own
+/// @param name the company's name for it, or the type's label
+/// @param also secondary types, each of which adds one question
 /// @param minutes from 10 to 240
 /// @param questions how many exercises of the round's own type it has, at least 1
-/// @param difficulties that its exercises come in; not empty
-/// @param onlyFor the roles that have this round; empty when all have it
-/// @param hasVeto whether a no here ends the matter, however good the others are
+/// @param difficulties of its exercises; not empty
+/// @param onlyFor the roles that have this round; empty if all do
+/// @param hasVeto whether a no here means no hire, regardless of the other rounds
 /// @param lookedFor what the interviewers look for; not empty
 public record Round(
         Phase phase,

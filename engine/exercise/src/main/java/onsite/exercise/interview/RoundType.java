@@ -3,7 +3,7 @@ package onsite.exercise.interview;
 import java.util.Optional;
 import onsite.exercise.Identified;
 
-/// What a round is about.
+/// The type of an interview round.
 public enum RoundType implements Identified {
     CODING("Coding", true, 1),
     DESIGN("System design", true, 1),
@@ -31,19 +31,18 @@ public enum RoundType implements Identified {
         return label;
     }
 
-    /// Whether it asks what a candidate can build, and not how they work with people.
+    /// Whether it tests technical skills rather than people skills.
     public boolean isTechnical() {
         return technical;
     }
 
-    /// How many exercises fill a round of this type.
+    /// The usual number of exercises in a round of this type.
     public int questionsUsual() {
         return questionsUsual;
     }
 
-    /// Whether its exercises are programs that Onsite tests: solved in a coding round, handed over
-    /// with a mistake in a debugging round, or changed with an assistant. All other types have
-    /// questions.
+    /// Whether its exercises are programs that Onsite tests: written in a coding round, fixed in a debugging round, or
+    /// changed with an assistant. All other types use questions.
     public boolean takesProblems() {
         return this == CODING || this == DEBUGGING || this == ASSISTED;
     }

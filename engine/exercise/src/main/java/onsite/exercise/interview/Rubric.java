@@ -4,14 +4,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
-/// By what a round is graded.
+/// The grading criteria for a round type.
 ///
-/// @param criteria in the order of their asking; not empty, their names differ
+/// @param criteria in order; not empty, with distinct ids
 public record Rubric(RoundType round, List<Criterion> criteria) {
 
-    /// @param id a slug, by which grades are kept
+    /// @param id a slug, the key under which grades are stored
     /// @param question that the grade answers
-    /// @param anchors for each grade, behavior that one can observe
+    /// @param anchors observable behavior for each grade
     public record Criterion(String id, String name, String question, Map<Grade, String> anchors) {
         public Criterion {
             anchors = Map.copyOf(anchors);

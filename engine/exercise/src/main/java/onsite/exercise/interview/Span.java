@@ -1,6 +1,6 @@
 package onsite.exercise.interview;
 
-/// From `least` to `most`, both included; the unit is the field's that holds it.
+/// An inclusive range of integers, in the unit of the field that holds it.
 ///
 /// @param least at least 0
 /// @param most at least `least`

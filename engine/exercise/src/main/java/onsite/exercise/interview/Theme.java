@@ -2,10 +2,10 @@ package onsite.exercise.interview;
 
 import java.util.Map;
 
-/// What several questions of a type have in common.
+/// A group of related questions of one round type.
 ///
 /// @param id a slug
-/// @param frequencies how often it is asked about at each level; medium where nothing is said
+/// @param frequencies how often it's asked at each level; defaults to medium
 public record Theme(RoundType round, String id, String label, Map<Level, Frequency> frequencies) {
     public Theme {
         frequencies = Map.copyOf(frequencies);

@@ -1,9 +1,8 @@
-/// The vocabulary of interviews: who interviews ([Company]), in which rounds ([Round]), how the
-/// minutes of a round are spent ([Frame]), how it's graded ([Rubric]), what's asked where nothing
-/// is coded ([Question]), what comes before and after ([HiringProcess]), and what helps on the day
-/// ([Day]).
+/// The domain model of interviews: companies ([Company]), their rounds ([Round]), a round's time breakdown ([Frame]),
+/// its grading ([Rubric]), discussion questions ([Question]), the overall process ([HiringProcess]), and advice for the
+/// day itself ([Day]).
 ///
-/// Records and enums only. They refuse negative minutes, and empty lists where one is required.
+/// Records and enums only. They reject negative minutes, and empty lists where an element is required.
 @NullMarked
 package onsite.exercise.interview;
 

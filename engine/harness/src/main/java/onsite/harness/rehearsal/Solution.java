@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Touches what most submissions touch: maps, lists, lambdas, sorting, string concatenation, an
-/// exception.
+/// Uses the features that most submissions use: maps, lists, lambdas, sorting, string concatenation, an exception.
 final class Solution {
     int[] solve(int[] nums, String word, List<Integer> rows, ListNode chain) {
         Map<Integer, List<String>> groups = new HashMap<>();

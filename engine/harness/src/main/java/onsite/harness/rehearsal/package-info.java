@@ -1,4 +1,4 @@
-/// A submission of our own, run once in each worker before it says that it is ready.
+/// A built-in submission that warms up a worker before it reports that it's ready.
 @NullMarked
 package onsite.harness.rehearsal;
 

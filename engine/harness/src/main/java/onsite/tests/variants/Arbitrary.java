@@ -11,10 +11,10 @@ import onsite.tests.Rand;
 import onsite.tests.TreeValue;
 import org.jspecify.annotations.Nullable;
 
-/// Random inputs with the types and the range of values of others, but no structure: short
-/// sequences of few different values contain nearly everything that goes wrong.
+/// Generates unstructured random inputs with the types and value ranges of example inputs. Short sequences of few
+/// distinct values expose nearly every bug.
 ///
-/// Arguments that can't be made up, such as edges, stay those of an example.
+/// Arguments that can't be generated, such as edges, are copied from an example.
 public final class Arbitrary {
     private static final int LENGTH_MAX = 16;
     private static final String SEPARATORS = "#$|,;:~*_-/ ";
@@ -22,7 +22,7 @@ public final class Arbitrary {
 
     private final List<Range> ranges = new ArrayList<>();
 
-    /// What was seen of an argument.
+    /// The values observed for one argument.
     private static final class Range {
         private long low = Long.MAX_VALUE;
         private long high = Long.MIN_VALUE;
@@ -61,7 +61,7 @@ public final class Arbitrary {
     }
 
     /// @param examples at least one
-    /// @param valid whether an input keeps all constraints
+    /// @param valid whether an input satisfies all constraints
     public Arbitrary(List<Input> examples, Predicate<Input> valid) {
         for (Input example : examples) {
             for (int i = 0; i < example.arguments().size(); i++) {
@@ -78,7 +78,7 @@ public final class Arbitrary {
         }
     }
 
-    /// Characters that solutions use as separators, and believe that they never occur.
+    /// Finds valid characters that solutions tend to use as separators, assuming that they never occur.
     private void seeSeparators(int i, Input example, Predicate<Input> valid) {
         for (String separator : SEPARATORS.split("")) {
             var arguments = new ArrayList<>(example.arguments());
@@ -89,7 +89,7 @@ public final class Arbitrary {
         }
     }
 
-    /// @param example whose other arguments stay
+    /// @param example supplies the arguments that can't be generated
     public Input make(Input example, Rand random) {
         int length = random.between(random.between(1, LENGTH_MAX), LENGTH_MAX); // mostly long
         int kinds = random.pick(KINDS);
@@ -155,13 +155,13 @@ public final class Arbitrary {
                 .toList());
     }
 
-    /// A part of a string, or the other one if the string is empty.
+    /// A random substring of `text`, or `other` if `text` is empty.
     private static String partOf(String text, String other, Rand random) {
         int from = random.between(0, text.length() / 2);
         return text.isEmpty() ? other : text.substring(from, random.between(from + 1, text.length()));
     }
 
-    /// Some of the letters that were seen.
+    /// A random subset of the observed characters.
     private static String letters(Range range, int kinds, Rand random) {
         if (range.letters.isEmpty()) {
             throw new Variant.Misfit("no letters were seen");

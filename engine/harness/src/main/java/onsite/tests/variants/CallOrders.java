@@ -7,7 +7,7 @@ import java.util.Map;
 import onsite.tests.Calls;
 import onsite.tests.Calls.Call;
 
-/// Calls of a class with the methods and arguments of others, in another order.
+/// Variants of a class problem's input that reorder its calls or their arguments.
 final class CallOrders {
     private CallOrders() {}
 
@@ -21,7 +21,7 @@ final class CallOrders {
         return all;
     }
 
-    /// Whatever stores values gets as many as possible, then answers.
+    /// Makes about 95% of the calls go to the first method, so that a container fills up before it's queried.
     private static Calls mostlyFirst(Calls calls) {
         String method = calls.calls().getFirst().method();
         List<Call> first = calls.calls().stream()
@@ -51,7 +51,7 @@ final class CallOrders {
                 byMethod.values().stream().flatMap(List::stream).toList());
     }
 
-    /// The same calls, but the numbers that a method gets at the same place follow a pattern.
+    /// Keeps the calls, but applies a sequence variant to the values of each `int` parameter.
     private static Calls rearranged(Calls calls, Variant<long[]> variant) {
         record Place(String method, int argument) {}
         Map<Place, List<Integer>> places = new LinkedHashMap<>();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import onsite.tests.Rand;
 
-/// Graphs with as many nodes and edges as another one, and with its weights.
+/// Variants of a graph input with the same number of nodes and edges, and the same weights.
 final class Edges {
     private Edges() {}
 
@@ -36,7 +36,7 @@ final class Edges {
         return least;
     }
 
-    /// The number of nodes up to the largest name.
+    /// The number of nodes from the smallest label to the largest.
     private static int nodes(int[][] edges) {
         if (edges.length < 2) {
             throw new Variant.Misfit("fewer than two edges have no shape");
@@ -48,7 +48,7 @@ final class Edges {
         return most - least(edges) + 1;
     }
 
-    /// Joins each node to an earlier one. Edges that are left lead two, three, … nodes ahead.
+    /// Connects each node to an earlier one. Any remaining edges skip two, three, … nodes ahead.
     private static int[][] joined(int[][] edges, IntUnaryOperator earlier) {
         int nodes = nodes(edges);
         var joined = new ArrayList<int[]>(edges.length);
@@ -69,7 +69,7 @@ final class Edges {
         return withWeights(joined, edges);
     }
 
-    /// From each node to the next two: there are exponentially many paths.
+    /// Connects each node to the next two, which gives exponentially many paths.
     private static int[][] shortcuts(int[][] edges) {
         int nodes = Math.min(nodes(edges), edges.length / 2 + 1);
         var joined = new ArrayList<int[]>(edges.length);
@@ -115,7 +115,7 @@ final class Edges {
         return edges;
     }
 
-    /// With other names, which keep the least and the largest.
+    /// Randomly relabels the nodes within the same range of labels.
     private static int[][] renamed(int[][] edges) {
         int least = least(edges);
         for (int[] edge : edges) {

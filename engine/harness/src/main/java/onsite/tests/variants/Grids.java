@@ -3,10 +3,10 @@ package onsite.tests.variants;
 import java.util.Arrays;
 import java.util.List;
 
-/// Grids with the values of another one, as rows of numbers.
+/// Variants of a numeric grid input that reuse its values.
 final class Grids {
     private interface Cell {
-        /// @return its place in a ranking of all cells, from 0 to 1
+        /// @return the cell's percentile among all cells, from 0 to 1
         double rank(int row, int column, int rows, int columns);
     }
 

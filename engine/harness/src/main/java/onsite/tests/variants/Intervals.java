@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/// Intervals within the range of others: nested, apart, overlapping like tiles, and all alike.
+/// Variants of an interval list within the same range: nested, disjoint, overlapping, and sorted.
 final class Intervals {
     private interface Row {
-        /// @return start and end, as places among `2 * count` points in ascending order
+        /// @return start and end, as indices into `2 * count` ascending points
         int[] at(int i, int count);
     }
 

@@ -16,27 +16,26 @@ import onsite.tests.Rand;
 import onsite.tests.TreeValue;
 import org.jspecify.annotations.Nullable;
 
-/// Inputs whose numbers are as large as the constraints allow. Small numbers hide sums that
-/// overflow, tables that are too short, and constants that stand for "never" but can be reached.
+/// Scales an input's numbers up to the limits of the constraints. Small numbers hide overflows, undersized tables, and
+/// sentinel values that real data can reach.
 ///
-/// Some of the numbers are multiplied by one factor, such as all weights, or coins and amount
-/// together. So an answer that exists still does.
+/// Some of the numbers are multiplied by a common factor, such as all weights, or coins and amount together, so a
+/// solvable input stays solvable.
 public final class Magnitudes {
     private static final int COLUMNS_MAX = 4;
     private static final int DOUBLINGS = 31;
     private static final int STEPS = 5;
 
-    /// Numbers that can't be this large are amounts of work, or small enough for any type.
+    /// Numbers that can't reach this either set the amount of work or fit any type.
     private static final long SHIFT_MIN = 1L << 24;
 
     private Magnitudes() {}
 
-    /// Multiplies the numbers at some random places by nearly the largest factor that's valid. If
-    /// that may include amounts, by at most an eighth of it, because large ones take long.
+    /// Multiplies a random subset of the numbers by nearly the largest valid factor. With `amounts`, uses at most an
+    /// eighth of that factor, because large amounts are slow.
     ///
-    /// @param amounts whether to raise parameters that are single numbers, too. They may say how
-    ///   much there is to do.
-    /// @param written the input as JSON; empty if it breaks a constraint
+    /// @param amounts whether to also scale scalar parameters, which may set the amount of work
+    /// @param written serializes the input as JSON; empty if it violates a constraint
     public static Optional<String> raised(
             Input input, boolean amounts, Rand random, Function<Input, Optional<String>> written) {
         Set<String> some = some(places(input, amounts), random);
@@ -67,9 +66,8 @@ public final class Magnitudes {
                 : raised;
     }
 
-    /// Adds the same number at some random places, as far up or down as is valid. Neighbors stay
-    /// neighbors, so they differ by less than a `float` or a `double` can tell, and some are the
-    /// very largest or smallest value that the constraints allow.
+    /// Shifts a random subset of the numbers as far up or down as is valid. Adjacent values then differ by less than
+    /// `float` or `double` precision, and some hit the exact bounds of the constraints.
     public static Optional<String> crowded(Input input, Rand random, Function<Input, Optional<String>> written) {
         Set<String> all = places(input, false);
         Set<String> some = random.chance(0.5) ? all : some(all, random);
@@ -101,7 +99,7 @@ public final class Magnitudes {
         return applied(input, some, number -> Math.addExact(number, shift), written);
     }
 
-    /// What can be multiplied on its own: a parameter, or a column of one.
+    /// The groups of numbers that can be scaled independently: a parameter, or one of its columns.
     private static Set<String> places(Input input, boolean amounts) {
         var places = new LinkedHashSet<String>();
         changed(input, place -> {

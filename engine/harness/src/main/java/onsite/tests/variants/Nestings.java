@@ -2,10 +2,10 @@ package onsite.tests.variants;
 
 import java.util.List;
 
-/// Strings about as long as another one, nested as deeply as possible. They cover the usual
-/// grammars: expressions, repeat counts, and brackets alone. A problem's `valid` picks its own.
+/// Variants of a string input that are about as long but nested as deeply as possible. They cover the usual grammars:
+/// expressions, repeat counts, and plain brackets. A problem's `valid` filters out the ones that don't apply.
 final class Nestings {
-    /// In a text with fewer opening brackets than one in so many characters, they mean nothing.
+    /// A string with fewer than one opening bracket per this many characters isn't treated as nested.
     private static final int CHARACTERS_PER_BRACKET_MAX = 12;
 
     private Nestings() {}

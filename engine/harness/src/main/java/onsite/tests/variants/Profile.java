@@ -8,8 +8,7 @@ import onsite.tests.Input;
 import onsite.tests.ListValue;
 import onsite.tests.TreeValue;
 
-/// Tells which shape an input has already, roughly: two inputs with the same profile are slow for
-/// the same solutions.
+/// A rough fingerprint of an input's shape. Two inputs with the same profile are slow for the same solutions.
 public final class Profile {
     private static final int PARTS = 4;
 
@@ -34,8 +33,8 @@ public final class Profile {
         };
     }
 
-    /// In each quarter, whether values mostly rise, fall or stay from one to the next but one, and
-    /// whether there are few different ones.
+    /// For each quarter, whether values mostly rise, fall or stay equal, comparing elements two apart. Also notes if
+    /// there are few distinct values.
     private static String ofNumbers(long[] values) {
         long different = Arrays.stream(values).distinct().limit(20).count();
         return IntStream.range(0, PARTS).mapToObj(part -> trend(values, part)).collect(Collectors.joining())
@@ -69,7 +68,7 @@ public final class Profile {
                 .collect(Collectors.joining(" "));
     }
 
-    /// Where the missing children are: in a chain, every other place is empty.
+    /// The share and side of missing children. In a chain, every other slot is empty.
     private static String ofTree(TreeValue tree) {
         int missing = 0;
         int left = 0;
@@ -83,7 +82,7 @@ public final class Profile {
         return 4 * missing / size + " " + 4 * left / Math.max(1, missing);
     }
 
-    /// What is called along the way, and whether the numbers rise or fall.
+    /// A hash of a sample of the called methods, plus the trend of the arguments.
     private static String ofCalls(Calls calls) {
         int step = calls.calls().size() / 1_000 + 1;
         long[] numbers = calls.calls().stream()
@@ -98,7 +97,7 @@ public final class Profile {
                 + ofNumbers(numbers);
     }
 
-    /// How many different values there are.
+    /// The number of distinct values.
     public static long richness(Input input) {
         return input.arguments().stream()
                 .mapToLong(argument -> switch (argument) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import onsite.tests.Rand;
 
-/// Sequences with the values of another one. Solutions that scan back or ahead from each element
-/// are fast as long as they soon find what they are looking for, which they do in random sequences.
+/// Variants of a number sequence that reuse its values. They defeat solutions that scan from each element, which are
+/// only fast on random sequences because they exit early.
 final class Sequences {
     private Sequences() {}
 
@@ -26,7 +26,7 @@ final class Sequences {
                 new Variant<>("values rise slowly, and jump at the end", Sequences::lateJump));
     }
 
-    /// In ascending order. Different values become consecutive ones, which are quicker to read.
+    /// Sorts ascending, and compresses distinct values to consecutive ones, which parse faster.
     static long[] rising(long[] values) {
         long[] rising = values.clone();
         Arrays.sort(rising);
@@ -88,7 +88,8 @@ final class Sequences {
         return valley;
     }
 
-    /// In any order. Sums overflow, and elements that are equal to the pivot are on one side.
+    /// The two largest values in random order. Overflows sums, and unbalances partitions that put all keys equal to the
+    /// pivot on one side.
     private static long[] largestValues(long[] values) {
         long largest = Arrays.stream(values).max().orElseThrow();
         long second =
@@ -113,7 +114,7 @@ final class Sequences {
         return reversed(equalBut(0, Arrays.stream(values).max().orElseThrow(), values.length));
     }
 
-    /// Guessing a position from a value doesn't work here.
+    /// Defeats interpolation search.
     private static long[] lateJump(long[] values) {
         long[] rising = rising(values);
         int last = rising.length - 1;

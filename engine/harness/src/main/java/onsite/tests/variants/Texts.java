@@ -3,8 +3,7 @@ package onsite.tests.variants;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Strings with the letters and the length of another one: long repeats, and repeats that break off
-/// late.
+/// Variants of a string input with the same characters and length: long repeats, and repeats with a late mismatch.
 final class Texts {
     private Texts() {}
 

@@ -6,13 +6,13 @@ import java.util.List;
 import onsite.tests.TreeValue;
 import org.jspecify.annotations.Nullable;
 
-/// Binary trees with the values of another one from left to right, so that a search tree stays one.
+/// Variants of a binary tree input with the same inorder sequence, so that a search tree stays valid.
 final class Trees {
     private static final int NONE = -1;
 
-    /// Says where a node hangs.
+    /// Assigns each node its parent and side.
     private interface Place {
-        /// @return twice the parent, plus one on the right
+        /// @return `2 * parent` for a left child, and one more for a right child
         int of(int node, int size);
     }
 
@@ -81,7 +81,7 @@ final class Trees {
         return values;
     }
 
-    /// All nodes below one, from left to right.
+    /// The inorder traversal of a subtree.
     private static List<Integer> order(int[] children, int root) {
         var order = new ArrayList<Integer>();
         var path = new ArrayDeque<Integer>();
@@ -98,7 +98,7 @@ final class Trees {
         return order;
     }
 
-    /// @param values from left to right
+    /// @param values in inorder
     private static TreeValue byLevels(int[] children, int[] values) {
         if (values.length == 0) {
             throw new Variant.Misfit("an empty tree has no shape");

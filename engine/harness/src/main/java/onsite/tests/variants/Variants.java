@@ -13,8 +13,8 @@ import onsite.tests.Input;
 import onsite.tests.ListValue;
 import onsite.tests.TreeValue;
 
-/// The variants that fit a signature. What an `int[][]` or a `string[]` stands for follows from the
-/// name of its parameter: `edges`, `intervals` or `grid`, for example.
+/// Selects the variants for a signature. A parameter's name, such as `edges`, `intervals` or `grid`, determines how an
+/// `int[][]` or a `string[]` is interpreted.
 public final class Variants {
     private static final Set<String> EDGES =
             Set.of("edges", "links", "dependencies", "prerequisites", "calls", "flights");
@@ -53,8 +53,8 @@ public final class Variants {
         return variants;
     }
 
-    /// The variants of each argument. Those of arguments with the same type take turns, after those
-    /// that change all of them alike.
+    /// Interleaves the variants of all arguments. For two arguments of the same type, a variant that changes both comes
+    /// first.
     private static List<Variant<Input>> ofArguments(List<Parameter> parameters) {
         var ofEach = new ArrayList<List<Variant<Input>>>();
         for (int i = 0; i < parameters.size(); i++) {
@@ -123,7 +123,7 @@ public final class Variants {
         return variants.stream().map(variant -> at(i, variant, read, write)).toList();
     }
 
-    /// A variant of an input that changes one argument.
+    /// Lifts a variant of one argument to a variant of the whole input.
     private static <T> Variant<Input> at(int i, Variant<T> variant, Function<Object, T> read, Function<T, ?> write) {
         return new Variant<>(variant.name(), input -> {
             var arguments = new ArrayList<>(input.arguments());

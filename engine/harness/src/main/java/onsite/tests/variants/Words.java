@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/// Lists of words with the lengths of others.
+/// Variants of a word list input: equal, sorted, or with a long common prefix.
 final class Words {
     private Words() {}
 
@@ -34,7 +34,7 @@ final class Words {
         return equal;
     }
 
-    /// All begin like the longest one.
+    /// Gives all words the longest word's prefix, keeping their last four characters.
     private static String[] lateDifference(String[] words) {
         String longest = "";
         for (String word : words) {

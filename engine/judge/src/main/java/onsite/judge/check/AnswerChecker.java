@@ -45,17 +45,17 @@ public final class AnswerChecker {
         this.authors = authors;
     }
 
-    /// Why an answer is wrong, in one sentence; empty if it is right.
+    /// Explains in one sentence why an answer is wrong; empty if it's right.
     ///
-    /// @param expected the reference's answer, canonical JSON
-    /// @param actual what the submission answered, any text
-    /// @throws PackageFault if the package's own check fails
+    /// @param expected the reference solution's answer, as canonical JSON
+    /// @param actual the submission's answer, which may be any text
+    /// @throws PackageFault if the package's own checker fails
     public Optional<String> mismatch(Problem problem, String input, String expected, String actual)
             throws IOException, InterruptedException, PackageFault {
         return actual.equals(expected) ? Optional.empty() : examined(problem, input, expected, actual);
     }
 
-    /// As [#mismatch], but doesn't take even the reference's own answer for granted.
+    /// Like [#mismatch], but runs all checks even if the answer equals the expected one.
     public Optional<String> examined(Problem problem, String input, String expected, String actual)
             throws IOException, InterruptedException, PackageFault {
         if (actual.length()
@@ -88,7 +88,7 @@ public final class AnswerChecker {
         };
     }
 
-    /// Which of several answers are wrong. Asks the package once, where it has a check of its own.
+    /// Returns the indices of the wrong answers. Calls a package's custom checker once for the whole batch.
     public BitSet wrongAmong(Problem problem, List<Author.Answered> answers)
             throws IOException, InterruptedException, PackageFault {
         var wrong = new BitSet();
@@ -123,7 +123,7 @@ public final class AnswerChecker {
         }
     }
 
-    /// Whether two different whole numbers have the same lower 32 bits.
+    /// Whether two different integers have the same lower 32 bits.
     private static boolean overflowed(JsonNode wanted, JsonNode answer) {
         return wanted.isIntegralNumber()
                 && answer.isIntegralNumber()
@@ -137,8 +137,7 @@ public final class AnswerChecker {
         return same ? Optional.empty() : Optional.of("the answer differs from the expected one");
     }
 
-    /// @param epsilon how far numbers may be apart, absolutely or relatively to the wanted one; 0
-    ///   for not at all
+    /// @param epsilon the absolute or relative tolerance; 0 for exact equality
     static boolean same(JsonNode wanted, JsonNode answer, double epsilon) {
         if (wanted.isNumber() && answer.isNumber()) {
             return wanted.isIntegralNumber() && answer.isIntegralNumber()

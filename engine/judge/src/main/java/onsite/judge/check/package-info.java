@@ -1,6 +1,5 @@
-/// Decides when two answers count as equal ([AnswerChecker]), outside the sandbox. Survives
-/// whatever a submission may return: null, something enormous or deeply nested, another type, or no
-/// value at all.
+/// Compares answers ([AnswerChecker]) outside the sandbox. Handles anything that a submission may return: null, a huge
+/// or deeply nested value, the wrong type, or no value at all.
 @NullMarked
 package onsite.judge.check;
 

@@ -26,9 +26,8 @@ import onsite.workshop.run.ThrownWords;
 
 /// Finds the smallest input on which a submission fails. Thread-safe.
 ///
-/// The reference and the submission each run in one process for the whole search, and a last fresh
-/// process confirms what was found: what a submission remembers from call to call may mislead the
-/// search, but never the candidate.
+/// The reference solution and the submission each run in one process for the whole search, and a fresh process confirms
+/// the result. So state that leaks between calls may mislead the search, but never the candidate.
 public final class Counterexamples {
     private static final Duration CPU_PER_GUESS = Duration.ofMillis(500);
     private static final int COMPARED_MAX = 32;
@@ -42,26 +41,26 @@ public final class Counterexamples {
     private final Duration budget;
     private final BooleanSupplier othersWait;
 
-    /// Where a package's reference solution comes from.
+    /// Provides a package's reference solution.
     public interface References {
         Program reference(Problem problem) throws IOException, InterruptedException, PackageFault;
     }
 
-    /// How a submission fails.
+    /// The kind of failure to preserve while shrinking.
     public enum Kind {
         WRONG_ANSWER,
         RUN_TIME_ERROR
     }
 
-    /// What was found out about a failure.
+    /// The result of a search.
     ///
-    /// @param passesAlone whether the first failing test passes in a process of its own: then state
-    ///   leaks from call to call, or chance decides, and no single input is to blame
+    /// @param passesAlone whether the first failing test passes in a fresh process: then the cause is leaked state or
+    ///     randomness, not a single input
     /// @param smallest simpler than the first failing test
     public record Finding(boolean passesAlone, Optional<Counterexample> smallest) {}
 
-    /// @param budget wall time for one search; a quarter of it while others wait
-    /// @param othersWait whether submissions wait for a worker
+    /// @param budget wall time for one search; a quarter of it while other submissions are queued
+    /// @param othersWait whether other submissions are queued
     public Counterexamples(
             Authors authors,
             AnswerChecker checker,
@@ -77,9 +76,9 @@ public final class Counterexamples {
         this.othersWait = othersWait;
     }
 
-    /// Stays inside the known task, or inside the follow-up that the tests belong to.
+    /// Searches only within the problem's standard version, or within the follow-up that the failed tests belong to.
     ///
-    /// @param failed the tests that failed in this way, in their order; at least one
+    /// @param failed the tests with this kind of failure, in order; at least one
     public Finding of(Problem problem, Program submission, Kind kind, List<TestCase> failed)
             throws IOException, InterruptedException, PackageFault {
         long began = System.nanoTime();
@@ -125,7 +124,7 @@ public final class Counterexamples {
         return nanos > (othersWait.getAsBoolean() ? budget.dividedBy(4) : budget).toNanos();
     }
 
-    /// The simplest that fails in a fresh process too.
+    /// The simplest input that also fails in a fresh process.
     private Optional<Counterexample> confirmed(
             Problem problem, String followUp, Program submission, Kind kind, List<Shrinking.Found> found)
             throws IOException, InterruptedException, PackageFault {
@@ -143,7 +142,7 @@ public final class Counterexamples {
         return Optional.empty();
     }
 
-    /// With a sentence about this input, and not about the test that failed first.
+    /// Builds a counterexample whose message describes this input, not the test that failed first.
     private Counterexample counterexample(Problem problem, String input, Trial.Failing failing, int size)
             throws IOException, InterruptedException, PackageFault {
         String message = failing.message().isEmpty()
@@ -159,7 +158,7 @@ public final class Counterexamples {
                 Optional.of(failing.line()).filter(line -> line > 0));
     }
 
-    /// Tries inputs on the real thing.
+    /// Tries inputs by running the reference solution and the submission.
     private final class Search implements Trial, AutoCloseable {
         private static final int PROCESSES_MAX = 8;
         private static final int AT_ONCE_MIN = 4;
@@ -175,7 +174,7 @@ public final class Counterexamples {
         private final Speaker candidate;
         private boolean answered;
 
-        /// @param late whether no further inputs are to be tried
+        /// @param late whether the time is up
         Search(Problem problem, String followUp, Program submission, Kind kind, BooleanSupplier late)
                 throws IOException, InterruptedException, PackageFault {
             this.problem = problem;
@@ -186,12 +185,12 @@ public final class Counterexamples {
             this.candidate = new Speaker(submission);
         }
 
-        /// Whether the submission gave an answer to every one of the last inputs.
+        /// Whether the submission answered every input of the last batch.
         boolean answered() {
             return answered;
         }
 
-        /// Whether so many processes ended that no more are started.
+        /// Whether the limit on process restarts was reached.
         boolean gaveUp() {
             return candidate.started >= PROCESSES_MAX || reference.started >= PROCESSES_MAX;
         }
@@ -222,7 +221,7 @@ public final class Counterexamples {
             return failing;
         }
 
-        /// The places of the valid inputs that raise the same follow-up, or none either.
+        /// The indices of the valid inputs that belong to the same follow-up as the failure, or to none if it has none.
         private List<Integer> alike(List<String> inputs, List<Integer> valid)
                 throws IOException, InterruptedException, PackageFault {
             List<String> asked = valid.stream().map(inputs::get).toList();
@@ -279,22 +278,21 @@ public final class Counterexamples {
             candidate.close();
         }
 
-        /// A program's one process, and its successor when it ends.
+        /// A program's process, restarted whenever it dies.
         private final class Speaker implements AutoCloseable {
             private final Program program;
             private Optional<Conversation> conversation = Optional.empty();
             private int started;
             private long charactersAnswered;
 
-            /// How many inputs are asked at once: few if each takes long, so that time and memory
-            /// are looked at in between.
+            /// The batch size, which shrinks if inputs are slow, so that time and memory are checked often enough.
             private int atOnce = AT_ONCE_MIN;
 
             Speaker(Program program) {
                 this.program = program;
             }
 
-            /// @return empty for what was not answered
+            /// @return empty for each input that wasn't answered
             List<Optional<RunLog.Outcome>> answers(List<String> inputs) throws IOException, InterruptedException {
                 var outcomes = new ArrayList<Optional<RunLog.Outcome>>();
                 while (outcomes.size() < inputs.size()

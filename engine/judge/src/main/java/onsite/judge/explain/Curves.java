@@ -7,7 +7,7 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.Statement;
 import onsite.judge.explain.GrowthFit.Evidence;
 
-/// The times of one submission: a curve for each scale family.
+/// The measurements of one submission: a curve for each scale family.
 ///
 /// @param slowestFirst by the time at the largest size
 record Curves(List<List<Sample>> slowestFirst, Evidence evidence) {
@@ -15,7 +15,7 @@ record Curves(List<List<Sample>> slowestFirst, Evidence evidence) {
         slowestFirst = slowestFirst.stream().map(List::copyOf).toList();
     }
 
-    /// What is told of all curves together: the family that contradicts, if there is one.
+    /// The overall fit. A family that grows faster than expected takes precedence.
     GrowthFit fit(Growth expected) {
         List<GrowthFit> fits = fits(expected);
         for (GrowthFit fit : fits) {
@@ -40,7 +40,7 @@ record Curves(List<List<Sample>> slowestFirst, Evidence evidence) {
                 .toList();
     }
 
-    /// Whether every family shows this class.
+    /// Whether every family fits this complexity class.
     boolean allShow(Growth growth) {
         return fits(growth).stream().allMatch(fit -> fit.measured().equals(Optional.of(growth)));
     }
@@ -57,7 +57,7 @@ record Curves(List<List<Sample>> slowestFirst, Evidence evidence) {
                 .withStatement(statement.map(found -> inOneVoice(found, fit)));
     }
 
-    /// What refutes a statement is called by one name, and not by that of a neighbor too.
+    /// Makes a refuted claim name only the measured class, so that the two results agree.
     private static Statement inOneVoice(Statement found, GrowthFit fit) {
         return found.outcome() == Statement.Outcome.REFUTED
                         && fit.measured()

@@ -12,15 +12,15 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.Runner;
 
-/// Counts the bytes that a submission needs beyond a reference that works in place. Both counts
-/// include the input, so the difference is the submission's own. Thread-safe.
+/// Measures the bytes that a submission allocates beyond an in-place reference solution. Both counts include the input,
+/// so the difference is the submission's own. Thread-safe.
 public final class ExtraMemory {
     private static final int REHEARSALS = 3;
 
-    /// Less than a set of bits needs, and more than a row of a square matrix.
+    /// The threshold is less than a bit set needs, and more than one row of a square matrix.
     private static final int ELEMENTS_PER_BYTE = 10;
 
-    /// More than a runtime needs for itself now and then.
+    /// Above the runtime's own occasional allocations.
     private static final int BYTES_MIN = 8 << 10;
 
     private final Runner runner;

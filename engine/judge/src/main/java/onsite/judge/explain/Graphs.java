@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 
-/// Graphs with fewer nodes or edges than a given one. Node 0 stays, for a graph is given as its
-/// node 0; what it no longer reaches goes too.
+/// Shrinks a graph by removing nodes or edges. Node 0 always stays, because it's the graph's handle; nodes that become
+/// unreachable are removed too.
 final class Graphs {
     private static final int EDGES_TRIED_MAX = 120;
     private static final int EDGES_COPIED_MAX = 120_000;
@@ -43,8 +43,8 @@ final class Graphs {
         return List.copyOf(smaller);
     }
 
-    /// The nodes that are kept and that node 0 still reaches, numbered anew in their order, without
-    /// the cut edge in either direction.
+    /// The kept nodes that are still reachable from node 0, renumbered in order, without the cut edge in either
+    /// direction.
     private static ArrayNode reached(JsonNode neighbors, BitSet kept, int[] cut) {
         var reached = new BitSet();
         var open = new ArrayList<Integer>(List.of(0));

@@ -5,27 +5,25 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import onsite.exercise.Growth;
 
-/// Names the class of growth that times or bytes show, or says that they show none.
+/// Fits a complexity class to measured times or bytes, or reports that the data is inconclusive.
 ///
-/// On a double logarithmic scale a power of n is a straight line, whose slope is the exponent. For
-/// each class the slope that is left after its own growth has been taken away is its `excess`; for
-/// the right class it is near 0. Caches and garbage collectors add up to 0.4 to it in honest linear
-/// code, compilers that warm up take as much away, and log n is worth 0.1: so a class is only told
-/// from another where the excess leaves no doubt, what was expected is believed while it fits, and
-/// a factor of log n beside it is never held against anybody.
+/// On a log-log scale, a power of n is a line whose slope is the exponent. A class's `excess` is the slope that remains
+/// after dividing by its growth; for the right class it's near 0. Caches and garbage collection add up to 0.4 in linear
+/// code, JIT warm-up subtracts as much, and log n contributes only 0.1. So the fit keeps the expected class while it's
+/// plausible, names another only on clear evidence, and never penalizes a factor of log n.
 ///
-/// @param measured empty if it is not clear
-/// @param exponent slope of time over size, both as logarithms; 0 if there were too few points
-/// @param excess what the slope is above that of the expected class
-/// @param samples that were used
+/// @param measured empty if inconclusive
+/// @param exponent the log-log slope; 0 if there were too few points
+/// @param excess the slope above that of the expected class
+/// @param samples those used for the fit
 record GrowthFit(Optional<Growth> measured, double exponent, double excess, List<Sample> samples) {
 
-    /// What it takes to name another class than the expected one.
+    /// The thresholds for naming a class other than the expected one.
     ///
-    /// @param points how many
-    /// @param excess the excess
-    /// @param scatter the most scatter that it bears
-    /// @param amount what the largest amount has to be at least
+    /// @param points the minimum number of samples
+    /// @param excess the minimum excess slope
+    /// @param scatter the maximum scatter
+    /// @param amount the minimum for the largest sample
     private record Bar(int points, double excess, double scatter, double amount) {
         static final Bar OUT_OF_REACH = new Bar(Integer.MAX_VALUE, 0, 0, 0);
 
@@ -34,34 +32,34 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
         }
     }
 
-    /// How the amounts came about. To be called slower is a reproach and takes more than to be
-    /// called faster.
+    /// The noise model and thresholds for one way of measuring. Reporting a worse class takes more evidence than
+    /// reporting a better one.
     ///
-    /// @param doubtAmount by which any amount may be off
-    /// @param doubtShare of itself by which any amount may be off
-    /// @param excessForgiven up to which the expected class is believed when no other is certain
+    /// @param doubtAmount the absolute error of a sample
+    /// @param doubtShare the relative error of a sample
+    /// @param excessForgiven the excess up to which the expected class is assumed if no other is certain
     record Evidence(double doubtAmount, double doubtShare, double excessForgiven, Bar slower, Bar faster) {
-        /// Each size once, in a process that had hardly warmed up. Never enough to contradict.
+        /// One run per size, in a barely warm process. Never enough to contradict the expected class.
         static final Evidence ONCE = new Evidence(1_000, 0.15, 0, Bar.OUT_OF_REACH, Bar.OUT_OF_REACH);
 
-        /// The least of several runs for each size.
+        /// The minimum of several runs per size.
         static final Evidence REPEATED =
                 new Evidence(8, 0.08, 0, new Bar(5, 0.65, 0.15, 2_000), new Bar(5, 0.65, 0.15, 200));
 
-        /// The same, of a submission that took too long. Memoized recursion fills the caches of the
-        /// processor and calls the garbage collector more often, which adds up to 0.6.
+        /// Repeated runs of a submission that was too slow. Memoized recursion causes cache misses and more garbage
+        /// collection, which adds up to 0.6 to the slope.
         static final Evidence TOO_SLOW =
                 new Evidence(40, 0.08, 0.6, new Bar(4, 0.5, 0.3, 2_000), new Bar(4, 0.5, 0.3, 2_000));
 
-        /// Bytes and not times, counted by the runtime of the language.
+        /// Byte counts from the language's runtime.
         static final Evidence WEIGHED =
                 new Evidence(512, 0.08, 0, new Bar(4, 0.65, 0.2, 1 << 20), new Bar(4, 0.65, 0.2, 1 << 20));
 
-        /// The same without the input, which leaves smaller amounts.
+        /// Byte counts without the input, which are smaller.
         static final Evidence EXTRA =
                 new Evidence(128, 0.08, 0, new Bar(4, 0.65, 0.2, 16 << 10), new Bar(4, 0.65, 0.2, 16 << 10));
 
-        /// Whether so many and such large amounts are enough to call something slower.
+        /// Whether there are enough samples, and large enough ones, to report a worse class.
         boolean suffices(List<Sample> samples) {
             return slower.isReached(samples);
         }
@@ -128,7 +126,7 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
                 : unclear;
     }
 
-    /// No single point may be what contradicts: the least excess that is left without one of them.
+    /// The smallest leave-one-out excess, so that no single outlier decides.
     private static double leastWithoutOne(Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
         double least = Double.POSITIVE_INFINITY;
         for (Sample each : samples) {
@@ -141,8 +139,8 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
         return least;
     }
 
-    /// The class on one side of the expected one whose growth leaves the least excess. A slower one
-    /// is named without a factor of log n, which could not be seen beside it.
+    /// The best-fitting class on one side of the expected one. A worse class is named without a log n factor, which
+    /// couldn't be detected.
     private static Optional<Growth> nearest(Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
         Optional<Growth> nearest = Optional.empty();
         double least = NEAREST_MAX;
@@ -168,7 +166,7 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
         return growth == Growth.LINEARITHMIC || growth == Growth.QUADRATIC_LOG;
     }
 
-    /// Doubling at every few steps: a line over n itself, not over log n.
+    /// Detects exponential growth: the log of the amount is linear in n rather than in log n.
     private static Optional<Growth> exponential(
             List<Sample> samples, Evidence evidence, double exponent, long largest) {
         if (largest > EXPONENTIAL_SIZE_MAX || exponent < EXPONENTIAL_POWER_MIN) {
@@ -191,12 +189,12 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
         return growth.logOfSteps((double) sample.size());
     }
 
-    /// Whether it is not clear and rather looks slower.
+    /// Whether the fit is inconclusive but leans toward a worse class.
     boolean isDoubtful() {
         return measured.isEmpty() && excess > EXCESS_BELIEVED;
     }
 
-    /// The same with no class named.
+    /// Returns a copy marked as inconclusive.
     GrowthFit notClear() {
         return new GrowthFit(Optional.empty(), exponent, excess, samples);
     }

@@ -18,12 +18,11 @@ import onsite.workshop.run.Conversation;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Measures how the time of an accepted submission grows over the scale families. Thread-safe.
+/// Measures the time complexity of an accepted submission on the scale families. Thread-safe.
 ///
-/// What the verdict's own run shows is enough where it is clear, as in Go and Python. Java code
-/// warms up over that run; then the families are run again and again in a fresh process, and the
-/// least time of each size counts. Nobody is said to be slower than asked, or to have stated the
-/// wrong class, unless two processes agree.
+/// The verdict's own run is enough if it's conclusive, as is usual in Go and Python. Java warms up during that run, so
+/// the families are rerun several times in a fresh process, keeping the minimum per size. Reporting a worse class or
+/// refuting a claim requires two processes to agree.
 public final class GrowthMeter {
     private static final int ROUNDS_MIN = 2;
     private static final int OVERDRAFT = 2;
@@ -39,10 +38,10 @@ public final class GrowthMeter {
         this.budget = budget;
     }
 
-    /// What the verdict's own run shows, without running anything more.
+    /// Estimates the complexity from the verdict's own run, without running anything more.
     ///
-    /// @param stated growth of the time, by the candidate
-    /// @return empty if the tests hold no scale family
+    /// @param stated the candidate's claim
+    /// @return empty if the tests have no scale family
     public Optional<MeasuredComplexity> glance(
             Problem problem, Optional<Growth> stated, List<TestCase> cases, RunLog log) {
         Growth expected = problem.complexity().time();
@@ -56,7 +55,7 @@ public final class GrowthMeter {
                 Curves.complexity(expected, curves.allShow(expected) ? fit : fit.notClear(), curves.check(stated)));
     }
 
-    /// Whether a family shows what is expected in the verdict's own run already.
+    /// Whether the verdict's own run already shows the expected class for this family.
     private static boolean isSettled(Growth expected, ScaleFamily family) {
         return GrowthFit.of(expected, family.samples(), GrowthFit.Evidence.ONCE)
                 .measured()
@@ -65,7 +64,7 @@ public final class GrowthMeter {
 
     private static List<ScaleFamily> slowestFirst(List<TestCase> cases, RunLog log) {
         List<ScaleFamily> all = ScaleFamily.of(cases, log);
-        // Beside the sizes of a follow-up, those of the known task may be too small to time.
+        // Next to a follow-up's sizes, the standard tests may be too small to time.
         List<ScaleFamily> larger = all.stream()
                 .filter(family -> !family.tests().getLast().isKnown())
                 .toList();
@@ -76,10 +75,10 @@ public final class GrowthMeter {
                 .toList();
     }
 
-    /// Measures an accepted submission anew, in a fresh process.
+    /// Measures an accepted submission again, in a fresh process.
     ///
-    /// @param stated growth of the time, by the candidate
-    /// @param log of the verdict's own run, over the same cases
+    /// @param stated the candidate's claim
+    /// @param log the verdict's own run, over the same cases
     public Optional<MeasuredComplexity> measure(
             Problem problem, Optional<Growth> stated, Program program, List<TestCase> cases, RunLog log)
             throws IOException, InterruptedException {
@@ -112,17 +111,17 @@ public final class GrowthMeter {
                 .isPresent();
     }
 
-    /// What two processes say of a statement: nothing that they don't agree on.
+    /// Combines two processes' checks of a claim; inconclusive unless they agree.
     private static Optional<Statement> agreed(Optional<Statement> first, Optional<Statement> second) {
         return first.map(found -> second.filter(other -> other.outcome() == found.outcome())
                 .orElseGet(() -> new Statement(found.stated(), Statement.Outcome.NOT_CLEAR, List.of())));
     }
 
-    /// What was measured in a process.
+    /// The measurements from one process.
     ///
-    /// @param alone the least times of that process
-    /// @param together those and the times of the verdict's own run, which makes two runs even
-    ///   where the process had time for one; enough to answer a statement by
+    /// @param alone that process's minimum times
+    /// @param together those merged with the verdict's own run, which gives the two runs needed to check a claim even
+    ///     if the process had time for only one
     private record Measured(Curves alone, Curves together) {
         static Measured of(List<ScaleFamily> families, List<SortedMap<Long, Long>> least, int rounds) {
             List<List<Sample>> together = new ArrayList<>();
@@ -171,7 +170,7 @@ public final class GrowthMeter {
         return Measured.of(families, least, ROUNDS_MAX);
     }
 
-    /// Asks once and keeps the least time of each size.
+    /// Runs the tests once and updates the minimum time for each size.
     static void run(Conversation conversation, List<TestCase> tests, SortedMap<Long, Long> least)
             throws InterruptedException {
         List<RunLog.Outcome> outcomes =

@@ -8,14 +8,13 @@ import onsite.exercise.Growth;
 import onsite.judge.explain.GrowthFit.Evidence;
 import onsite.judge.explain.HeapWeighing.Weighed;
 
-/// Names the class of growth that weights show.
+/// Fits a complexity class to heap measurements.
 ///
-/// A part that is the same at every size, such as a table that is built when the code is loaded,
-/// hides the growth beside it at small sizes. What is added from size to size does not contain it:
-/// where the weights themselves seem to grow more slowly than expected, what is added has to agree,
-/// and may confirm the expected class instead. It never shows that anybody needs more.
+/// A constant overhead, such as a table built at load time, hides growth at small sizes. The differences between
+/// consecutive sizes cancel it out. So if the totals seem to grow more slowly than expected, the differences must
+/// agree, or they may confirm the expected class instead. They are never used to report a worse class.
 final class HeapFit {
-    /// Of the sizes that could be afforded the largest ones show the growth best.
+    /// Only this many of the largest measured sizes are used, because they show the growth best.
     private static final int SIZES_MAX = 6;
 
     private static final int FLAT_SIZES = 4;
@@ -80,7 +79,7 @@ final class HeapFit {
         return samples.subList(Math.max(0, samples.size() - SIZES_MAX), samples.size());
     }
 
-    /// What each size adds to the one before.
+    /// The differences between consecutive samples; empty unless all are positive.
     private static List<Sample> added(List<Sample> samples) {
         var added = new ArrayList<Sample>();
         for (int i = 1; i < samples.size(); i++) {

@@ -10,7 +10,7 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.run.Conversation;
 import onsite.workshop.run.RunLog;
 
-/// One process of a submission in which tests are weighed and not answered, within a budget.
+/// A process of a submission that measures each test's heap usage instead of returning answers, within a CPU budget.
 final class HeapWeighing implements AutoCloseable {
     private static final Pattern WEIGHT = Pattern.compile("\\[(\\d+),(\\d+),(\\d+)]");
 
@@ -28,13 +28,13 @@ final class HeapWeighing implements AutoCloseable {
         this.spending = new Spending(conversation, budget);
     }
 
-    /// What one test needs of the heap, in bytes, between two bounds.
+    /// Bounds on one test's heap usage, in bytes.
     ///
-    /// @param allocated no less than what it holds
-    /// @param live no more than what it holds; 0 if nobody looked
+    /// @param allocated an upper bound on the peak
+    /// @param live a lower bound on the peak; 0 if it wasn't sampled
     /// @param input the part of `allocated` that Onsite needs to build the arguments
     record Weighed(TestCase test, long allocated, long live, long input) {
-        /// An upper bound for what the submission holds beside its input.
+        /// An upper bound on the submission's memory, excluding its input.
         long extra() {
             return Math.max(0, allocated - input);
         }
@@ -44,19 +44,19 @@ final class HeapWeighing implements AutoCloseable {
         }
     }
 
-    /// Runs tests whose weight does not matter: what is loaded only once is no part of any other.
+    /// Runs warm-up tests, so that one-time loading isn't counted in later measurements.
     void rehearse(List<TestCase> tests) throws InterruptedException {
         for (TestCase test : tests) {
             var _ = weigh(test, 0);
         }
     }
 
-    /// As many of the tests as the budget reaches for. Bounds that are not exact may have to be
-    /// looked at again: half of the budget is left for that.
+    /// Measures as many tests as the budget allows. If the bounds aren't exact, leaves half of the budget for sampling
+    /// the live heap.
     ///
     /// @param tests in ascending order of size
-    /// @param looks how often what is live is looked at
-    /// @param share of the budget, counted from the beginning
+    /// @param looks the number of live heap samples
+    /// @param share the fraction of the budget that may be used up by the end of this call
     List<Weighed> weigh(List<TestCase> tests, int looks, double share) throws InterruptedException {
         List<Weighed> weighed = new ArrayList<>();
         long last = 0;
@@ -77,7 +77,7 @@ final class HeapWeighing implements AutoCloseable {
         return weighed;
     }
 
-    /// What is left of the budget.
+    /// The remaining budget.
     Duration left() {
         return budget.minusNanos(Math.min(budget.toNanos(), spending.cpuNanos()));
     }

@@ -9,15 +9,15 @@ import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import onsite.judge.tests.TestCase;
 
-/// What any submission has to hold: the input and the answer, whose memory grows like their text.
+/// Estimates the memory that any solution needs for the input and the answer, from the growth of their JSON.
 final class HeldAnyway {
     private static final double EXPONENTIAL_SIZE_MAX = 100;
     private static final double EXPONENTIAL_POWER_MIN = 3.5;
 
-    /// A power is taken to be the next whole one above it, less what numbers with more digits add.
+    /// The exponent is rounded up to an integer after subtracting this allowance for longer numbers.
     private static final double MORE_DIGITS = 0.3;
 
-    /// The text of a `long`, which takes the same memory however many digits it has.
+    /// The length of a `long` as text. It takes constant memory however many digits it has.
     private static final int NUMBER_CHARACTERS_MAX = 20;
 
     private HeldAnyway() {}
@@ -27,8 +27,8 @@ final class HeldAnyway {
         return growth(families, test -> test.input().length() + test.expected().length());
     }
 
-    /// The answer alone. One that reuses the input takes no memory: an argument that is modified,
-    /// or the nodes of the one list or tree that was given.
+    /// The growth of the answer alone. An answer that reuses the input takes no memory: a modified argument, or the
+    /// nodes of the only list or tree passed in.
     static Growth answer(Signature signature, Collection<List<TestCase>> families) {
         return signature instanceof Signature.Function function && reusesInput(function)
                 ? Growth.CONSTANT

@@ -8,8 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 
-/// Changed copies of JSON values. What did not change is shared with the original, and nothing is
-/// ever changed in place.
+/// Copy-on-write edits of JSON values. Unchanged parts are shared with the original, and nothing is modified in place.
 final class Json {
     static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -27,7 +26,7 @@ final class Json {
         return copy;
     }
 
-    /// The elements at the places that are kept; the first `always` of them in any case.
+    /// Keeps the first `always` elements, and of the rest those selected by `places`.
     static ArrayNode kept(JsonNode list, BitSet places, int always) {
         ArrayNode copy = NODES.arrayNode();
         for (int i = 0; i < list.size(); i++) {
@@ -50,7 +49,7 @@ final class Json {
 
     /// A copy with every number and string mapped.
     ///
-    /// @param calls whether this is the input of a class, whose calls begin with a name that stays
+    /// @param calls whether this is a class's input, whose method names must stay unchanged
     static JsonNode mapped(JsonNode value, boolean calls, Function<JsonNode, JsonNode> mapping) {
         if (value.isObject()) {
             ObjectNode copy = NODES.objectNode();

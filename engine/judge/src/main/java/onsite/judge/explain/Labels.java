@@ -11,9 +11,8 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// Takes a node out of a graph that is given as a table of numbered nodes: its rows go, or are
-/// joined to another node, the numbers above it close the gap, and what counts the nodes becomes
-/// less.
+/// Shrinks a graph given as a table of node numbers, such as an edge list. Removes a node or merges it into another,
+/// renumbers the higher nodes, and decrements the node count.
 final class Labels {
     private static final int LABELS_MAX = 16;
 
@@ -75,7 +74,7 @@ final class Labels {
                 .toList());
     }
 
-    /// Without the rows that would join a node to itself.
+    /// Drops the rows that would become self-loops.
     private static JsonNode joined(JsonNode rows, long label, long into, int columns) {
         return Json.list(rows.valueStream()
                 .filter(row -> row.size() < 2 || columns > 2 || !isPair(row, label, into))
@@ -116,7 +115,7 @@ final class Labels {
         return result;
     }
 
-    /// The same, and each single number once as the count of nodes.
+    /// The input itself, plus a copy for each `int` parameter with that one decremented, in case it's the node count.
     private static List<JsonNode> counted(List<Parameter> parameters, JsonNode input) {
         var counted = new ArrayList<>(List.of(input));
         for (int i = 0; i < input.size(); i++) {

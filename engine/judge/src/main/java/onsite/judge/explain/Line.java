@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// A straight line through weighted points.
+/// A weighted least squares fit of a line.
 ///
-/// @param deviation standard deviation of the slope
-/// @param scatter of the points about the line, root mean square
+/// @param deviation the standard error of the slope
+/// @param scatter the root mean square of the residuals
 record Line(double slope, double deviation, double scatter) {
 
-    /// What a size is on the axis, such as its logarithm.
+    /// Maps a size to its x coordinate, such as its logarithm.
     interface Axis {
         double of(double size);
     }
 
-    /// Through the logarithms of amounts, as far as they are above `takenAway`.
+    /// Fits the logarithms of the amounts, minus `takenAway`.
     static Line through(
             List<Sample> samples, ToDoubleFunction<Sample> doubt, ToDoubleFunction<Sample> takenAway, Axis axis) {
         int n = samples.size();

@@ -13,14 +13,13 @@ import onsite.exercise.Judgement.Statement.Outcome;
 import onsite.exercise.Submission;
 import onsite.judge.source.SourceText;
 
-/// Tells O(n) from O(n log n) where measured times can't: a factor of log n grows by a tenth while
-/// n doubles, less than the caches of a processor add.
+/// Tells O(n) from O(n log n), which timings can't: log n grows by a tenth when n doubles, less than CPU cache effects
+/// add.
 ///
-/// Reads the source code. If it sorts a whole parameter, there is such a factor. If it does nothing
-/// that could take logarithmic time, such as sorting, halving or recursion, there is none. In
-/// between, nobody's claim is confirmed.
+/// Inspects the source instead. If it sorts a whole parameter, there is a log factor. If it has nothing that could take
+/// logarithmic time, such as sorting, halving or recursion, there is none. Otherwise a claim stays unconfirmed.
 public final class LogFactor {
-    /// Each class without the factor, and the one with it.
+    /// Maps each class to the same class times log n.
     private static final Map<Growth, Growth> WITH = Map.of(
             Growth.CONSTANT, Growth.LOGARITHMIC,
             Growth.LINEAR, Growth.LINEARITHMIC,
@@ -30,7 +29,7 @@ public final class LogFactor {
     private static final Pattern ORDER =
             Pattern.compile("(?i)sort|heap|PriorityQueue|Tree(?:Map|Set)|SkipList|bisect|binarySearch");
 
-    /// What halves, doubles, or goes from digit to digit.
+    /// Matches code that halves, doubles, or iterates over digits.
     private static final Pattern HALVING =
             Pattern.compile("/=?\\s*\\(?\\w|>>|<<|\\*=|\\*\\s*2\\b|\\b2\\s*\\*|(?i)\\blog|bit_?length|oneBit|"
                     + "Zeros\\(|&\\s*\\(?\\s*-|sort\\.Search");
@@ -48,14 +47,14 @@ public final class LogFactor {
         source = SourceText.of(submission);
     }
 
-    /// How the sizes of the tests relate to the parameters.
+    /// Tells which parameters grow with the test size.
     @FunctionalInterface
     public interface Parameters {
-        /// Whether the parameter at this place grows with n.
+        /// Whether the parameter at this index grows with n.
         boolean grows(int place);
     }
 
-    /// How many elements an argument has.
+    /// The number of elements in an argument.
     ///
     /// @param input canonical JSON, a list of arguments
     public static int length(String input, int place) {
@@ -63,7 +62,7 @@ public final class LogFactor {
         return argument.isTextual() ? argument.textValue().length() : argument.size();
     }
 
-    /// What can be said of a complexity after a look at the code.
+    /// Refines a measured complexity and the check of the candidate's claim by inspecting the source.
     public static MeasuredComplexity settled(MeasuredComplexity found, Submission submission, Parameters parameters) {
         boolean open = found.measured().filter(LogFactor::hasTwin).isPresent()
                 || found.statement().filter(each -> !each.others().isEmpty()).isPresent();
@@ -160,8 +159,8 @@ public final class LogFactor {
         return false;
     }
 
-    /// The place of a name among the parameters of the function that has it; -1 if none does. What
-    /// a helper sorts may be short, such as a single word.
+    /// The index of a name among the parameters of a non-helper function; -1 if none has it. A helper may sort
+    /// something short, such as a single word.
     private int place(String name) {
         return source.functions().stream()
                 .filter(function -> !isHelper(function))

@@ -19,17 +19,16 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.Runner;
 
-/// Measures how the heap memory of a submission grows over the scale families: in total, and
-/// without the input, which is the extra memory that interviewers ask for. Thread-safe.
+/// Measures how a submission's heap usage grows over the scale families: in total, and without the input, which is the
+/// extra space that interviewers ask about. Thread-safe.
 ///
-/// The runtime of the language weighs each test, in a process of its own. Python counts what is
-/// held, to the byte. Java and Go count what is allocated, which is never less than what is held,
-/// and can look at what is live, which is never more. Looking is dear, and only done where what is
-/// allocated grows faster than what has to be held in any case. What both bounds agree on is told,
-/// and nobody is said to hold more than expected unless two processes find so much alive.
+/// The language's runtime measures each test in a separate process. Python counts peak memory exactly. Java and Go
+/// count allocations, an upper bound, and can sample the live heap, a lower bound. Sampling is expensive, so it's only
+/// done if allocations grow faster than the input and the answer. A class is reported if both bounds agree, and a worse
+/// class than expected only if two processes find that much live memory.
 ///
-/// Bytes are counted and not sampled, so small sizes show as much as large ones and cost less: the
-/// package makes some below its own.
+/// Byte counts have no noise, so small sizes tell as much as large ones and cost less. The package generates some below
+/// its usual sizes.
 public final class MemoryMeter {
     private static final int SMALLER_SIZES = 6;
     private static final int SIZES_MIN = 2;
@@ -50,11 +49,11 @@ public final class MemoryMeter {
         this.budget = budget;
     }
 
-    /// One submission that is weighed.
+    /// The submission being measured, with its warm-up tests.
     private record Subject(Problem problem, Program program, List<TestCase> rehearsals) {}
 
-    /// @param cases of the package
-    /// @return empty if it could not be measured
+    /// @param cases the package's tests
+    /// @return empty if it couldn't be measured
     public Optional<MeasuredMemory> measure(Problem problem, Program program, List<TestCase> cases)
             throws IOException, InterruptedException, PackageFault {
         Collection<List<TestCase>> families = families(cases);
@@ -105,8 +104,8 @@ public final class MemoryMeter {
         return Optional.of(total.withExtra(extra(subject.problem(), sizes, weighed, kind, total)));
     }
 
-    /// Garbage counts as allocated. So Java and Go are only said to need more than expected if the
-    /// total grows like that, too.
+    /// Fits the extra space. Allocations include garbage, so Java and Go are only reported as worse than expected if
+    /// the total agrees.
     private static MeasuredMemory extra(
             Problem problem, List<List<TestCase>> sizes, List<List<Weighed>> weighed, Kind kind, MeasuredMemory total) {
         Growth space = problem.complexity().space();
@@ -120,9 +119,9 @@ public final class MemoryMeter {
         return memory(needsNoAnswer ? space : expected, mayBeGarbage ? fit.notClear() : fit, kind);
     }
 
-    /// Compares what is allocated with what is live.
+    /// Samples the live heap and compares its growth with that of the allocations.
     ///
-    /// @param left of the budget
+    /// @param left the remaining budget
     private MeasuredMemory lookedAt(
             Subject subject, List<List<Weighed>> weighed, Growth expected, GrowthFit most, Duration left)
             throws IOException, InterruptedException {
@@ -149,8 +148,8 @@ public final class MemoryMeter {
         }
     }
 
-    /// The largest tests of the family that needs most: what is looked at has to be large enough
-    /// not to be blurred by other objects of the process.
+    /// The largest tests of the family that allocates most. A live heap sample must be large enough to stand out from
+    /// the process's other objects.
     private static List<TestCase> largest(List<List<Weighed>> families) {
         List<TestCase> tests =
                 families.stream().max(Comparator.comparingLong(MemoryMeter::most)).orElse(List.of()).stream()

@@ -9,11 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Inputs whose numbers are simpler, with as many elements as before.
+/// Shrinks an input by simplifying its numbers, keeping the number of elements.
 ///
-/// Numbers depend on each other: a key is written and read, a target is the sum of two amounts. So
-/// beside one number at a time, all equal ones change together, and pairs change by the same
-/// difference.
+/// Numbers depend on each other: a key is written and read, a target is the sum of two amounts. So besides changing one
+/// number at a time, it changes all equal ones together, and pairs by the same difference.
 final class Numbers {
     private static final int EACH_OF_MAX = 40;
     private static final int DISTINCT_MAX = 24;
@@ -36,7 +35,7 @@ final class Numbers {
         assert unchanged.equals(input);
     }
 
-    /// Alone and all equal ones together.
+    /// Candidates that simplify one number, or all equal numbers together.
     List<JsonNode> simpler() {
         var simpler = new ArrayList<JsonNode>();
         Set<Double> distinct = new TreeSet<>(java.util.Comparator.comparingDouble(v -> -Math.abs(v)));
@@ -70,7 +69,7 @@ final class Numbers {
         return replaced(changes);
     }
 
-    /// Two numbers less by the same difference, or one less and the other more.
+    /// Candidates that decrease one number, and decrease or increase another by the same amount.
     List<JsonNode> pairs() {
         var simpler = new ArrayList<JsonNode>();
         int n = numbers.size();
@@ -91,7 +90,7 @@ final class Numbers {
         return simpler;
     }
 
-    /// The distinct numbers become `first`, `first + 1`, … in their order.
+    /// Replaces the distinct numbers by their ranks: `first`, `first + 1`, …
     private JsonNode ranked(int first) {
         var sorted = new TreeSet<Double>();
         numbers.forEach(number -> sorted.add(number.doubleValue()));
@@ -117,12 +116,12 @@ final class Numbers {
         });
     }
 
-    /// Longs beyond what a double tells apart are only ever replaced by smaller ones.
+    /// Longs too large for a double to represent exactly are only ever replaced by smaller ones.
     private static JsonNode number(JsonNode before, double value) {
         return before.isIntegralNumber() ? Json.number((long) value) : Json.NODES.numberNode(value);
     }
 
-    /// A number less by 1, 10, 100, …: so a bound is found digit by digit.
+    /// The number moved toward zero by 1, 10, 100, …, which finds a threshold digit by digit.
     private static List<Double> less(double value) {
         var less = new ArrayList<Double>();
         for (double step = 1; step < Math.abs(value); step *= 10) {
@@ -131,7 +130,7 @@ final class Numbers {
         return less;
     }
 
-    /// Simpler numbers than one, the simplest first.
+    /// Simpler replacements for a number, the simplest first.
     static List<Double> lower(double value) {
         Set<Double> lower = new LinkedHashSet<>(List.of(0.0, 1.0, 2.0, 3.0, -1.0));
         double magnitude = Math.abs(value);

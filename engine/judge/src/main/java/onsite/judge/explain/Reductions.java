@@ -10,20 +10,20 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// Simpler inputs than a given one. Most break some constraint of the problem, or let the
-/// submission pass: they are guesses, to be tried by the hundred.
+/// Generates shrink candidates for an input. Most violate a constraint or no longer fail, so they are tried by the
+/// hundred.
 final class Reductions {
     private static final int COMBINED_OF_MAX = 40;
 
-    /// Kinds of guesses, the most rewarding first.
+    /// The kinds of shrinking steps, the most effective first.
     enum Stage {
-        /// Runs of elements are dropped or kept.
+        /// Drop or keep contiguous ranges of elements.
         RUNS,
-        /// Single elements and pairs go, together with what counts or names them.
+        /// Remove single elements and pairs, and adjust the counts and labels that refer to them.
         FEW,
-        /// Numbers, characters and booleans become simpler.
+        /// Simplify numbers, characters and booleans.
         VALUES,
-        /// Numbers become simpler in pairs.
+        /// Simplify numbers in pairs.
         PAIRS
     }
 
@@ -58,7 +58,7 @@ final class Reductions {
         };
     }
 
-    /// Much smaller inputs than a long one, a few at a time.
+    /// A few much smaller candidates for a long input.
     ///
     /// @param way as for [Subsets#cut]
     List<JsonNode> cut(JsonNode input, int way) {
@@ -68,7 +68,7 @@ final class Reductions {
         return smaller;
     }
 
-    /// One part of the input is smaller.
+    /// Candidates in which one part of the input is smaller.
     private List<JsonNode> structural(JsonNode input, IntFunction<List<BitSet>> subsets) {
         var smaller = new ArrayList<JsonNode>();
         switch (signature) {
@@ -105,7 +105,7 @@ final class Reductions {
         return smaller;
     }
 
-    /// Arguments of equal length lose the same elements.
+    /// Candidates that remove the same indices from arguments of equal length.
     private List<JsonNode> together(JsonNode input, IntFunction<List<BitSet>> subsets) {
         if (calls) {
             return List.of();
@@ -143,7 +143,7 @@ final class Reductions {
                 : Json.kept(value, places, 0);
     }
 
-    /// An element goes, and a single number becomes less by one: a capacity, a count, a sum.
+    /// Candidates that remove an element and decrement a scalar, such as a capacity, a count or a sum.
     private List<JsonNode> counted(JsonNode input) {
         var smaller = new ArrayList<JsonNode>();
         int longest = 0;
@@ -171,7 +171,7 @@ final class Reductions {
         return smaller;
     }
 
-    /// Whether a type is a table of whole numbers, such as a list of edges.
+    /// Whether a type is a 2D table of ints, such as an edge list.
     static boolean isTable(Type type) {
         return switch (type) {
             case Type.ArrayOf(Type element) -> isRow(element);

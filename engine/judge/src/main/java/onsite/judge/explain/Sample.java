@@ -1,6 +1,6 @@
 package onsite.judge.explain;
 
-/// What was measured at one size.
+/// One measurement at one input size.
 ///
 /// @param size n
 /// @param amount microseconds or bytes

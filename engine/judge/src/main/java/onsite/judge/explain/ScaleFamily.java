@@ -8,17 +8,17 @@ import java.util.function.Predicate;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.run.RunLog;
 
-/// The tests of one scale family with the times that a run took on them.
+/// The tests of one scale family (one generator at growing sizes), with their times in a run.
 ///
 /// @param tests in ascending order of size
-/// @param samples of those that were answered within the limits
+/// @param samples for the tests that finished within the limits
 record ScaleFamily(String name, List<TestCase> tests, List<Sample> samples) {
     ScaleFamily {
         tests = List.copyOf(tests);
         samples = List.copyOf(samples);
     }
 
-    /// The families that are meant to show growth.
+    /// The package's own scale families, without generated variants.
     static List<ScaleFamily> of(List<TestCase> cases, RunLog log) {
         return of(cases, log, test -> test.kind() == TestCase.Kind.SCALE);
     }

@@ -15,23 +15,22 @@ import onsite.catalog.Values;
 import onsite.exercise.Signature;
 import onsite.judge.tests.PackageFault;
 
-/// Makes a failing input as simple as it can: guesses a generation of simpler inputs, tries them
-/// all at once, goes on from the simplest that fails, and stops when no guess fails any more.
+/// Shrinks a failing input: generates a batch of simpler candidates, tries them all, continues from the simplest that
+/// fails, and stops when none fails.
 ///
-/// A relative of delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating
-/// Failure-Inducing Input", 2002), with generations in the place of single trials, for starting a
-/// process costs more than a thousand small tests. The same failing input leads to the same result
+/// A form of delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002), with
+/// batches instead of single trials, because starting a process costs more than a thousand small tests. Deterministic
 /// unless time runs out.
 ///
-/// Memory is bounded: no more than a few megabytes of guesses exist at a time. An input that is
-/// longer than [#LONG] is first cut into pieces, a few guesses at a time, until it is short enough
-/// for generations. If that never succeeds, it stays as it is: nobody reads a long counterexample.
+/// At most a few megabytes of candidates exist at a time. An input longer than [#LONG] is first cut down, a few
+/// candidates at a time, until it's short enough for full batches. If that fails, it stays as it is: nobody reads a
+/// long counterexample.
 final class Shrinking {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int GUESSES_MAX = 500;
     private static final long CHARACTERS_MAX = 1 << 20;
 
-    /// Characters of an input, and of what is remembered of a guess.
+    /// The length in characters above which an input is first cut into pieces.
     private static final int LONG = 16_000;
 
     private static final int ROUNDS_MAX = 3;
@@ -43,10 +42,10 @@ final class Shrinking {
     private final BooleanSupplier outOfTime;
     private final Set<Long> tried = new HashSet<>();
 
-    /// A failing input on the way.
+    /// A failing input found while shrinking.
     record Found(String input, int size) {}
 
-    /// @param outOfTime asked before each generation
+    /// @param outOfTime checked before each batch
     Shrinking(Signature signature, Trial trial, BooleanSupplier outOfTime) {
         this.signature = signature;
         this.reductions = new Reductions(signature);
@@ -54,7 +53,7 @@ final class Shrinking {
         this.outOfTime = outOfTime;
     }
 
-    /// How many elements an input has.
+    /// The number of elements in an input.
     static int size(Signature signature, String input) {
         return Simplicity.of(signature, parsed(input)).size();
     }
@@ -63,7 +62,7 @@ final class Shrinking {
         return Simplicity.of(signature, parsed(input)).compareTo(Simplicity.of(signature, parsed(other))) < 0;
     }
 
-    /// The simplest of several inputs comes first.
+    /// Sorts inputs, the simplest first.
     static List<String> simplestFirst(Signature signature, List<String> inputs) {
         return inputs.stream()
                 .map(input -> Simplicity.of(signature, parsed(input)))
@@ -81,7 +80,7 @@ final class Shrinking {
     }
 
     /// @param input on which the submission fails
-    /// @return ever simpler failing inputs, the given one first
+    /// @return increasingly simple failing inputs, starting with the given one
     List<Found> from(String input) throws IOException, InterruptedException, PackageFault {
         JsonNode best = parsed(input);
         var found = new ArrayList<Found>();
@@ -116,7 +115,7 @@ final class Shrinking {
         return found;
     }
 
-    /// A piece of a long input that fails, too: of several the smallest, as far as they were tried.
+    /// Finds a piece of a long input that still fails: the smallest one among those tried.
     private Optional<Found> piece(JsonNode input) throws IOException, InterruptedException, PackageFault {
         Simplicity bound = Simplicity.of(signature, input);
         var batch = new TreeSet<Simplicity>();
@@ -154,7 +153,7 @@ final class Shrinking {
         return Optional.empty();
     }
 
-    /// The simplest first. Of too many, some of every size.
+    /// The untried candidates, simplest first. If there are too many, takes an even sample.
     private List<Simplicity> guesses(JsonNode input, Reductions.Stage stage) {
         Simplicity bound = Simplicity.of(signature, input);
         var ordered = new TreeSet<Simplicity>();
@@ -171,7 +170,7 @@ final class Shrinking {
         return chosen;
     }
 
-    /// Stands for a text that would take too much memory. If two were alike, one guess is left out.
+    /// A hash that stands in for the text, to save memory. A collision only skips one candidate.
     private static long fingerprint(String text) {
         long print = 7;
         for (int i = 0; i < text.length(); i++) {

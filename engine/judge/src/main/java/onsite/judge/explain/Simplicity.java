@@ -7,14 +7,12 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// How simple an input is for a reader; the least is the simplest. A total order, so that shrinking
-/// ends.
+/// The sort key that ranks inputs from simplest to most complex. It's a total order, so shrinking terminates.
 ///
-/// @param size elements over all parts: numbers, booleans and characters; nodes of lists, trees and
-///   graphs; a call of a class counts one whatever single values it is given
-/// @param weight of the single values: near to zero before far from it, `a` before `z`
-/// @param crookedness of the single values, where they weigh the same: round before crooked,
-///   positive before negative
+/// @param size the total number of numbers, booleans, characters and nodes; a call of a class counts as one, regardless
+///     of its scalar arguments
+/// @param weight of the scalar values: closer to zero first, `a` before `z`
+/// @param crookedness breaks ties: fewer significant digits first, positive before negative
 record Simplicity(int size, double weight, int crookedness, String text) implements Comparable<Simplicity> {
     private static final Comparator<Simplicity> ORDER = Comparator.comparingInt(
                     (Simplicity simplicity) -> simplicity.size())
@@ -80,7 +78,7 @@ record Simplicity(int size, double weight, int crookedness, String text) impleme
         };
     }
 
-    /// An empty row or word is an element too.
+    /// An empty row or word counts as one element.
     private static int elements(Type element, JsonNode value) {
         int size = 0;
         for (JsonNode each : value) {
@@ -117,8 +115,8 @@ record Simplicity(int size, double weight, int crookedness, String text) impleme
         return character < 128 ? 2 : 3;
     }
 
-    /// Grows with the magnitude, slowly beyond one digit: one huge number weighs no more than a few
-    /// that are middling.
+    /// Grows with the magnitude, but only logarithmically beyond one digit, so one huge number weighs no more than a
+    /// few medium ones.
     static double weight(double number) {
         double magnitude = Math.abs(number);
         if (magnitude < 10) {

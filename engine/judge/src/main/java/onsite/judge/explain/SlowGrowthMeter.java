@@ -19,8 +19,8 @@ import onsite.workshop.run.Conversation;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Measures how the time of a submission grows that was too slow, at the sizes that it managed and
-/// at smaller ones, which the package's generator makes on demand. Thread-safe.
+/// Measures the time complexity of a submission that was too slow, at the sizes that it completed and at smaller ones
+/// generated on demand. Thread-safe.
 public final class SlowGrowthMeter {
     private static final int SMALLER_SIZES = 6;
     private static final int PASSES = 4;
@@ -40,7 +40,7 @@ public final class SlowGrowthMeter {
         this.budget = budget;
     }
 
-    /// @param stated growth of the time, by the candidate
+    /// @param stated the candidate's claim
     /// @param failed the first test that took too long
     /// @return empty if there is no scale family
     public Optional<MeasuredComplexity> measure(
@@ -87,15 +87,15 @@ public final class SlowGrowthMeter {
         return Optional.of(Curves.complexity(expected, fit(expected, least), curve.check(stated)));
     }
 
-    /// The same with the time of a test that a longer run managed. It is the one that tells most:
-    /// at small sizes, code that is still cold hides what grows.
+    /// Refits with one more point, from a run with a longer limit. That point tells the most, because at small sizes
+    /// warm-up hides the growth.
     public static MeasuredComplexity with(MeasuredComplexity known, long size, long cpuMicros) {
         SortedMap<Long, Long> least = new TreeMap<>(Map.of(size, cpuMicros));
         known.points().forEach(each -> least.putIfAbsent(each.size(), each.cpuMicros()));
         return Curves.complexity(known.expected(), fit(known.expected(), least), known.statement());
     }
 
-    /// The same without the smallest size, where a linear part can hide a quadratic one.
+    /// Refits without the smallest size, where a linear term can hide a quadratic one.
     public static MeasuredComplexity withoutSmallest(MeasuredComplexity known) {
         SortedMap<Long, Long> least = new TreeMap<>();
         known.points().forEach(each -> least.put(each.size(), each.cpuMicros()));
@@ -107,15 +107,15 @@ public final class SlowGrowthMeter {
         return GrowthFit.of(expected, tail(least), GrowthFit.Evidence.TOO_SLOW);
     }
 
-    /// The verdict says that the submission is slower than what was asked for; of a statement that
-    /// is slower still it says nothing.
+    /// Chooses the thresholds for checking a claim. The timeout is evidence against the expected class, but not against
+    /// a claim of a worse one.
     private static GrowthFit.Evidence evidence(Growth expected, Optional<Growth> stated) {
         return stated.isPresent() && stated.get().compareTo(expected) > 0
                 ? GrowthFit.Evidence.REPEATED
                 : GrowthFit.Evidence.TOO_SLOW;
     }
 
-    /// What is slow shows at large sizes; small ones are still cold.
+    /// Drops the fastest samples, which warm-up dominates.
     private static List<Sample> tail(SortedMap<Long, Long> least) {
         List<Sample> samples = GrowthMeter.samples(least);
         long slowest = samples.stream().mapToLong(Sample::amount).max().orElse(0);

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.function.IntFunction;
 import onsite.exercise.Type;
 
-/// Values with fewer elements than a given one, by its type.
+/// Shrinks a value of any type by removing elements.
 final class Smaller {
     private static final int ROWS_LOOKED_INTO_MAX = 16;
 
     private Smaller() {}
 
-    /// @param subsets which elements to keep of a sequence, given how long it is
+    /// @param subsets given a sequence's length, the sets of indices to keep
     static List<JsonNode> of(Type type, JsonNode value, IntFunction<List<BitSet>> subsets) {
         return switch (type) {
             case Type.Scalar scalar -> scalar == Type.Scalar.STRING ? strings(value.textValue(), subsets) : List.of();
@@ -55,7 +55,7 @@ final class Smaller {
         return smaller;
     }
 
-    /// Of a table, the same places of every row.
+    /// Shrinks a rectangular table by keeping the same columns of every row.
     private static List<JsonNode> columns(JsonNode table, IntFunction<List<BitSet>> subsets) {
         boolean rectangular = table.size() > 1
                 && table.valueStream()
@@ -71,8 +71,7 @@ final class Smaller {
         return smaller;
     }
 
-    /// The tail goes on pointing to the same node; to the next one that is left if that was
-    /// dropped.
+    /// Shrinks a linked list. In a cycle, the tail keeps pointing to the same node, or to the next remaining one.
     private static List<JsonNode> lists(JsonNode value, IntFunction<List<BitSet>> subsets) {
         if (!value.isObject()) {
             return sequences(Type.Scalar.INT, value, subsets);
@@ -92,7 +91,7 @@ final class Smaller {
         return smaller;
     }
 
-    /// A random link to a node that was dropped leads nowhere.
+    /// Shrinks a list with random pointers. A pointer to a removed node becomes null.
     private static List<JsonNode> randomLists(JsonNode pairs, IntFunction<List<BitSet>> subsets) {
         var smaller = new ArrayList<JsonNode>();
         for (BitSet kept : subsets.apply(pairs.size())) {

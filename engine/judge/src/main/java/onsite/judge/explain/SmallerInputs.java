@@ -11,12 +11,12 @@ import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestSets;
 
-/// Inputs of a scale family at sizes below its own, which the package's generator makes on demand.
-/// They're stored, because starting the generator takes longer than measuring.
+/// Generates a scale family's inputs at sizes below its usual ones. They're cached, because starting the generator
+/// takes longer than measuring.
 public record SmallerInputs(Authors authors, TestSets sets) {
 
     /// @param family in ascending order of size
-    /// @return tests without answers, ascending; fewer where there is no smaller size
+    /// @return tests without answers, in ascending order; fewer than `count` if the sizes run out
     List<TestCase> of(Problem problem, List<TestCase> family, int count)
             throws IOException, InterruptedException, PackageFault {
         String name = family.getFirst().name() + " " + step(family) + " " + count;
@@ -43,7 +43,7 @@ public record SmallerInputs(Authors authors, TestSets sets) {
         return tests;
     }
 
-    /// Sizes of exponential problems grow by steps and not by doubling.
+    /// The step between sizes if they grow additively, as in exponential problems; empty if they double.
     private static OptionalInt step(List<TestCase> family) {
         if (family.size() < 2) {
             return OptionalInt.empty();

@@ -3,8 +3,8 @@ package onsite.judge.explain;
 import java.time.Duration;
 import onsite.workshop.run.Conversation;
 
-/// What a measurement has cost so far. CPU time is what counts, so that a busy machine measures as
-/// well as an idle one; it only takes longer there.
+/// Tracks a measurement's use of its budget. Counts CPU time, so that a busy machine measures as well as an idle one,
+/// just more slowly.
 final class Spending {
     private static final int WALL_TO_CPU_MAX = 60;
 
@@ -19,7 +19,7 @@ final class Spending {
         this.cpuBefore = conversation.cpuNanos();
     }
 
-    /// @param times how many times the budget may be spent
+    /// @param times multiplies the budget
     boolean isOver(double times) {
         return System.nanoTime() - began > WALL_TO_CPU_MAX * times * budgetNanos || cpuNanos() > times * budgetNanos;
     }

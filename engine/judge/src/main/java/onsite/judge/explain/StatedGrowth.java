@@ -9,24 +9,21 @@ import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Judgement.Statement.Outcome;
 import onsite.judge.explain.GrowthFit.Evidence;
 
-/// Compares what a candidate states with what was measured.
+/// Checks the candidate's claimed complexity against the measurements.
 ///
-/// The statement stands where the package's expectation stands in a [GrowthFit], with the same
-/// caution: it is confirmed when at least one family shows it and none contradicts, and refuted
-/// only when another class is certain: a faster growing one in one family, for the slowest family
-/// counts, or a slower growing one in all of them. In between it is not clear.
+/// Uses the claim as the expected class of a [GrowthFit]. It's confirmed if at least one family fits it and none
+/// contradicts it. It's refuted only if another class is certain: a worse one in any family, since the worst case
+/// counts, or a better one in all. Otherwise it's inconclusive.
 ///
-/// What would take more steps than any processor makes in the time that was measured is refuted
-/// without a fit.
+/// A claim that implies more steps than any CPU could run in the measured time is refuted without a fit.
 ///
-/// n and n log n fit the same curves, and so do a few other neighbors: whoever states one of them
-/// is told which others would be confirmed as well.
+/// n and n log n fit the same curves, as do some other neighbors, so the result lists the other classes that would also
+/// be confirmed.
 final class StatedGrowth {
-    /// Nobody has seen the end of 2^200 steps: who answers at such a size is not exponential in it,
-    /// nor in anything that grows nearly as fast.
+    /// No machine finishes 2^200 steps, so code that handles a larger size isn't exponential.
     private static final long EXPONENTIAL_SIZE_MAX = 200;
 
-    /// More than vector instructions on single bits would do.
+    /// An upper bound even for SIMD operations on single bits.
     private static final double STEPS_PER_MICRO_MAX = 1e7;
 
     private static final double EXPONENTIAL_EXCESS_MIN = 1;
@@ -64,8 +61,8 @@ final class StatedGrowth {
         return shown ? Outcome.CONFIRMED : Outcome.NOT_CLEAR;
     }
 
-    /// Exponential growth is named by the way it bends, which may do to believe it; to refute
-    /// anything by it, the excess has to tell as well.
+    /// Exponential growth is detected from the curve's shape, which is enough to confirm a claim. Refuting one also
+    /// takes a large excess.
     private static boolean contradicts(GrowthFit fit, Growth stated, Evidence evidence) {
         if (fit.measured().isEmpty() || fit.measured().get() == stated) {
             return false;
@@ -74,7 +71,7 @@ final class StatedGrowth {
                 || (fit.excess() > EXPONENTIAL_EXCESS_MIN && evidence.suffices(fit.samples()));
     }
 
-    /// Whether every family has a size at which the stated class would have taken longer.
+    /// Whether every family has a size at which the claimed class couldn't have finished in the measured time.
     private static boolean isImpossible(Growth stated, Curves curves) {
         return !curves.slowestFirst().isEmpty()
                 && curves.slowestFirst().stream()
@@ -89,7 +86,7 @@ final class StatedGrowth {
         return stated.logOfSteps((double) sample.size()) > Math.log(STEPS_PER_MICRO_MAX) + Math.log(micros);
     }
 
-    /// The class that fits instead of what was stated; of several the one with the least excess.
+    /// The class that fits instead of the claimed one; of several, the one with the smallest excess.
     private static Optional<Growth> instead(Growth stated, Curves curves) {
         Optional<Growth> certain = curves.fit(stated).measured();
         if (certain.isPresent() && certain.get() != stated) {

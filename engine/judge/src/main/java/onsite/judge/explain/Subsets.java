@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Which elements of a sequence to keep, for a sequence that is to become shorter.
+/// Generates the sets of indices to keep when shrinking a sequence.
 final class Subsets {
     private static final int PLACES_MAX = 24;
     private static final int PAIRS_OF_MAX = 24;
@@ -14,13 +14,12 @@ final class Subsets {
     private static final int HALVINGS = 18;
     private static final int DROPPED = 8;
 
-    /// How many ways there are to [#cut] a sequence.
+    /// The number of ways to [#cut] a sequence.
     static final int CUTS = 2 * HALVINGS + DROPPED;
 
     private Subsets() {}
 
-    /// Runs of elements: keep one run, or drop one. Of every length that halving leads to, at
-    /// places spread evenly.
+    /// Keeps or drops one contiguous range, with geometrically growing lengths and evenly spaced starts.
     static List<BitSet> runs(int n) {
         Set<BitSet> kept = new LinkedHashSet<>();
         kept.add(new BitSet());
@@ -37,11 +36,11 @@ final class Subsets {
         return List.copyOf(kept);
     }
 
-    /// One way to make a long sequence much shorter: keep its beginning or its end, from a tiny
-    /// part up to a half, or drop an eighth of it.
+    /// One way to shorten a long sequence a lot: keep a prefix or a suffix of up to half its length, or drop an eighth
+    /// of it.
     ///
     /// @param way from 0 to [#CUTS], the shortest results first
-    /// @return nothing if the sequence is too short for this
+    /// @return empty if the sequence is too short for this
     static List<BitSet> cut(int n, int way) {
         if (way >= 2 * HALVINGS) {
             int part = way - 2 * HALVINGS;
@@ -60,7 +59,7 @@ final class Subsets {
         return length < 4 ? length + 1 : length + length / 2;
     }
 
-    /// Single elements and pairs: keep them, or drop them; for short sequences triples too.
+    /// Keeps or drops each pair of elements, and for short sequences each triple.
     static List<BitSet> few(int n) {
         Set<BitSet> kept = new LinkedHashSet<>();
         if (n > PAIRS_OF_MAX) {
@@ -81,7 +80,7 @@ final class Subsets {
         return List.copyOf(kept);
     }
 
-    /// Each element dropped alone.
+    /// Drops each single element.
     static List<BitSet> single(int n) {
         var kept = new ArrayList<BitSet>();
         for (int i = 0; i < n; i++) {

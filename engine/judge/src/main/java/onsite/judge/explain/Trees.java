@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 
-/// Binary trees with fewer nodes than a given one. Works on indexes, never recursively: a tree may
-/// be as deep as it is large.
+/// Shrinks a binary tree by removing nodes. Iterative, because a tree may be as deep as it is large.
 final class Trees {
     private static final int NODES_TRIED_MAX = 200;
 
-    /// Nodes of a tree from which on only some of its parts are made at a time.
+    /// Above this many nodes, only a few candidates are generated at a time.
     private static final int LARGE = 4_000;
 
     private static final int NONE = -1;
@@ -42,10 +41,9 @@ final class Trees {
         }
     }
 
-    /// Each subtree alone, the tree without each subtree, and the tree with a node replaced by one
-    /// of its children.
+    /// Each subtree alone, the tree without each subtree, and the tree with a node replaced by one of its children.
     ///
-    /// @param subsets which nodes to keep of a large tree, in their order by levels
+    /// @param subsets which nodes of a large tree to keep, in level order
     static List<JsonNode> smaller(JsonNode levels, IntFunction<List<BitSet>> subsets) {
         var tree = new Trees(levels);
         if (tree.values.size() > LARGE) {
@@ -71,7 +69,7 @@ final class Trees {
         return List.copyOf(smaller);
     }
 
-    /// The first nodes, if the root is kept, or else the tree below the first that is.
+    /// A level-order prefix of the tree if the root is kept, or else the subtree of the first kept node.
     private ArrayNode part(BitSet kept) {
         int first = kept.nextSetBit(0);
         if (first > 0) {
@@ -97,7 +95,7 @@ final class Trees {
         return levels;
     }
 
-    /// The tree below `root`, with `instead` in the place of `replaced`.
+    /// Serializes the subtree at `root`, substituting `instead` for `replaced`.
     private ArrayNode written(int root, int replaced, int instead) {
         ArrayNode levels = Json.NODES.arrayNode();
         var queue = new ArrayDeque<Integer>(List.of(root));

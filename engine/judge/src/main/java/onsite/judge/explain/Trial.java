@@ -5,21 +5,20 @@ import java.util.List;
 import java.util.Optional;
 import onsite.judge.tests.PackageFault;
 
-/// Tries inputs on a submission, many at once.
+/// Runs a submission on a batch of inputs.
 interface Trial {
 
     /// How the submission fails on an input.
     ///
-    /// @param message one sentence; empty if the checker has to be asked for it
-    /// @param line of the source, from 1; 0 if none is to blame
+    /// @param message one sentence; empty if the checker must provide it
+    /// @param line 1-based; 0 if unknown
     record Failing(String expected, String actual, String message, int line) {
         Failing(String expected, String actual) {
             this(expected, actual, "", 0);
         }
     }
 
-    /// @param inputs canonical JSON of the signature's types, not all of them valid
-    /// @return for each input how the submission fails on it; empty if it does not, or if the input
-    ///   is not valid
+    /// @param inputs canonical JSON of the signature's types, not necessarily valid
+    /// @return the failure for each input; empty if it passes or the input is invalid
     List<Optional<Failing>> of(List<String> inputs) throws IOException, InterruptedException, PackageFault;
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Inputs whose strings are made of simpler characters, and whose booleans are false.
+/// Shrinks an input by simplifying the characters of its strings and its booleans.
 final class Words {
     private static final int DISTINCT_MAX = 16;
     private static final int EACH_OF_MAX = 24;

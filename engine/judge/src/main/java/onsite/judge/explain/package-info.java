@@ -1,9 +1,9 @@
-/// Explains a verdict: the smallest input that fails, and how time and memory grow with the input,
-/// compared with what's expected and what the candidate stated.
+/// Explains a verdict: the smallest input that fails, and how time and memory grow with the input, compared with what's
+/// expected and what the candidate stated.
 ///
-/// [Counterexamples] runs the search for the smallest failing input, and [Shrinking] is the search
-/// itself. [GrowthMeter], [SlowGrowthMeter] and [MemoryMeter] measure complexity; [GrowthFit] finds
-/// the function that fits the measurements.
+/// [Counterexamples] runs the processes for the search for the smallest failing input, and [Shrinking] is the
+/// algorithm. [GrowthMeter], [SlowGrowthMeter] and [MemoryMeter] measure complexity; [GrowthFit] fits a complexity
+/// class to the measurements.
 @NullMarked
 package onsite.judge.explain;
 

@@ -26,7 +26,7 @@ public final class BannedCode {
             + "|\\bfsum\\b|\\b(?:bits|atomic)\\.(?:Add|Sub)\\w*|\\bBig(?:Integer|Decimal)\\b"
             + "|\\bbig\\.\\w+|\\blen\\(range\\b";
 
-    /// Signs of constants, constants that are computed from constants, and the counter of a loop.
+    /// Matches harmless uses of `+` and `-`: signs of constants, constant expressions, and loop counters.
     private static final Pattern HARMLESS_SIGNS =
             Pattern.compile("(?:[=(,<>\\[&|^*:?]|\\b(?:return|else|if|and|or))\\s*-(?=\\s*\\(?\\d)"
                     + "|\\b\\d\\w*\\s*\\)*\\s*[-+](?=\\s*\\d)"
@@ -43,7 +43,7 @@ public final class BannedCode {
     /// Squaring with `** 2` is only a multiplication.
     private static final String POWERS = "\\b(?:(?:Strict)?Math|math)\\.[pP]ow\\b|(?<=[\\w)] ?)\\*\\*(?!=?\\s*\\d)";
 
-    /// A function whose name is computed could be any, and no solution of these problems needs one.
+    /// Matches reflective calls, which could reach any function. No solution to these problems needs one.
     private static final String CALLS_BY_NAME = NAME
             + "(?<!def )(?:getattr|eval|exec|__import__)\\(|\\bmethodcaller\\(|\\b__getattribute__\\b"
             + "|\\.get(?:Declared)?Methods?\\(|\\bMethodHandles\\b|\\.MethodByName\\(";
@@ -61,8 +61,8 @@ public final class BannedCode {
     private final Signature signature;
     private final SourceText source;
 
-    /// @param line starts at 1
-    /// @param code as it's written there
+    /// @param line 1-based
+    /// @param code the offending source text
     public record Use(int line, String code) {}
 
     public BannedCode(Submission submission, Signature signature) {
@@ -71,8 +71,7 @@ public final class BannedCode {
         this.source = SourceText.of(submission);
     }
 
-    /// The first use. For [Ban#EXTRA_MEMORY], that's only the first place that creates something
-    /// which can grow.
+    /// Finds the first violation. For [Ban#EXTRA_MEMORY], that's only the first allocation of something growable.
     public Optional<Use> find(Ban ban) {
         boolean bansCalls = ban != Ban.EXTRA_MEMORY && ban != Ban.CHANGING_INPUT;
         return named(ban).or(() -> bansCalls ? first(CALLS_BY_NAME) : Optional.empty());
@@ -134,8 +133,7 @@ public final class BannedCode {
         };
     }
 
-    /// The input is the first parameter of the method that Onsite calls, unless the code gives that
-    /// name to something else, too.
+    /// Finds a write to the entry method's first parameter, unless the code reassigns that name.
     private Optional<Use> changedInput() {
         Optional<String> name = source.functions().stream()
                 .filter(function -> isEntry(function.name()))
@@ -161,7 +159,7 @@ public final class BannedCode {
                 && name.replace("_", "").equalsIgnoreCase(function.method().name());
     }
 
-    /// One more choice of a pattern: a function of Python that the code doesn't define itself.
+    /// A regex alternative that matches a call of a Python built-in, unless the code defines that name itself.
     private String builtIn(String name) {
         return language == Language.PYTHON && !isOwn(name) ? "|" + NAME + name + "\\(" : "";
     }

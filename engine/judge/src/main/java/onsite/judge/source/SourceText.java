@@ -8,10 +8,10 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.harness.BareCode;
 
-/// A submission's code without comments and literals, and the functions in it.
+/// A submission's code with comments and literals blanked out, and its functions.
 ///
-/// @param bare the code; every function's positions refer to it
-/// @param functions in their order
+/// @param bare the blanked code
+/// @param functions in source order
 public record SourceText(String bare, List<Function> functions) {
     private static final Pattern PYTHON_ASIDE = Pattern.compile(
             "#[^\\n]*|\"\"\".*?\"\"\"|'''.*?'''|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'",
@@ -59,7 +59,7 @@ public record SourceText(String bare, List<Function> functions) {
         return new SourceText(bare, functions);
     }
 
-    /// With spaces for what a pattern finds, so that every line keeps its number.
+    /// Replaces the pattern's matches with spaces, preserving line numbers.
     static String blanked(Pattern pattern, String code) {
         return pattern.matcher(code).replaceAll(found -> found.group().replaceAll("[^\\n]", " "));
     }

@@ -1,7 +1,7 @@
-/// Reads a candidate's source code without compiling it.
+/// Analyzes a candidate's source code with regular expressions, without compiling it.
 ///
-/// In goes a submission, out comes what it declares and what it uses, as far as that can be seen in
-/// the text. Refuses nothing: what it doesn't recognize, it leaves out.
+/// In: a submission. Out: what it declares and uses, as far as the text shows. Never fails: it skips what it doesn't
+/// recognize.
 @NullMarked
 package onsite.judge.source;
 

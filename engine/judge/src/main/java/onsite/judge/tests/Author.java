@@ -25,7 +25,7 @@ import onsite.workshop.sandbox.Deadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 import org.jspecify.annotations.Nullable;
 
-/// A package's `Tests.java`, running in a sandbox of its own. One conversation at a time.
+/// A client for the sandboxed process that runs a package's `Tests.java`. Handles one request at a time.
 public final class Author implements AutoCloseable {
     private static final long SECONDS_MAX = 60;
     private static final long TESTS_CHARACTERS_MAX = 256L << 20;
@@ -47,7 +47,7 @@ public final class Author implements AutoCloseable {
         try {
             process.errors().skip(Long.MAX_VALUE);
         } catch (IOException e) {
-            // it is gone
+            // the process has exited
         }
     }
 
@@ -82,12 +82,12 @@ public final class Author implements AutoCloseable {
         }
     }
 
-    /// The tests without their answers.
+    /// Generates the tests, without answers.
     List<TestCase> tests() throws IOException, PackageFault {
         return tests(TESTS_CHARACTERS_MAX);
     }
 
-    /// @param charactersMax of all inputs together
+    /// @param charactersMax the limit on all inputs together
     synchronized List<TestCase> tests(long charactersMax) throws IOException, PackageFault {
         var tests = new ArrayList<TestCase>();
         String reply = converse("tests\n");
@@ -121,12 +121,12 @@ public final class Author implements AutoCloseable {
         return inputs;
     }
 
-    /// The first constraint that an input breaks.
+    /// Returns the first constraint that an input violates, if any.
     public synchronized Optional<String> valid(String input) throws IOException, PackageFault {
         return reason(converse("valid\n" + input + "\n"));
     }
 
-    /// For each valid input, the question that it raises; empty if it's part of the known task.
+    /// The follow-up question for each valid input; an empty string if it's within the problem's standard version.
     public synchronized List<String> followUps(List<String> inputs) throws IOException, PackageFault {
         if (reason(converse("has-known\n")).isPresent()) {
             return Collections.nCopies(inputs.size(), "");
@@ -140,13 +140,13 @@ public final class Author implements AutoCloseable {
         return questions;
     }
 
-    /// Why an answer is wrong.
+    /// Runs the package's checker. Returns why the answer is wrong, or empty if it's right.
     public synchronized Optional<String> check(String input, String expected, String actual)
             throws IOException, PackageFault {
         return reason(converse("check\n" + input + "\n" + expected + "\n" + actual + "\n"));
     }
 
-    /// Which of the inputs keep every constraint. An input on which `valid` itself fails does not.
+    /// The indices of the valid inputs. An input on which `valid` crashes counts as invalid.
     public synchronized BitSet validAmong(List<String> inputs) throws IOException, PackageFault {
         return places(inputs.size(), 'y', "valid-each\n" + inputs.size() + "\n" + lines(inputs));
     }
@@ -154,7 +154,7 @@ public final class Author implements AutoCloseable {
     /// An answer to be checked, all canonical JSON.
     public record Answered(String input, String expected, String actual) {}
 
-    /// Which of the answers are wrong. One on which `check` itself fails is not said to be.
+    /// The indices of the wrong answers. An answer on which `check` crashes doesn't count as wrong.
     public synchronized BitSet wrongAmong(List<Answered> answers) throws IOException, PackageFault {
         var lines = new ArrayList<String>();
         for (Answered answer : answers) {
@@ -179,8 +179,7 @@ public final class Author implements AutoCloseable {
         return places;
     }
 
-    /// What a scale family makes at a size that need not be one of its own; empty if it makes no
-    /// valid input of that size.
+    /// Generates a scale family's input at any size; empty if it has no valid input of that size.
     public synchronized Optional<String> scaled(String family, int size) throws IOException, PackageFault {
         String reply = converse("scaled\n" + family + "\n" + size + "\n");
         if (!reply.equals("test")) {

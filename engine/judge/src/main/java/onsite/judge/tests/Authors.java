@@ -10,8 +10,8 @@ import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.JavaToolchain;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the authors that were asked last running, so that a checker answers at once. Thread-safe;
-/// authors of different packages are asked side by side.
+/// An LRU pool of running `Tests.java` processes, so that checkers respond immediately. Thread-safe; requests for
+/// different packages run concurrently.
 public final class Authors implements AutoCloseable {
     private static final int RUNNING_MAX = 4;
 
@@ -24,18 +24,18 @@ public final class Authors implements AutoCloseable {
         this.jdk = jdk;
     }
 
-    /// What is asked of an author while nobody else closes it.
+    /// A callback that uses a process while the pool keeps it open.
     public interface Question<T> {
         T ask(Author author) throws IOException, PackageFault;
     }
 
-    /// One package's author, if it runs. Its own lock is held while it is asked.
+    /// One package's entry in the pool. Its monitor is held during a request.
     private static final class Place {
         private @Nullable Author author;
 
         private volatile long askedAt = System.nanoTime();
 
-        /// It was given up for another package, or because nobody asked it.
+        /// Whether it was evicted, for another package or for being idle.
         private boolean givenUp;
 
         void close() {
@@ -95,7 +95,7 @@ public final class Authors implements AutoCloseable {
         return place;
     }
 
-    /// Ends the authors that nobody has asked for so long. Each takes 100 MB or more.
+    /// Stops the processes that have been idle for this long. Each uses 100 MB or more.
     public void closeUnused(Duration time) {
         List<Place> unused;
         synchronized (places) {

@@ -19,12 +19,12 @@ import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.workshop.sandbox.CacheFile;
 
-/// The CPU limit of a test, measured on the machine that judges: a multiple of what the reference
-/// in that language needs for its slowest test, so that slow and fast machines reach the same
-/// verdict. Stored for each package version, toolchain and processor. Thread-safe.
+/// Calibrates the CPU limit per test on the judging machine: a multiple of the reference solution's slowest test in
+/// that language, so that slow and fast machines reach the same verdict. Cached per package version, toolchain and
+/// processor. Thread-safe.
 ///
-/// Other programs can only make a measurement longer, so the shortest of several counts. A limit
-/// above the least is measured several times before it lets anything pass.
+/// Other programs can only lengthen a measurement, so the shortest of several counts. A limit above the minimum is
+/// measured several times before it's used.
 public final class CpuLimits {
     private static final int MEASUREMENTS = 3;
 
@@ -43,7 +43,7 @@ public final class CpuLimits {
     private final Map<String, OptionalLong> known = new ConcurrentHashMap<>();
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
-    /// @param versions of what makes and runs the tests, as part of a file name
+    /// @param versions the harness and toolchain version per language, used in the cache file's name
     public CpuLimits(Path cache, Function<Language, String> versions, Measurement measurement) throws IOException {
         this.folder = Files.createDirectories(cache.resolve("limits"));
         this.versions = versions;
@@ -64,14 +64,14 @@ public final class CpuLimits {
         }
     }
 
-    /// Whether it has been measured.
+    /// Whether the limit has been measured.
     public boolean isKnown(Problem problem, Language language) {
         return known.containsKey(key(problem, language)) || Files.exists(folder.resolve(key(problem, language)));
     }
 
-    /// Remembers what somebody else measured.
+    /// Records a measurement taken elsewhere.
     ///
-    /// @param slowestMicros as a [Measurement] gives it
+    /// @param slowestMicros as returned by a [Measurement]
     public void remember(Problem problem, Language language, long slowestMicros) throws IOException {
         String key = key(problem, language);
         String lines = Stream.concat(measurements(key).stream(), Stream.of(slowestMicros))
@@ -93,7 +93,7 @@ public final class CpuLimits {
                 : problem.limits().cpuMax(); // nothing to compare with
     }
 
-    /// What the reference needs for its slowest test. Measures it the first time.
+    /// The reference solution's time on its slowest test, measured on first use.
     ///
     /// @return microseconds; empty if the package has no reference in this language
     public OptionalLong referenceMicros(Problem problem, Language language)
@@ -119,14 +119,14 @@ public final class CpuLimits {
         }
     }
 
-    /// The same as far as it has been measured. Never measures.
+    /// Like [#referenceMicros], but only reads existing measurements.
     public OptionalLong measuredMicros(Problem problem, Language language) throws IOException {
         return measurements(key(problem, language)).stream()
                 .mapToLong(Long::longValue)
                 .min();
     }
 
-    /// Measures the reference once more, unless that has been done often enough.
+    /// Measures the reference once more, unless there are enough measurements.
     public void refine(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
         String key = key(problem, language);
         synchronized (locks.computeIfAbsent(key, missing -> new Object())) {

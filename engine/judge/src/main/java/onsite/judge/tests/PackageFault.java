@@ -1,7 +1,6 @@
 package onsite.judge.tests;
 
-/// A package can't be judged because of its author's mistake. The message names the file and the
-/// way out.
+/// Thrown when an author's error makes a problem package unusable. The message names the file and the fix.
 public final class PackageFault extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,13 +1,13 @@
 package onsite.judge.tests;
 
-/// A test with its answer. Input and expected are canonical JSON.
+/// A test with its expected answer, both as canonical JSON.
 ///
-/// @param size n of a test whose family has several sizes, 0 otherwise
-/// @param followUp the question that it raises; empty if it's part of the known task
+/// @param size n if the test's family has several sizes, 0 otherwise
+/// @param followUp the follow-up question that it raises; empty if it's within the problem's standard version
 public record TestCase(Kind kind, String name, int size, String input, String expected, String followUp) {
     private static final String SIZE = " n=";
 
-    /// A test of the known task.
+    /// A test of the problem's standard version, without a follow-up.
     public TestCase(Kind kind, String name, int size, String input, String expected) {
         this(kind, name, size, input, expected, "");
     }
@@ -39,12 +39,12 @@ public record TestCase(Kind kind, String name, int size, String input, String ex
         return end < 0 ? name : name.substring(0, end);
     }
 
-    /// Whether the brute force has to answer it too.
+    /// Whether it's small enough to also run on the brute force.
     public boolean isSmall() {
         return kind != Kind.SCALE && kind != Kind.SHAPE && kind != Kind.EXTREME;
     }
 
-    /// Whether it is one of a family that can be made in any size.
+    /// Whether its family can be generated at any size.
     public boolean isSized() {
         return kind == Kind.SCALE || (kind == Kind.SHAPE && size > 0);
     }

@@ -30,17 +30,16 @@ import onsite.exercise.Problem;
 import onsite.workshop.sandbox.CacheFile;
 import org.jspecify.annotations.Nullable;
 
-/// The tests of each package version: in memory while there is room, on disk for ever after, made
-/// when first asked for.
+/// Generates each package version's tests on first use, and caches them on disk and in soft references.
 public final class TestSets {
-    /// Answers inputs by the package's reference solution.
+    /// Computes expected answers with the package's reference solution.
     public interface Reference {
         /// @throws PackageFault if the reference fails on one of them
         List<String> answer(Problem problem, List<String> inputs)
                 throws IOException, InterruptedException, PackageFault;
     }
 
-    /// Of a test that Onsite adds because inputs like it are quickly answered.
+    /// A small generated test is dropped if its answer is longer than this.
     private static final int ANSWER_CHARACTERS_MAX = 5_000;
 
     private final Path folder;
@@ -51,7 +50,7 @@ public final class TestSets {
     private final Map<String, SoftReference<List<TestCase>>> inMemory = new ConcurrentHashMap<>();
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
-    /// @param harness version of what makes tests out of those of a package
+    /// @param harness the version of the harness that generates the tests
     public TestSets(Path cache, String harness, Authors authors, Reference reference) throws IOException {
         this.folder = Files.createDirectories(cache.resolve("tests"));
         this.extras = Files.createDirectories(cache.resolve("extra-tests"));
@@ -62,7 +61,7 @@ public final class TestSets {
 
     /// All tests, the examples first.
     ///
-    /// @throws PackageFault if they can't be made; the message says why
+    /// @throws PackageFault if they can't be generated
     public List<TestCase> of(Problem problem) throws IOException, InterruptedException, PackageFault {
         String key = key(problem);
         List<TestCase> known = remembered(key);
@@ -114,12 +113,12 @@ public final class TestSets {
                 .toList();
     }
 
-    /// Makes tests that aren't part of a verdict.
+    /// Generates tests that don't count for a verdict.
     public interface Maker {
         List<TestCase> make() throws IOException, InterruptedException, PackageFault;
     }
 
-    /// Further tests that are made once for each package version, and then read from disk.
+    /// Extra tests, generated once per package version and then read from disk.
     public List<TestCase> stored(Problem problem, String name, Maker maker)
             throws IOException, InterruptedException, PackageFault {
         Path file = extras.resolve(
@@ -142,7 +141,7 @@ public final class TestSets {
         Map<String, List<TestCase>> families = new LinkedHashMap<>();
         for (TestCase test : tests) {
             if (test.isSized()) {
-                // A shape has its two sizes inside the known task, and two more beyond it.
+                // An input shape has two sizes within the standard version, and two more beyond it.
                 boolean apart = test.kind() == TestCase.Kind.SHAPE && !test.isKnown();
                 String name = test.family() + (apart ? "?" : "");
                 families.computeIfAbsent(name, family -> new ArrayList<>()).add(test);
@@ -180,7 +179,7 @@ public final class TestSets {
         return tests;
     }
 
-    /// Marks the tests that go beyond the known task. The examples never do.
+    /// Marks the follow-up tests, which go beyond the problem's standard version. The examples never do.
     private List<TestCase> classified(Problem problem, List<TestCase> tests)
             throws IOException, InterruptedException, PackageFault {
         List<TestCase> others = tests.subList(problem.examples().size(), tests.size());

@@ -11,10 +11,10 @@ import onsite.judge.tiny.Selection;
 import onsite.judge.tiny.TinyInputs;
 import onsite.judge.tiny.TinyInputs.TinyInput;
 
-/// The valid tiny inputs of a problem, and the tests that are kept of them. All are part of the
-/// known task, so that each one counts for the verdict.
+/// The valid tiny inputs of a problem, and the tests selected from them. All are within the problem's standard version,
+/// so each counts for the verdict.
 final class TinyTests {
-    /// Every verdict runs these.
+    /// The maximum number of tiny tests that every verdict runs.
     private static final int KEPT_MAX = 400;
 
     /// If fewer are valid, a second round tries more.
@@ -64,7 +64,7 @@ final class TinyTests {
         return inputs.stream().map(TinyInput::text).toList();
     }
 
-    /// @param answers of the reference to [#inputs]
+    /// @param answers the reference solution's answers to [#inputs]
     List<TestCase> kept(List<String> answers) throws IOException {
         var kept = new ArrayList<TestCase>();
         for (int i : Selection.of(inputs, answers, KEPT_MAX)) {

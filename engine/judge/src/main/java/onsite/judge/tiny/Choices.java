@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 
-/// The decisions of a generator. The same generator yields a random value or all of its values,
-/// depending on who decides.
+/// The source of a generator's choices. Depending on the source, the same generator yields a random value or enumerates
+/// all of its values.
 interface Choices {
-    /// A number from 0 up to the bound, which is positive and excluded.
+    /// A number from 0 to `bound`, exclusive. The bound is positive.
     int below(int bound);
 
-    /// Both bounds included. The lower one wins if they cross.
+    /// A number between the bounds, inclusive; `low` if the range is empty.
     default int between(int low, int high) {
         return low + below(Math.max(1, high - low + 1));
     }
@@ -38,7 +38,7 @@ interface Choices {
         return values;
     }
 
-    /// Counts through the decisions like an odometer.
+    /// Enumerates all choice sequences in lexicographic order.
     private static <T> List<T> all(Function<Choices, T> generator, int countMax) {
         var values = new ArrayList<T>();
         var digits = new ArrayList<Integer>();

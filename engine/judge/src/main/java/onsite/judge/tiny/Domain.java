@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/// The values, lengths and regularities of one parameter in a package's own tests.
+/// The values, lengths and patterns observed for one parameter in a package's own tests.
 ///
-/// Upper bounds come from the random tests alone: the author chose those to be quickly answered,
-/// even where the answer grows exponentially.
+/// Upper bounds come only from the random tests, which the author chose to be quick even if the answer grows
+/// exponentially.
 final class Domain {
-    /// With so few different numbers, they are codes, such as wall and gate.
+    /// A parameter with at most this many distinct numbers holds codes, such as wall and gate.
     private static final int CODES_MAX = 4;
 
     private static final int DEPTHS = 4;
@@ -117,7 +117,7 @@ final class Domain {
         return high <= low ? low : low + choices.below((int) (high - low + 1));
     }
 
-    /// Whether the nodes of a graph are numbered from 0 or from 1.
+    /// The label of a graph's first node: 0 or 1.
     int firstNode() {
         return numbers.contains(0L) || numbers.isEmpty() ? 0 : 1;
     }
@@ -143,9 +143,9 @@ final class Domain {
                 .toArray();
     }
 
-    /// The characters for a string, once all tests are seen. Callers must not change them.
+    /// The alphabet for a string, once all tests are seen. Callers must not modify it.
     ///
-    /// @param all of the problem's parameters together, so that two strings share their letters
+    /// @param all the domain of all parameters together, so that two strings share their characters
     long[] letters(Style style, int count, Domain all) {
         return alphabets.computeIfAbsent(new Alphabet(style, count), _ -> chooseLetters(style, count, all));
     }

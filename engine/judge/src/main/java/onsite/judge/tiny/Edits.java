@@ -11,11 +11,11 @@ import java.util.function.UnaryOperator;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// Inputs that differ from another one in one place. The result has the same types.
+/// Mutates an input in one place, preserving its types.
 final class Edits {
     private Edits() {}
 
-    /// One element or character is deleted, repeated, swapped or replaced, or a number is off by 1.
+    /// Deletes, duplicates, swaps or replaces one element or character, or changes a number by 1.
     static JsonNode of(JsonNode input, Signature signature, Choices choices) {
         if (!(signature instanceof Signature.Function function)) {
             List<JsonNode> calls = elements(input);
@@ -50,7 +50,7 @@ final class Edits {
         };
     }
 
-    /// Leaves alone what isn't an int well within its range.
+    /// Adds or subtracts 1, unless the value isn't an int or could overflow.
     private static JsonNode nudged(JsonNode value, Choices choices) {
         return value.isInt() && Math.abs(value.longValue()) < Integer.MAX_VALUE
                 ? TinyValues.number(value.longValue() + 2L * choices.below(2) - 1)

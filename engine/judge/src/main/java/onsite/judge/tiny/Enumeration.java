@@ -15,16 +15,15 @@ import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import onsite.tests.variants.Variants;
 
-/// Builds the inputs of one size and style for a signature: the arguments of a function, or the
-/// calls of a class.
+/// Generates a signature's inputs of one size and style: the arguments of a function, or the calls of a class.
 final class Enumeration {
     private static final int NODES_MAX = 6;
     private static final int WORD_LENGTH_MAX = 3;
 
-    /// Longer sequences of calls grow by two for each size.
+    /// Beyond this size, call sequences grow by two calls per size.
     private static final int SHORT_CALLS_MAX = 4;
 
-    /// In the place of a method, for the parameters of a function or a constructor.
+    /// The placeholder method name for the parameters of a function or a constructor.
     private static final String NO_METHOD = "";
 
     private record Place(String method, String parameter) {}
@@ -36,7 +35,7 @@ final class Enumeration {
     /// Parameters that aren't always as long as the list or string before them.
     private final Set<String> ownLengths = new HashSet<>();
 
-    /// Parameters of methods that sometimes fall from one call to the next. Others are clocks.
+    /// Method parameters that sometimes decrease from one call to the next. The others are treated as timestamps.
     private final Set<Place> falling = new HashSet<>();
 
     Enumeration(Signature signature) {
@@ -92,7 +91,7 @@ final class Enumeration {
         return TinyValues.depth(parameter.type()) > 0;
     }
 
-    /// False if a parameter has fractions, on which right solutions may round differently.
+    /// False if a parameter has floating-point values, which correct solutions may round differently.
     boolean isPossible() {
         Stream<Parameter> parameters = switch (signature) {
             case Signature.Function function -> function.method().parameters().stream();
@@ -117,7 +116,7 @@ final class Enumeration {
         };
     }
 
-    /// Enough for a count or an index; in some styles, for a sum.
+    /// The bound on scalar arguments: enough for a count or an index, and in some styles for a sum.
     private static int amountMax(int size, Style style) {
         return style == Style.WIDE || style == Style.GAPS || style == Style.POSITIVE ? 3 * size + 2 : size;
     }
@@ -153,7 +152,7 @@ final class Enumeration {
         return arguments;
     }
 
-    /// Ends with a call that returns something, because nothing would show what later ones do.
+    /// Generates a call sequence that ends with a query, because the effect of later calls couldn't be observed.
     private JsonNode calls(Signature.ClassOf type, int size, Style style, Choices choices) {
         ArrayNode input = NODES.arrayNode();
         int small = 1 + size / 3;

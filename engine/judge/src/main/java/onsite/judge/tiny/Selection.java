@@ -13,27 +13,27 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import onsite.judge.tiny.TinyInputs.TinyInput;
 
-/// Chooses the tiny inputs that every verdict runs: equally many for each kind of answer at each
-/// size, so that a rare answer is tested as well as a common one.
+/// Selects the tiny inputs that every verdict runs by stratified sampling: equally many for each kind of answer at each
+/// size, so that rare answers are tested as well as common ones.
 ///
-/// A yes or no says little, so those problems get extra near misses: inputs whose answer flips when
-/// one element is deleted.
+/// A boolean answer reveals little, so those problems get extra near misses: inputs whose answer flips when one element
+/// is deleted.
 public final class Selection {
     private static final int ANSWER_CHARACTERS_MAX = 250;
 
-    /// Larger numbers are one kind of answer.
+    /// All larger numbers count as one kind of answer.
     private static final int NUMBER_MAX = 20;
 
     private static final int NEAR_MISS_WEIGHT = 4;
 
-    /// One in so many is a neighbor of the package's own tests.
+    /// One in this many is a mutation of the package's own tests.
     private static final int EDITED_PART = 5;
 
     private record Group(int size, String answer, boolean isNearMiss) {}
 
     private Selection() {}
 
-    /// @param answers of the reference, one for each input
+    /// @param answers the reference solution's answer for each input
     /// @return the indices of at most `count` inputs, in ascending order
     public static List<Integer> of(List<TinyInput> inputs, List<String> answers, int count) throws IOException {
         Map<JsonNode, String> decisions = new HashMap<>();
@@ -68,7 +68,7 @@ public final class Selection {
         return chosen;
     }
 
-    /// Takes from the groups in turn, until `count` are chosen or none is left.
+    /// Takes from the groups round-robin, until `count` are chosen or none is left.
     private static void fill(List<Integer> chosen, int count, Map<Group, List<Integer>> groups) {
         while (chosen.size() < count && !groups.isEmpty()) {
             groups.forEach((group, left) -> {
@@ -81,7 +81,8 @@ public final class Selection {
         }
     }
 
-    /// A small number or a boolean itself; of a string or list, how long and how varied it is.
+    /// Classifies an answer: a small number or a boolean by its value, and a string or list by its length and number of
+    /// distinct elements.
     private static String kind(String text) throws IOException {
         JsonNode answer = TinyInputs.JSON.readTree(text);
         if (answer.isNumber()) {

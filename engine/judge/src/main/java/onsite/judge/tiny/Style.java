@@ -3,20 +3,20 @@ package onsite.judge.tiny;
 import java.util.ArrayList;
 import java.util.stream.IntStream;
 
-/// A family of sequences that is small enough to list. The narrower it is, the longer the sequences
-/// that can all be tried.
+/// A family of sequences that is small enough to enumerate. The narrower the family, the longer the sequences that can
+/// be tried exhaustively.
 enum Style {
     /// Any sequence of two values.
     TWO,
     /// Any sequence of three values, around 0 if they may be negative.
     THREE,
-    /// About as many values as elements, from 1 on.
+    /// About as many values as elements, starting at 1.
     POSITIVE,
-    /// More values than elements, and larger amounts beside them.
+    /// More values than elements, and larger scalar arguments.
     WIDE,
     /// The smallest and largest values, which solutions use as sentinels.
     EXTREMES,
-    /// Consecutive values in order, which leaves every choice to the structure.
+    /// Consecutive ascending values, so that only the structure varies.
     RAMP,
     /// Sorted, with duplicates and without gaps.
     RISING,
@@ -38,7 +38,7 @@ enum Style {
         };
     }
 
-    /// For each element, which of the values it has.
+    /// The index of each element's value.
     int[] sequence(int length, int values, Choices choices) {
         var unused = new ArrayList<>(IntStream.range(0, length).boxed().toList());
         int[] sequence = new int[length];

@@ -10,14 +10,15 @@ import java.util.Random;
 import java.util.Set;
 import onsite.exercise.Signature;
 
-/// Lists the tiny inputs of a problem: for each size and [Style], all of them, or a sample where
-/// there are too many; and neighbors of the package's own tests. Many of them are invalid.
+/// Generates the tiny inputs of a problem: all of them for each size and [Style], or a sample if there are too many,
+/// plus mutations of the package's own tests. Many are invalid.
 public final class TinyInputs {
     static final ObjectMapper JSON = new ObjectMapper();
 
     private static final int SIZE_MAX = 9;
 
-    /// Of one size and style. The first verdict waits for the reference to answer them.
+    /// The limit on exhaustive enumeration per size and style. The first verdict waits for the reference to answer them
+    /// all.
     private static final int ALL_MAX = 500;
 
     private static final int SAMPLES = 20;
@@ -25,7 +26,7 @@ public final class TinyInputs {
     private static final int SEEN_CHARACTERS_MAX = 1_000;
     private static final int CHARACTERS_MAX = 250;
 
-    /// In the place of a size, for a neighbor of one of the package's own tests.
+    /// The placeholder size of a mutation of one of the package's own tests.
     static final int EDITED = -1;
 
     /// @param text canonical JSON of the value

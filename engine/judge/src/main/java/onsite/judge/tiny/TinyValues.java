@@ -17,7 +17,7 @@ import onsite.exercise.Type;
 record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
     static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /// Of a word or row in a list, unless all are longer.
+    /// The maximum length of a word or row in a list, unless all observed ones are longer.
     private static final int PART_LENGTH_MAX = 3;
 
     static boolean supports(Type type) {
@@ -44,12 +44,12 @@ record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
         };
     }
 
-    /// The node that a parser makes of the number, so that equal values are equal nodes.
+    /// Returns the node type that the parser would produce, so that equal values are equal nodes.
     static JsonNode number(long value) {
         return value == (int) value ? NODES.numberNode((int) value) : NODES.numberNode(value);
     }
 
-    /// @param size the number of elements, characters or nodes; of a grid, rows plus columns less 1
+    /// @param size the number of elements, characters or nodes; for a grid, rows plus columns minus 1
     JsonNode of(Type type, int size) {
         return of(type, size, 0);
     }
@@ -210,7 +210,7 @@ record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
         return graph;
     }
 
-    /// A tree of any shape with these values in order, so that sorted values give a search tree.
+    /// A tree of any shape with this inorder sequence, so that sorted values give a search tree.
     private JsonNode tree(long[] values) {
         record Subtree(int from, int to) {}
         ArrayNode levels = NODES.arrayNode();

@@ -1,12 +1,11 @@
-/// Bounded exhaustive testing: finds mistakes that show in one small input out of thousands.
+/// Bounded exhaustive testing: finds bugs that show in one small input out of thousands.
 ///
-/// Takes a signature and the package's own small tests. Returns thousands of valid inputs, and,
-/// once the reference has answered them, the few hundred that every verdict runs. The same package
-/// always gets the same ones. Start with [TinyInputs], then read [Selection].
+/// Takes a signature and the package's own small tests. Returns thousands of valid inputs and, once the reference has
+/// answered them, the few hundred that every verdict runs. Deterministic for a package. Start with [TinyInputs], then
+/// read [Selection].
 ///
-/// [Enumeration] lists inputs by type, in each [Style], from the values in a [Domain]. [Edits]
-/// changes the package's own tests, which also works where few inputs are valid. Neither knows the
-/// constraints: the package's `valid` decides.
+/// [Enumeration] lists inputs by type, in each [Style], from the values in a [Domain]. [Edits] mutates the package's
+/// own tests, which also works if few inputs are valid. Neither knows the constraints: the package's `valid` decides.
 @NullMarked
 package onsite.judge.tiny;
 

@@ -21,8 +21,7 @@ import onsite.workshop.run.Allowance;
 import onsite.workshop.run.Launch;
 import onsite.workshop.run.StandardRun;
 
-/// Runs the code of cards, and says where one prints something else than its card claims.
-/// Thread-safe.
+/// Runs the code on flashcards, and reports any whose output differs from what the card claims. Thread-safe.
 public final class CardCheck {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final Allowance ALLOWANCE =
@@ -35,9 +34,9 @@ public final class CardCheck {
         this.workshop = workshop;
     }
 
-    /// What is wrong with the code of a card; empty if nothing is, or if it has none.
+    /// Describes the problem with a card's code; empty if it's correct or the card has none.
     ///
-    /// @throws IOException if our own machinery failed
+    /// @throws IOException if Onsite itself failed
     public Optional<String> fault(Card card) throws IOException, InterruptedException {
         if (card.code().isEmpty()) {
             return Optional.empty();

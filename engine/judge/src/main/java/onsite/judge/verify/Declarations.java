@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.catalog.EquivalentMutant;
 
-/// The mutants that a package declares to be equivalent to the original, and what became of them.
-/// Where a line occurs several times, one entry speaks for all of them.
+/// Tracks which of a package's declared equivalent mutants survived. One entry covers every occurrence of its line.
 final class Declarations {
     private final List<EquivalentMutant> entries;
     private final Set<EquivalentMutant> alive = new HashSet<>();
@@ -32,14 +31,14 @@ final class Declarations {
         of(mutant).ifPresent(dead::add);
     }
 
-    /// @return whether that was declared
+    /// @return whether the mutant is declared equivalent
     boolean survived(Mutant mutant) {
         Optional<EquivalentMutant> entry = of(mutant);
         entry.ifPresent(alive::add);
         return entry.isPresent();
     }
 
-    /// A sentence about each entry that no mutant bears out.
+    /// An error message for each entry that matches no surviving mutant.
     List<String> stale() {
         return entries.stream()
                 .filter(entry -> !alive.contains(entry))

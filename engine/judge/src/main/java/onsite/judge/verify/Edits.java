@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Turns changes of a text into mutants.
+/// Collects mutants from text replacements in a source.
 final class Edits {
     private static final int SHOWN_AROUND = 40;
 
@@ -23,10 +23,10 @@ final class Edits {
         return List.copyOf(mutants);
     }
 
-    /// Puts another text in the place of a part; nothing where that has been done before.
+    /// Adds a mutant that replaces a range, unless it's a duplicate.
     ///
-    /// @param shownStart of what surrounds the part and makes the change readable
-    /// @param shownEnd after that
+    /// @param shownStart the start of the context to show around the change
+    /// @param shownEnd its end, exclusive
     void replace(int start, int end, String replacement, int shownStart, int shownEnd) {
         if (text.substring(start, end).equals(replacement) || !seen.add(new Change(start, end, replacement))) {
             return;
@@ -57,7 +57,7 @@ final class Edits {
         return part.strip().replaceAll("\\s+", " ");
     }
 
-    /// Where the next token begins: white space and comments are passed over.
+    /// The start of the next token, skipping whitespace and comments.
     int token(int from) {
         int at = from;
         while (at < text.length()) {

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Knows by its shape the code whose changes nothing can notice, or that teach nothing: capacities,
-/// seeds, the middle of a search, a comparison whose sides may be equal without a difference.
+/// Recognizes code whose mutants would be equivalent or uninformative: initial capacities, seeds, binary search
+/// midpoints, and comparisons in which ties don't matter.
 final class Equivalences {
     private static final Set<String> WITH_CAPACITY = Set.of(
             "ArrayList",
@@ -43,7 +43,7 @@ final class Equivalences {
 
     private Equivalences() {}
 
-    /// `hashCode` may answer anything that spreads, `toString` is for people.
+    /// `hashCode` may return anything well distributed, and `toString` is only for display.
     static boolean isForHashOrText(MethodTree method) {
         String name = method.getName().toString();
         return name.equals("hashCode") || name.equals("toString");
@@ -54,7 +54,7 @@ final class Equivalences {
         return name.contains("seed") || name.contains("salt");
     }
 
-    /// `new ArrayList<>(n + 1)`: how much room there is at first makes no difference.
+    /// Matches `new ArrayList<>(n + 1)`, whose initial capacity doesn't affect behavior.
     static boolean startsWithCapacity(NewClassTree tree) {
         String name = tree.getIdentifier().toString();
         int generic = name.indexOf('<');
@@ -73,7 +73,7 @@ final class Equivalences {
         };
     }
 
-    /// Whether a `+` seems to join texts, of which there is no difference.
+    /// Whether a `+` looks like string concatenation, which can't become `-`.
     static boolean joinsText(BinaryTree tree) {
         return tree.getKind() == Tree.Kind.PLUS && (isText(tree.getLeftOperand()) || isText(tree.getRightOperand()));
     }
@@ -87,7 +87,7 @@ final class Equivalences {
         };
     }
 
-    /// `if (a > best) best = a` and `a > b ? a : b`: where both are equal, both ways are the same.
+    /// Matches `if (a > best) best = a` and `a > b ? a : b`, where both branches agree on a tie.
     static boolean isBestSoFar(TreePath comparison) {
         if (!(comparison.getLeaf() instanceof BinaryTree binary)) {
             return false;
@@ -128,7 +128,8 @@ final class Equivalences {
                 : statement;
     }
 
-    /// Setting the condition to `false` says as much.
+    /// Whether the statement is the whole body of an `if`. Removing it equals the mutant that sets the condition to
+    /// `false`.
     static boolean isAllOfAnIf(TreePath statement) {
         Tree inner = statement.getLeaf();
         TreePath path = statement.getParentPath();
@@ -146,7 +147,7 @@ final class Equivalences {
                 && loop.getStatement() != statement.getLeaf();
     }
 
-    /// `i++` of a loop's header: what runs away proves little and takes long.
+    /// Matches the `i++` of a `for` header. A runaway loop proves little and takes long.
     static boolean isForUpdate(TreePath expression) {
         return expression.getParentPath().getLeaf() instanceof ExpressionStatementTree
                 && isForHeader(expression.getParentPath());
@@ -158,7 +159,7 @@ final class Equivalences {
                 && (name.getName().contentEquals("super") || name.getName().contentEquals("this"));
     }
 
-    /// An array that is longer than it has to be does the same.
+    /// Whether mutating this operator would only enlarge an array, which changes nothing.
     static boolean enlargesArray(TreePath operator) {
         Tree.Kind kind = operator.getLeaf().getKind();
         return isDimension(operator)
@@ -185,7 +186,7 @@ final class Equivalences {
         return false;
     }
 
-    /// The integers to put in the place of one.
+    /// The replacement values for an integer literal.
     static List<Long> neighbors(TreePath literal, long value) {
         Tree parent = literal.getParentPath().getLeaf();
         if (isRound(value) || isMiddle(literal)) {
@@ -210,7 +211,7 @@ final class Equivalences {
         return List.of(value + 1, value - 1);
     }
 
-    /// Such as a billion: it stands for "more than anything".
+    /// Whether the value looks like a sentinel for infinity, such as a billion.
     private static boolean isRound(long value) {
         return value == Integer.MAX_VALUE
                 || value == Long.MAX_VALUE
@@ -219,8 +220,8 @@ final class Equivalences {
                                 || Long.bitCount(value) == 1));
     }
 
-    /// `(low + high) / 2`, `low + (high - low) / 2`, `(low + high) >>> 1`: any place in between
-    /// would do.
+    /// Matches `(low + high) / 2`, `low + (high - low) / 2` and `(low + high) >>> 1`, where any point in between would
+    /// work.
     private static boolean isMiddle(TreePath literal) {
         return literal.getParentPath().getLeaf() instanceof BinaryTree binary
                 && binary.getRightOperand() == literal.getLeaf()

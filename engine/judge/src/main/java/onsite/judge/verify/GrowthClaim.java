@@ -17,9 +17,8 @@ import onsite.exercise.Scope;
 import onsite.judge.AcceptedSolutions;
 import onsite.judge.Judge;
 
-/// Holds the growth that `problem.yaml` claims against the accepted solutions. Mostly the runs that
-/// judged them are enough; what is in doubt is measured at more sizes, and believed if it
-/// contradicts twice.
+/// Checks the time complexity in `problem.yaml` against the accepted solutions. Their verdict runs are usually enough;
+/// a doubtful one is measured at more sizes, and reported only if it contradicts the claim twice.
 final class GrowthClaim {
     private final Judge judge;
     private final AcceptedSolutions solutions;
@@ -48,10 +47,10 @@ final class GrowthClaim {
         return contradictions;
     }
 
-    /// Whose growth is to be measured again: everybody's who shows another one than is claimed, and
-    /// the reference's if nobody shows what is.
+    /// The solutions to measure again: each that shows a different class than claimed, and the reference if none shows
+    /// the claimed one.
     ///
-    /// @param shown growth of each solution, where the run that judged it shows one
+    /// @param shown the class that each solution's verdict run shows, if any
     static <T> List<T> doubted(Growth claimed, Map<T, Optional<Growth>> shown, Optional<T> reference) {
         List<T> doubted = new ArrayList<>();
         shown.forEach((solution, growth) -> {
@@ -65,8 +64,8 @@ final class GrowthClaim {
         return doubted;
     }
 
-    /// What the scale family of an accepted solution says against `problem.yaml`, measured at as
-    /// many sizes as it takes. Silent unless the growth is clear.
+    /// Measures an accepted solution fully, and describes how it contradicts `problem.yaml`. Empty unless the result is
+    /// conclusive.
     private Optional<String> contradiction(Problem problem, PackagedSubmission packaged)
             throws IOException, InterruptedException {
         return judge.judge(problem, AcceptedSolutions.read(problem, packaged), new Scope.All(), Progress.NONE)

@@ -1,22 +1,21 @@
 package onsite.judge.verify;
 
-/// One small mistake in a source.
+/// One small mutation of a source file.
 ///
-/// @param line where the change begins, from 1
-/// @param from the expression or statement that is changed, on one line, shortened where it is long
-/// @param to what it becomes
-/// @param lineFrom the whole changed line, without what surrounds it; several lines that change
-///   together are joined by one space
-/// @param lineTo what it becomes
-/// @param start of the part that is replaced, in characters
-/// @param end after that part
-/// @param replacement what takes its place
+/// @param line where the change begins, 1-based
+/// @param from the original expression or statement, on one line and truncated
+/// @param to the mutated one
+/// @param lineFrom the whole original line, trimmed; several lines that change together are joined by one space
+/// @param lineTo the mutated line
+/// @param start the character offset of the replaced range
+/// @param end its end, exclusive
+/// @param replacement the new text for that range
 public record Mutant(
         int line, String from, String to, String lineFrom, String lineTo, int start, int end, String replacement) {
 
-    /// The whole source with the mistake in it.
+    /// Applies the mutation.
     ///
-    /// @param original that the mutant was made of
+    /// @param original the source that the mutant was derived from
     String in(String original) {
         return original.substring(0, start) + replacement + original.substring(end);
     }

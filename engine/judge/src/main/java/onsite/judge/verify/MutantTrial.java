@@ -16,15 +16,14 @@ import onsite.workshop.run.Conversation;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Tries mutants on small tests, one after the other in one process, each with a class loader and
-/// so with static state of its own. The process is replaced when a mutant ends it, uses too much
-/// time, overflows the stack or the heap, or leaves a thread running.
+/// Runs mutants on the small tests in one shared process, each with its own class loader and static state. Restarts the
+/// process when a mutant exits, times out, exhausts the stack or the heap, or leaves a thread running.
 final class MutantTrial implements AutoCloseable {
     private static final Duration CPU_MIN = Duration.ofMillis(250);
     private static final int CPU_FACTOR = 10;
     private static final Duration WALL = Duration.ofSeconds(10);
 
-    /// The first failure ends a mutant's life, so that a few tests are asked at first.
+    /// Batches start small and grow by this factor, because the first failure already kills a mutant.
     private static final int GROUP_FACTOR = 4;
 
     private final Problem problem;
@@ -42,7 +41,7 @@ final class MutantTrial implements AutoCloseable {
         this.cpuPerTest = problem.limits().cpuMax();
     }
 
-    /// Runs the original, after whose needs the time of the mutants is set.
+    /// Runs the original to calibrate the mutants' time limit.
     ///
     /// @throws PackageFault if it fails a test itself
     void measure(JavaProgram original) throws IOException, InterruptedException, PackageFault {
@@ -55,7 +54,7 @@ final class MutantTrial implements AutoCloseable {
         cpuPerTest = wanted.compareTo(CPU_MIN) < 0 ? CPU_MIN : wanted;
     }
 
-    /// Whether a mutant fails a test. One that only waits is not said to.
+    /// Whether a mutant fails a test. A wall time timeout doesn't count.
     boolean kills(JavaProgram mutant) throws IOException, InterruptedException, PackageFault {
         return !passes(mutant, new ArrayList<>());
     }
@@ -126,7 +125,7 @@ final class MutantTrial implements AutoCloseable {
         return wrong || !checker.wrongAmong(problem, answers).isEmpty();
     }
 
-    /// A JVM that ran out of something may have half-loaded classes of its own library.
+    /// Whether the JVM must be restarted: after running out of stack or heap, it may have half-loaded JDK classes.
     private static boolean isScarring(RunLog.Threw threw) {
         return threw.type().endsWith("Error") && !threw.type().endsWith("AssertionError");
     }

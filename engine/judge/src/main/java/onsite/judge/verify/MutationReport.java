@@ -3,13 +3,13 @@ package onsite.judge.verify;
 import java.time.Duration;
 import java.util.List;
 
-/// What the tests of a package did to the mutants of its reference solution.
+/// The results of mutation testing a package's reference solution.
 ///
-/// @param made how many there were: they compile, and no two to the same code
+/// @param made the number of mutants that compile to distinct bytecode
 /// @param killed how many failed a test
-/// @param declared how many passed them all and are declared equivalent in `mutants.yaml`
-/// @param survivors the others, which passed them all too
-/// @param elapsed from the first to the last, wall time
+/// @param declared how many passed all tests and are declared equivalent in `mutants.yaml`
+/// @param survivors the undeclared ones that passed all tests
+/// @param elapsed the total wall time
 public record MutationReport(int made, int killed, int declared, List<Mutant> survivors, Duration elapsed) {
     public MutationReport {
         survivors = List.copyOf(survivors);

@@ -22,15 +22,13 @@ import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.JavaSupport;
 import onsite.workshop.run.Runner;
 
-/// Asks the tests of a package whether they would notice: every mutant of the reference solution
-/// has to fail one of them.
+/// Mutation testing for a package: every mutant of the reference solution has to fail a test.
 ///
-/// First all mutants meet the small tests in a [MutantTrial], which kills nearly all of them. What
-/// is left is judged like anybody's submission, on all tests in a process of its own: a mutant
-/// survives only if the judge accepts it, and it passes the follow-up tests, too.
+/// A [MutantTrial] first runs all mutants on the small tests, which kills nearly all of them. The rest are judged like
+/// any submission, on all tests in their own process. A mutant survives only if the judge accepts it and it passes the
+/// follow-up tests.
 final class MutationTesting {
-    /// Five times what the longest solutions make; a package that asks for more is not read by
-    /// people.
+    /// Five times the count for the longest existing solutions. A reference with more is too long to read.
     private static final int MUTANTS_MAX = 1_000;
 
     private final Judge judge;
@@ -47,7 +45,7 @@ final class MutationTesting {
 
     private record Compiled(Mutant mutant, JavaProgram program) {}
 
-    /// @param faults receives what is wrong with the package, a sentence each
+    /// @param faults receives a message for each problem with the package
     MutationReport test(Problem problem, Path reference, List<TestCase> cases, SpareInputs spare, List<String> faults)
             throws IOException, InterruptedException, PackageFault {
         long began = System.nanoTime();
@@ -60,7 +58,7 @@ final class MutationTesting {
         var survivors = new ArrayList<Mutant>();
         for (Compiled each : afterSmallTests(problem, cases, original, mutants, declarations)) {
             Verdict verdict = verdict(problem, source, each.mutant());
-            // Slower is not wrong: on another machine a declared mutant may be just too slow.
+            // Slower isn't wrong: on another machine, a declared mutant may just exceed the limit.
             boolean survives = verdict == Verdict.ACCEPTED
                     || (verdict == Verdict.TIME_LIMIT_EXCEEDED && declarations.has(each.mutant()));
             if (!survives) {
@@ -99,7 +97,7 @@ final class MutationTesting {
         }
     }
 
-    /// Those that compile, but neither to the same code as the original nor as another mutant.
+    /// The mutants that compile, to bytecode that differs from the original's and from each other's.
     private List<Compiled> distinct(Problem problem, String source, JavaProgram original, List<Mutant> mutants)
             throws IOException, InterruptedException {
         var distinct = new ArrayList<Compiled>();
@@ -127,8 +125,8 @@ final class MutationTesting {
         return Submission.of(problem.slug(), Language.JAVA, source);
     }
 
-    /// What passes the small tests. What is declared to do so is not asked here, where time is
-    /// short: whether it is killed after all, the judge itself has to say.
+    /// The mutants that survive the small tests. Declared ones skip this step, whose time limit is tight: only the real
+    /// judge may kill them.
     private List<Compiled> afterSmallTests(
             Problem problem,
             List<TestCase> cases,

@@ -40,15 +40,13 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/// Makes mutants of a Java source: copies with one small mistake each, of the kinds that
-/// programmers make and good tests find (DeMillo, Lipton and Sayward: Hints on Test Data Selection,
-/// 1978).
+/// Generates mutants of a Java source: copies with one small bug each, of the kinds that programmers make and good
+/// tests find (DeMillo, Lipton and Sayward: Hints on Test Data Selection, 1978).
 ///
-/// The places are found in the syntax tree, so that comments and strings are never taken for code;
-/// the change is made in the text, so that each can be read as a change of one line. What
-/// [Equivalences] knows to change nothing is left out, and so is what teaches nothing: the negation
-/// of a condition that is set to `true` and to `false` anyway, the removal of the only statement of
-/// an `if`, the counting of a `for` loop.
+/// Finds mutation sites in the syntax tree, so that comments and strings are never mistaken for code, but edits the
+/// text, so that each mutant reads as a one-line diff. Skips what [Equivalences] recognizes as equivalent, and
+/// redundant mutants: negating a condition that is also set to `true` and `false`, removing the only statement of an
+/// `if`, and changing a `for` loop's update.
 final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
@@ -60,8 +58,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         this.edits = new Edits(text);
     }
 
-    /// The mutants of a source in the order of its lines. Not all of them compile: without types,
-    /// nobody can say.
+    /// The mutants of a source, in line order. Some may not compile, because there is no type information here.
     ///
     /// @throws IOException if the source can't be parsed
     static List<Mutant> mutants(String text) throws IOException {
@@ -114,7 +111,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return getCurrentPath().getParentPath().getLeaf();
     }
 
-    /// Shows the change within the tree that it is a part of.
+    /// Adds a mutant, with the enclosing tree as its displayed context.
     private void replace(int start, int end, String replacement, Tree shown) {
         if (start >= 0 && end >= start && start(shown) <= start && end(shown) >= end) {
             edits.replace(start, end, replacement, start(shown), end(shown));
@@ -131,7 +128,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         }
     }
 
-    // What is never changed: messages of exceptions, hashes, what is for people only.
+    // Never mutated: exception messages, hash codes, and display-only code.
 
     @Override
     public @Nullable Void visitThrow(ThrowTree tree, @Nullable Void nothing) {
@@ -187,8 +184,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return super.visitBinary(tree, null);
     }
 
-    /// Whether the current tree decides alone, so that setting it to a constant says more than
-    /// negating it.
+    /// Whether the current tree is an entire condition, so that the constant mutants make a negation redundant.
     private boolean isWholeCondition() {
         TreePath whole = Equivalences.outsideParentheses(getCurrentPath());
         return switch (whole.getParentPath().getLeaf()) {
@@ -241,7 +237,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
             case Integer value -> numbers(tree, value, "");
             case Long value -> numbers(tree, value, "L");
             case null, default -> {
-                // characters and fractions stand for themselves
+                // character and floating-point literals aren't mutated
             }
         }
         return null;
@@ -253,7 +249,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         }
     }
 
-    /// The expression or declaration that a constant is a part of.
+    /// The expression or declaration that contains a literal.
     private Tree shownAround(Tree tree) {
         return switch (parent()) {
             case ExpressionTree around -> around;

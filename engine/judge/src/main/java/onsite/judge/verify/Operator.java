@@ -5,10 +5,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// An operator and what a slip of the hand makes of it.
+/// A Java operator and its mutations.
 ///
-/// @param boundary the comparison that differs where both sides are equal; none for others
-/// @param others the operators that take its place
+/// @param boundary the off-by-one variant of a comparison, such as `<=` for `<`; empty for other operators
+/// @param others the other replacements
 record Operator(String text, List<String> boundary, List<String> others) {
     private static final Map<Tree.Kind, Operator> BY_KIND = new EnumMap<>(Tree.Kind.class);
 
@@ -60,7 +60,7 @@ record Operator(String text, List<String> boundary, List<String> others) {
         BY_KIND.put(kind, new Operator(text, List.of(), List.of(other)));
     }
 
-    /// @throws IllegalArgumentException if the kind of tree is no operator that is changed
+    /// @throws IllegalArgumentException if this kind of tree isn't a mutable operator
     static Operator of(Tree.Kind kind) {
         Operator operator = BY_KIND.get(kind);
         if (operator == null) {

@@ -35,7 +35,7 @@ import onsite.workshop.language.JavaSupport;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.Runner;
 
-/// Checks packages the hard way: by running everything in them.
+/// Verifies a problem package by running everything in it.
 public final class PackageCheck {
     private static final int WRONG_ANSWERS_MIN = 4;
 
@@ -48,7 +48,7 @@ public final class PackageCheck {
     private final MutationTesting mutation;
     private final GrowthClaim growthClaim;
 
-    /// Told of every step.
+    /// Notified before each step.
     public interface Listener {
         void step(String what);
     }
@@ -204,7 +204,7 @@ public final class PackageCheck {
         }
     }
 
-    /// A checker that refuses the reference's own answers refuses everybody's.
+    /// Verifies that the custom checker accepts the reference's own answers. Otherwise it would reject everyone's.
     private void selfAgreement(Problem problem, List<TestCase> small, List<String> faults)
             throws IOException, InterruptedException, PackageFault {
         for (TestCase test : small) {
@@ -271,7 +271,7 @@ public final class PackageCheck {
         }
     }
 
-    /// What is wrong with the follow-up that an accepted program got, or didn't get.
+    /// An error message if an accepted program got an unexpected follow-up, or missed an expected one.
     private Optional<String> followUpFault(Problem problem, PackagedSubmission packaged, Judgement judgement)
             throws IOException, InterruptedException {
         Optional<Judgement.FollowUp> followUp = judgement.followUp();
@@ -323,8 +323,8 @@ public final class PackageCheck {
         }
     }
 
-    /// @param known verdict, if it was judged before
-    /// @return empty if the language is not installed
+    /// @param known the judgement, if it was already judged
+    /// @return empty if the language isn't installed
     private Optional<Judgement> verdict(
             Problem problem,
             PackagedSubmission packaged,

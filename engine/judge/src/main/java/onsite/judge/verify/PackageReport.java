@@ -3,12 +3,12 @@ package onsite.judge.verify;
 import java.util.List;
 import java.util.Optional;
 
-/// @param faults a sentence each; none if the package is proved
-/// @param warnings a sentence each: nothing is wrong yet
-/// @param tests how many there are
+/// @param faults a sentence each; empty if the package passes
+/// @param warnings a sentence each; these don't fail the check
+/// @param tests the number of tests
 /// @param submissions how many were run
-/// @param costs of the accepted solutions, one for each language in which there is one
-/// @param mutants empty where none were made
+/// @param costs of the accepted solutions, one per language that has one
+/// @param mutants empty if mutation testing was skipped
 public record PackageReport(
         List<String> faults,
         List<String> warnings,

@@ -11,7 +11,7 @@ import com.sun.source.util.TreePath;
 import java.util.List;
 import javax.lang.model.type.TypeKind;
 
-/// What a method may return in place of its result.
+/// The replacement values for mutating a `return` statement.
 final class Results {
     private Results() {}
 

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Locale;
 import onsite.exercise.Language;
 
-/// What the slowest accepted solution in a language needs for its slowest test.
+/// The worst test time among a language's accepted solutions.
 ///
-/// @param limit what anybody's may need
+/// @param limit the CPU limit in that language
 public record SolutionCost(Language language, Duration slowest, Duration limit) {
     /// `31 ms of 1.0 s`
     @Override

@@ -14,13 +14,13 @@ import onsite.workshop.language.Program;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Thousands of random inputs that candidates don't wait for. They look for a difference between
-/// the reference and a program that should be the same: the brute force, or a mutant that was
-/// declared equivalent. An input that shows one belongs among the tests.
+/// Differential testing on thousands of random inputs that aren't part of any verdict. Looks for a difference between
+/// the reference and a program that should be equivalent: the brute force, or a mutant that was declared equivalent. An
+/// input that shows one belongs among the tests.
 final class SpareInputs {
     private static final int COUNT = 3_000;
 
-    /// A slow brute force answers only as many as fit into this CPU time.
+    /// A slow brute force runs only as many inputs as fit into this CPU time.
     private static final Duration BUDGET = Duration.ofSeconds(1);
 
     private final Problem problem;

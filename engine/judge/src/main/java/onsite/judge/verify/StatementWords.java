@@ -10,11 +10,11 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 
-/// Finds words in a statement that give the answer away: the names of the techniques that the
-/// problem is about. Its topics say which those are; a word of the problem's own name is no secret.
+/// Finds spoilers in a problem statement: the names of the techniques that its topics list. Words in the problem's own
+/// name are allowed.
 final class StatementWords {
-    /// For each topic that is a technique, what it is called in a sentence. Topics such as
-    /// `linked-list` say what the input is, and are left out.
+    /// The phrases for each topic that is a technique. Topics such as `linked-list` describe the input, so they aren't
+    /// listed.
     private static final Map<String, List<String>> TECHNIQUES = Map.ofEntries(
             Map.entry("backtracking", List.of("backtrack", "backtracking")),
             Map.entry("binary-search", List.of("binary search", "bisection", "bisect")),
@@ -59,9 +59,9 @@ final class StatementWords {
                 : "";
     }
 
-    /// The words, in the order of the topics.
+    /// The spoilers, in topic order.
     ///
-    /// @param names that everybody sees: the problem's own and those of what it is given
+    /// @param names the names that everyone sees: the problem's and its parameters'
     static List<String> givingAway(String names, List<String> topics, String statement) {
         String known = names.toLowerCase(Locale.ROOT);
         String prose = FENCED.matcher(statement).replaceAll(" ");

@@ -16,18 +16,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/// Transcribes recordings in a separate process, which uses one core at low priority. So judging
-/// comes first, Whisper's memory is free again afterward, and its crash can't take Onsite down.
+/// Transcribes recordings in a subprocess that uses one core at low priority. So judging comes first, Whisper's memory
+/// is freed afterward, and its crash can't take Onsite down.
 ///
 /// @param model the folder of Whisper's files
 public record Hearing(Path model) {
     private static final Duration PATIENCE = Duration.ofHours(2);
     private static final int COMPLAINT_MAX = 2_000;
 
-    /// Blocks until it's done. An interrupt ends the process.
+    /// Blocks until done. An interrupt kills the process.
     ///
-    /// @param progress gets the percentage that is done
-    /// @throws IOException if the process fails; the message has what it printed
+    /// @param progress receives the percentage completed
+    /// @throws IOException if the process fails; the message includes its output
     public Speech transcribe(Recording recording, IntConsumer progress) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command()).redirectErrorStream(true);
         builder.environment().put("ORT_DISABLE_TELEMETRY", "1");
@@ -75,7 +75,7 @@ public record Hearing(Path model) {
                 "-Xmn16m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                // Both would leave sound on the disk.
+                // A core dump or a crash log would leave audio on the disk.
                 "-XX:-CreateCoredumpOnCrash",
                 "-XX:+SuppressFatalErrorMessage",
                 "--enable-native-access=ALL-UNNAMED",

@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 
-/// The process that [Hearing] starts. It reads the number of bytes and the sound, prints its
-/// progress, and then the [Speech] as one line of JSON. It writes nothing of that to a file.
+/// The subprocess that [Hearing] starts. It reads a byte count and the audio, and prints its progress and then the
+/// [Speech] as one line of JSON. It writes none of that to a file.
 final class Listener {
     static final String PROGRESS = "progress ";
     static final String SPEECH = "speech ";
@@ -37,11 +37,11 @@ final class Listener {
         }
     }
 
-    /// The input ends when Onsite does, even if it's killed.
+    /// Standard input closes when Onsite exits, even if it's killed.
     private static void endWithParent() {
         try {
             while (System.in.read() >= 0) {
-                // nothing more comes
+                // no more input is expected
             }
         } catch (IOException e) {
             System.err.println(e.getMessage());

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/// Sound on its way to Whisper: one channel, 16 bits, little-endian.
+/// An audio buffer for Whisper: mono, 16-bit, little-endian.
 ///
-/// Its file loses its name before the first sample arrives. So no backup finds it, and the
-/// operating system frees it when this process ends, however that happens. Thread-safe.
+/// Its file is unlinked before the first sample arrives. So no backup finds it, and the operating system frees it when
+/// this process ends, however that happens. Thread-safe.
 public final class Recording implements AutoCloseable {
     /// Samples per second.
     public static final int RATE = 16_000;
@@ -27,7 +27,7 @@ public final class Recording implements AutoCloseable {
     private final FileChannel file;
     private List<Span> recorded = List.of();
 
-    /// @param folder on the disk that holds the sound
+    /// @param folder a folder on the disk that should hold the audio
     public Recording(Path folder) throws IOException {
         file = FileChannel.open(
                 folder.resolve("recording-" + UUID.randomUUID()),
@@ -37,7 +37,7 @@ public final class Recording implements AutoCloseable {
                 StandardOpenOption.DELETE_ON_CLOSE); // Unix unlinks it at once
     }
 
-    /// Pieces may come in any order, and twice. What never comes is silent.
+    /// Chunks may arrive in any order, and more than once. Missing ones are silence.
     ///
     /// @param at milliseconds since the start
     public synchronized void add(long at, byte[] samples) throws IOException {
@@ -55,7 +55,7 @@ public final class Recording implements AutoCloseable {
         recorded = List.copyOf(Span.joined(all, 0));
     }
 
-    /// When the microphone was on.
+    /// The intervals in which the microphone was on.
     public synchronized List<Span> recorded() {
         return recorded;
     }
@@ -71,7 +71,7 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /// Deletes the sound.
+    /// Deletes the audio.
     @Override
     public void close() throws IOException {
         file.close();

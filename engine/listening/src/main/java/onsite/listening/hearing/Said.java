@@ -1,4 +1,4 @@
 package onsite.listening.hearing;
 
-/// Words, and when they were spoken.
+/// Transcribed text with its time range.
 public record Said(Span time, String text) {}

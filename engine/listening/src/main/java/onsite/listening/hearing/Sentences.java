@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Makes sentences of Whisper's phrases, which begin and end anywhere, and leaves out what Whisper
-/// adds on its own: names of noises, the thanks that it hears in them, and words that it repeats in
-/// a loop.
+/// Regroups Whisper's phrases, which can break anywhere, into sentences. Drops its hallucinations: noise labels, stock
+/// phrases like "Thank you", and repetition loops.
 final class Sentences {
     private static final Pattern BETWEEN = Pattern.compile("(?<=[.?!])\\s+");
     private static final Pattern ENDED = Pattern.compile("[.?!]$");
@@ -20,7 +19,7 @@ final class Sentences {
 
     private Sentences() {}
 
-    /// @param voice when somebody spoke
+    /// @param voice the intervals with speech
     static List<Said> of(List<Said> phrases, List<Span> voice) {
         List<Said> sentences = new ArrayList<>();
         for (Said phrase : phrases) {
@@ -49,7 +48,7 @@ final class Sentences {
         sentences.add(piece);
     }
 
-    /// Each sentence of a phrase gets a share of its voice, by the number of characters.
+    /// Splits a phrase into sentences, dividing its voiced time by character count.
     private static List<Said> pieces(Said phrase, List<Span> voice) {
         String text = LOOP.matcher(NOISE.matcher(phrase.text()).replaceAll(""))
                 .replaceAll("$1")
@@ -69,7 +68,7 @@ final class Sentences {
         return pieces;
     }
 
-    /// The moment at which somebody has spoken for so long.
+    /// The timestamp at which the voiced time reaches `spoken`.
     private static long at(List<Span> voice, long spoken) {
         long left = spoken;
         for (Span stretch : voice) {
@@ -81,7 +80,7 @@ final class Sentences {
         return voice.getLast().to();
     }
 
-    /// A moment of voice on the other side of a pause belongs to the sentence there.
+    /// Trims short voiced fragments beyond a pause, which belong to the neighboring sentence.
     private static Span trimmed(Span time, List<Span> voice) {
         List<Span> own =
                 time.clip(voice).stream().filter(each -> each.length() > SPILL).toList();

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/// A stretch of time, in milliseconds.
+/// A time interval, in milliseconds.
 public record Span(long from, long to) {
     public Span {
         if (from < 0 || to < from) {
@@ -49,7 +49,7 @@ public record Span(long from, long to) {
         return rest;
     }
 
-    /// Sorts spans, and joins those that are at most `gap` apart.
+    /// Sorts intervals, and merges those that are at most `gap` apart.
     public static List<Span> joined(Collection<Span> spans, long gap) {
         List<Span> joined = new ArrayList<>();
         for (Span span :

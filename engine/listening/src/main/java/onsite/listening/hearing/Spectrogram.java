@@ -2,7 +2,7 @@ package onsite.listening.hearing;
 
 import java.util.Arrays;
 
-/// The log-mel spectrogram that Whisper hears: 30 seconds as 80 bands × 3,000 frames.
+/// Computes Whisper's input, a log-mel spectrogram: 30 seconds as 80 bands × 3,000 frames.
 final class Spectrogram {
     static final int SAMPLES = 30 * Recording.RATE;
     static final int BANDS = 80;
@@ -60,7 +60,7 @@ final class Spectrogram {
         return energy;
     }
 
-    /// Keeps the 80 decibels below the loudest point.
+    /// Clamps to 80 dB below the peak, and normalizes.
     private static float[] scaled(float[] mel) {
         float loudest = Float.NEGATIVE_INFINITY;
         for (float value : mel) {
@@ -72,8 +72,8 @@ final class Spectrogram {
         return mel;
     }
 
-    /// Fast Fourier transform of every `step`th sample from `from` on. Writes to `real` and
-    /// `imaginary`, from `to` on. 400 samples halve four times, and leave 25.
+    /// Fast Fourier transform of every `step`th sample, starting at `from`. Writes to `real` and `imaginary`, starting
+    /// at `to`. Halves the 400 samples four times, then uses a direct DFT on 25.
     private void transform(float[] samples, int from, int step, int to) {
         int size = WINDOW / step;
         if (size % 2 == 1) {
@@ -102,7 +102,7 @@ final class Spectrogram {
         }
     }
 
-    /// Overlapping triangles of equal area, evenly spaced on the mel scale.
+    /// The mel filter bank: overlapping triangles of equal area, evenly spaced on the mel scale.
     private static float[][] triangles() {
         double top = mel(Recording.RATE / 2.0);
         double[] corners = new double[BANDS + 2];

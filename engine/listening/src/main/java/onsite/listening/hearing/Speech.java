@@ -2,9 +2,9 @@ package onsite.listening.hearing;
 
 import java.util.List;
 
-/// What was heard in a recording.
+/// The transcript of a recording.
 ///
-/// @param voice when somebody spoke, even if no word was understood
+/// @param voice the intervals with speech, even if no word was recognized
 /// @param sentences in order
 public record Speech(List<Span> voice, List<Said> sentences) {
     public static final Speech NONE = new Speech(List.of(), List.of());

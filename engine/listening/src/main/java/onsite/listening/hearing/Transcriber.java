@@ -8,9 +8,8 @@ import java.util.function.IntConsumer;
 
 /// Transcribes a recording of any length.
 ///
-/// Whisper always listens to 30 seconds, and it invents words if nobody speaks. So it only gets the
-/// passages with a voice, and each one on its own. Joining them would be faster, but then a
-/// sentence could end up on the wrong side of a silence.
+/// Whisper always processes 30 seconds, and hallucinates on silence. So it gets only the voiced passages, one at a
+/// time. Concatenating them would be faster, but a sentence could then end up on the wrong side of a silence.
 final class Transcriber {
     private static final long WINDOW = Spectrogram.SAMPLES / Recording.PER_MILLI;
     private static final long PAUSE_MAX = 3_000; // inside a passage
@@ -26,7 +25,7 @@ final class Transcriber {
         this.voice = Voice.stretches(recording);
     }
 
-    /// @param progress gets the percentage that is done
+    /// @param progress receives the percentage completed
     Speech transcribe(IntConsumer progress) throws OrtException {
         List<Said> phrases = new ArrayList<>();
         for (Span passage : Span.joined(voice, PAUSE_MAX)) {
@@ -40,10 +39,10 @@ final class Transcriber {
         return new Speech(voice, Sentences.of(phrases, voice));
     }
 
-    /// Adds the phrases of one window, which ends at a pause if there is one.
+    /// Transcribes one window, which ends at a pause if there is one.
     ///
-    /// @param rest the voice of a passage that hasn't been transcribed yet
-    /// @return where to go on
+    /// @param rest the passage's voiced intervals that aren't transcribed yet
+    /// @return the time to continue from
     private long listen(List<Span> rest, List<Said> phrases) throws OrtException {
         long from = rest.getFirst().from();
         long pause = rest.stream()
@@ -53,11 +52,11 @@ final class Transcriber {
                 .orElse(0);
         long to = pause > 0 ? pause : from + WINDOW;
         List<Said> heard = whisper.listen(samples(from, to));
-        // Without a pause, the last phrase is cut off, so listen to that one again.
+        // Without a pause, the last phrase is cut off, so transcribe it again in the next window.
         int complete = pause > 0 || heard.size() < 2 ? heard.size() : heard.size() - 1;
         heard.subList(0, complete)
                 .forEach(phrase -> phrases.add(new Said(phrase.time().plus(from), phrase.text())));
-        // Whisper may stop early. Then go on where it stopped.
+        // Whisper may stop early. If so, continue from where it stopped.
         long next = complete == 0 ? to : from + heard.get(complete - 1).time().to();
         boolean more = complete < heard.size() || Span.total(new Span(next, to).clip(voice)) > REST;
         return more && next > from + REST ? next : to;

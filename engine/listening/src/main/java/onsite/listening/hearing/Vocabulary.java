@@ -9,11 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The pieces of words that Whisper writes. A piece may end inside a character.
+/// Decodes Whisper's tokens to text. A token may end in the middle of a UTF-8 character.
 final class Vocabulary {
     private final Map<Integer, String> pieces = new HashMap<>();
 
-    /// @param file a JSON object with the number of each piece
+    /// @param file a JSON object that maps each token to its id
     Vocabulary(Path file) throws IOException {
         Map<String, Integer> tokens =
                 new ObjectMapper().readerForMapOf(Integer.class).readValue(file.toFile());

@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Finds the stretches of a recording in which somebody speaks.
+/// Voice activity detection: finds the intervals of a recording in which someone speaks.
 ///
-/// Speech has a pitch, and holds it for a syllable. Breathing and a fan have none, however loud
-/// they are, and a key only rings for a moment. A humming power supply has one, but never gets
-/// louder.
+/// Speech has a pitch and holds it for a syllable. Breathing and fans have none, however loud they are, and a keystroke
+/// rings only briefly. Electrical hum has a pitch, but never gets louder.
 final class Voice {
     private static final int COARSE = 4; // 4,000 samples per second are enough for a pitch
     private static final int RATE = Recording.RATE / COARSE;
@@ -55,7 +54,7 @@ final class Voice {
                 (steady >= SYLLABLE_STEPS ? syllables : tones).add(new Span(from, to));
             }
         }
-        // Next to a syllable, a short tone is more likely another one than a key.
+        // Near a syllable, a short tone is more likely another syllable than a keystroke.
         List<Span> voice = new ArrayList<>(syllables);
         List<Span> shortTones = Span.joined(tones, 0);
         widened(syllables, NEAR_MILLIS).forEach(near -> voice.addAll(near.clip(shortTones)));
@@ -70,7 +69,7 @@ final class Voice {
                 PAUSE_MILLIS);
     }
 
-    /// A vowel keeps its loudness, and a key fades at once.
+    /// A vowel keeps its loudness, while a keystroke fades immediately.
     private static boolean isSteady(float[] samples, int at) {
         double least = Double.MAX_VALUE;
         double most = 0;
@@ -85,8 +84,8 @@ final class Voice {
         return most < STEADY * least;
     }
 
-    /// Whether the sound repeats after one period of a human voice. A rumble also resembles itself
-    /// a moment later, but it never stops resembling itself in between.
+    /// Whether the autocorrelation peaks at a period in the human voice range. It must dip below zero first, which
+    /// rules out low rumble.
     private static boolean isPitched(float[] samples, int at) {
         double here = product(samples, at, 0);
         double later = here;

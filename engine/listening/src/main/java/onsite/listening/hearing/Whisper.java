@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import onsite.listening.models.Onnx;
 
-/// Writes down what somebody says in up to 30 seconds of English speech (Radford et al., 2022).
+/// Runs the Whisper model on up to 30 seconds of English speech (Radford et al., 2022).
 ///
-/// It gets no list of terms to expect. That would fix a few spellings, but Whisper might also write
-/// a term that nobody said, and the debrief would give credit for it.
+/// Uses no prompt with expected terms. That would fix a few spellings, but Whisper might also write a term that nobody
+/// said, and the debrief would give credit for it.
 final class Whisper implements AutoCloseable {
     private static final int END = 50_256;
     private static final int START = 50_257;
@@ -31,7 +31,7 @@ final class Whisper implements AutoCloseable {
     private static final int MILLIS_PER_TIME = 20;
     private static final int TOKENS_MAX = 220;
 
-    // It's no speech if Whisper thinks so, and is also unsure of its words (§4.5).
+    // A window counts as silence if the no-speech probability is high and the log probability is low (§4.5).
     private static final double NO_SPEECH_MAX = 0.6;
     private static final double LOG_PROBABILITY_MIN = -1;
 
@@ -73,7 +73,7 @@ final class Whisper implements AutoCloseable {
         var mel = FloatBuffer.wrap(spectrogram.of(samples));
         var shape = new long[] {1, Spectrogram.BANDS, Spectrogram.FRAMES};
         try (var features = OnnxTensor.createTensor(onnx, mel, shape);
-                // The model also returns its attention, which is 200 MB.
+                // The model also returns its attention weights, which take 200 MB.
                 var sound = encoder.run(Map.of("input_features", features), Set.of("last_hidden_state"))) {
             return phrases(decode((OnnxTensor) sound.get(0)), samples.length / Recording.PER_MILLI);
         }
@@ -102,7 +102,7 @@ final class Whisper implements AutoCloseable {
         return noSpeech > NO_SPEECH_MAX && unsure ? List.of() : said;
     }
 
-    /// Rules out what can't come next. Each phrase is a time, its words, and another time.
+    /// Masks the tokens that can't come next. Each phrase is a timestamp, its words, and another timestamp.
     private void applyRules(float[] logits, List<Integer> said) {
         for (int token : never) {
             logits[token] = Float.NEGATIVE_INFINITY;
@@ -163,7 +163,7 @@ final class Whisper implements AutoCloseable {
         return best;
     }
 
-    /// The logarithm of the sum of all probabilities, up to a constant.
+    /// The log-sum-exp of the logits in a range.
     private static double sum(float[] logits, int from, int to) {
         double max = logits[best(logits, from, to)];
         double sum = 0;
@@ -179,7 +179,7 @@ final class Whisper implements AutoCloseable {
         decoder.close();
     }
 
-    /// The decoder's keys and values, so that each step only looks at one new token.
+    /// The decoder's key-value cache, so that each step processes only one new token.
     private final class Memory implements AutoCloseable {
         private final OnnxTensor sound;
         private final Map<String, OnnxTensor> past = new HashMap<>();
@@ -195,7 +195,7 @@ final class Whisper implements AutoCloseable {
             }
         }
 
-        /// How likely each token comes after this one.
+        /// The logits for the token after this one.
         float[] run(int token) throws OrtException {
             boolean first = results.isEmpty();
             long[] empty = {1, sound.getInfo().getShape()[2] / 64, 0, 64};
@@ -213,7 +213,7 @@ final class Whisper implements AutoCloseable {
                 inputs.put("use_cache_branch", useCache);
                 var result = decoder.run(inputs, outputs);
                 for (String output : outputs) {
-                    // What the decoder knows about the sound never changes.
+                    // The encoder's keys and values never change after the first step.
                     if (output.startsWith("present") && (first || output.contains("decoder"))) {
                         past.put(output, (OnnxTensor) result.get(output).orElseThrow());
                     }

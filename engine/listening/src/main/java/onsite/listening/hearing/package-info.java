@@ -1,13 +1,11 @@
-/// Turns a recorded voice into sentences with their times, on this computer.
+/// Transcribes recorded speech into timestamped sentences, on this computer.
 ///
-/// In: a [Recording], which is a file without a name, so that no crash can leave it behind. Out:
-/// [Speech], which says when somebody spoke, and what they said. [Hearing] gets from one to the
-/// other in a process of its own ([Listener]) with low priority. There, [Voice] finds speech by its
-/// pitch, [Transcriber] passes only those parts to [Whisper], and [Sentences] gives each sentence
-/// its time.
+/// In: a [Recording], which is an unlinked file, so that no crash can leave it behind. Out: [Speech], with the voiced
+/// intervals and the sentences. [Hearing] runs the transcription in a low-priority subprocess ([Listener]). There,
+/// [Voice] detects speech by its pitch, [Transcriber] passes only those parts to [Whisper], and [Sentences] timestamps
+/// each sentence.
 ///
-/// All times are milliseconds since the start of the recording. It only knows English, and doesn't
-/// tell speakers apart.
+/// All times are milliseconds since the start of the recording. Supports only English, and doesn't tell speakers apart.
 @NullMarked
 package onsite.listening.hearing;
 

@@ -13,12 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Turns a sentence into a vector. Sentences that mean nearly the same have similar vectors.
-/// Thread-safe. Get it from [Models#embedder].
+/// Computes sentence embeddings: sentences with similar meanings get similar vectors. Thread-safe. Get it from
+/// [Models#embedder].
 public final class Embedder {
     private static final int TOKENS_MAX = 128;
 
-    /// A word of a sentence.
+    /// A word with its contextual embedding.
     public static final class Word {
         private final String text;
         private final float[] vector;
@@ -68,20 +68,20 @@ public final class Embedder {
         return similarity(embed(a), embed(b));
     }
 
-    /// A vector of length 1, which callers must not change. Takes a few milliseconds the first
-    /// time, and ignores what comes after about 100 words.
+    /// Returns a unit vector, which callers must not modify. Takes a few milliseconds unless it's cached, and truncates
+    /// the sentence after about 100 words.
     public float[] embed(String sentence) {
         float[] vector = vectors.get(sentence);
         return vector == null ? read(sentence).vector : vector;
     }
 
-    /// The words of a sentence, each with what it means there.
+    /// The words of a sentence, each with its contextual embedding.
     public List<Word> words(String sentence) {
         List<Word> known = words.get(sentence);
         return known == null ? read(sentence).words : known;
     }
 
-    /// Whether the model knows a word in lower case as a whole, as it does all common ones.
+    /// Whether a lower-case word is a single token in the vocabulary, as all common words are.
     public boolean knows(String word) {
         return tokenizer.knows(word);
     }
@@ -113,7 +113,7 @@ public final class Embedder {
         });
     }
 
-    /// The cosine of two vectors of length 1.
+    /// The cosine similarity of two unit vectors.
     public static double similarity(float[] a, float[] b) {
         double product = 0;
         for (int i = 0; i < a.length; i++) {
@@ -122,7 +122,7 @@ public final class Embedder {
         return product;
     }
 
-    /// A vector for each token.
+    /// The hidden state of each token.
     private float[][] states(long[] tokens) {
         long[] all = new long[tokens.length];
         Arrays.fill(all, 1);
@@ -149,7 +149,7 @@ public final class Embedder {
         return unit(sum);
     }
 
-    /// The same direction with a length of 1; zeros stay zeros.
+    /// Normalizes to length 1. The zero vector stays zero.
     public static float[] unit(float[] vector) {
         float length = (float) Math.sqrt(similarity(vector, vector));
         float[] unit = new float[vector.length];

@@ -10,13 +10,13 @@ import java.util.Objects;
 
 /// A pretrained model that Onsite can use.
 public enum Model {
-    /// all-MiniLM-L6-v2, which turns sentences into vectors.
+    /// The sentence embedding model, all-MiniLM-L6-v2.
     MEANING,
 
-    /// Whisper, which writes down English speech.
+    /// The English speech-to-text model, Whisper.
     HEARING;
 
-    /// @param repository the model's name on the hub
+    /// @param repository the model's name on the Hugging Face Hub
     /// @param path inside the repository, and inside the model's folder
     public record File(String repository, String revision, String path, long bytes, String sha256) {}
 

@@ -1,6 +1,6 @@
 package onsite.listening.models;
 
-/// A model couldn't be installed. The message is for people, and names the cause.
+/// Thrown when a model can't be installed. The message is for users, and names the cause.
 public final class ModelException extends Exception {
     private static final long serialVersionUID = 1;
 

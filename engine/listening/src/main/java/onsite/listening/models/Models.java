@@ -16,14 +16,14 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The models in a folder, each in a subfolder with its name. Thread-safe.
+/// Installs and locates models in a folder, each in its own subfolder. Thread-safe.
 ///
-/// A file only gets its name after its checksum was right, so an interrupted installation leaves
-/// nothing that looks like a model.
+/// A file is renamed into place only after its checksum is verified, so an interrupted installation leaves nothing that
+/// looks like a model.
 public final class Models {
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /// Where the files of a model come from.
+    /// Supplies a model's files.
     @FunctionalInterface
     public interface Source {
         InputStream open(Model model, Model.File file) throws ModelException;
@@ -49,8 +49,8 @@ public final class Models {
         return whole ? Optional.of(folder.resolve(model.id())) : Optional.empty();
     }
 
-    /// Loads the model for meaning the first time, which takes half a second. Empty if it isn't
-    /// installed, or if there's [#trouble].
+    /// Loads the embedding model on first use, which takes half a second. Empty if it isn't installed or failed to
+    /// load; see [#trouble].
     public synchronized Optional<Embedder> embedder() {
         if (embedder == null && trouble.isEmpty()) {
             find(Model.MEANING).ifPresent(this::load);
@@ -58,7 +58,7 @@ public final class Models {
         return Optional.ofNullable(embedder);
     }
 
-    /// Why the model for meaning didn't load although it's installed.
+    /// The reason why the installed embedding model failed to load, if it did.
     public Optional<String> trouble() {
         return Optional.of(trouble).filter(why -> !why.isEmpty());
     }
@@ -79,7 +79,7 @@ public final class Models {
 
     /// Copies the files that are missing or damaged.
     ///
-    /// @param progress gets the number of bytes that were just copied, or that needn't be
+    /// @param progress receives the number of bytes just copied or skipped
     public void install(Model model, Source source, LongConsumer progress) throws ModelException {
         for (Model.File file : model.files()) {
             try {
@@ -140,7 +140,7 @@ public final class Models {
         }
     }
 
-    /// A folder like that of [Models], or one with each model's repository as the hub names it.
+    /// A source that reads a local folder, laid out like that of [Models] or by Hugging Face repository name.
     public static Source from(Path other) {
         return (model, file) -> {
             if (!Files.isDirectory(other)) {

@@ -8,7 +8,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/// The only way to ONNX Runtime, because it reports its use to Microsoft unless it's told not to.
+/// The only entry point to ONNX Runtime, which sends telemetry to Microsoft unless that's disabled.
 public final class Onnx {
     /// The library reads this variable once, when it starts.
     static final String SWITCH = "ORT_DISABLE_TELEMETRY";

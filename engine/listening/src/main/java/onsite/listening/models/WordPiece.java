@@ -28,7 +28,7 @@ final class WordPiece {
         Files.readAllLines(vocabulary).forEach(piece -> pieces.put(piece, pieces.size()));
     }
 
-    /// Each punctuation mark is a word, too.
+    /// Splits text into lower-case words. Each punctuation mark counts as a word.
     static List<String> words(String text) {
         String lower = Normalizer.normalize(text.toLowerCase(Locale.ROOT), Normalizer.Form.NFD);
         return WORD.matcher(INVISIBLE.matcher(lower).replaceAll(""))
@@ -37,7 +37,7 @@ final class WordPiece {
                 .toList();
     }
 
-    /// The pieces of all words, between a token for the start and one for the end.
+    /// The token ids of all words, between `[CLS]` and `[SEP]`.
     long[] tokens(List<String> words, int tokensMax) {
         List<Integer> tokens = new ArrayList<>(List.of(token("[CLS]")));
         words.stream()
@@ -48,7 +48,7 @@ final class WordPiece {
         return tokens.stream().mapToLong(token -> token).toArray();
     }
 
-    /// Whether the model knows the word as a whole.
+    /// Whether the word is a single token.
     boolean knows(String word) {
         return pieces.containsKey(word);
     }

@@ -1,7 +1,7 @@
-/// The two small models that run inside Onsite: their files, and sentences as vectors.
+/// The two small models that run inside Onsite: their installation, and sentence embeddings.
 ///
-/// [Models] knows where the files are, and only accepts those with the checksums in `files.txt`.
-/// [Embedder] runs the model for meaning. Nothing is loaded until somebody needs it.
+/// [Models] manages the files, and only accepts those with the checksums in `files.txt`. [Embedder] runs the embedding
+/// model. Everything loads lazily.
 @NullMarked
 package onsite.listening.models;
 

@@ -21,7 +21,7 @@ import onsite.exercise.Interview.Question;
 import onsite.listening.models.Embedder;
 import onsite.listening.questions.TypedQuestion.Meant;
 
-/// Measures every [Clue] for one typed question.
+/// Computes every [Clue] for one typed question.
 final class Clues {
     private static final List<Pattern> FORMS = Stream.of(
                     "how (?:many|much|big|large|long)\\b|maximum|at most",
@@ -32,12 +32,12 @@ final class Clues {
             .map(Pattern::compile)
             .toList();
 
-    /// Something that the interviewer could say.
+    /// A possible answer of the interviewer.
     ///
-    /// @param ways to ask for it; for a quote, the sentence
+    /// @param ways the phrasings of its question; for a quote, the sentence
     /// @param says the sentences of the answer
     /// @param texts both
-    /// @param meanings of all texts
+    /// @param meanings the keywords of all texts
     private record Option(int number, List<String> ways, List<String> says, List<String> texts, Set<String> meanings) {
         static Option of(int number, Question question) {
             List<String> ways = TypedQuestion.ways(question).map(Quotes::plain).toList();
@@ -81,7 +81,7 @@ final class Clues {
         byWords = TypedQuestion.meant(typed, questions);
     }
 
-    /// By the number of each question.
+    /// The features of each option, keyed by question number.
     Map<Integer, Map<Clue, Double>> all() {
         Map<Integer, Map<Clue, Double>> all = new LinkedHashMap<>();
         for (Option option : options) {
@@ -158,7 +158,7 @@ final class Clues {
         return Intents.agreement(intent, intents.chances(embedder.embed(sentence)));
     }
 
-    /// For each word of the question, how close the option comes to it.
+    /// The option's best similarity to each word of the question.
     private double[] closeness(Option option) {
         return closeness.computeIfAbsent(option.number(), _ -> closeness(option.texts()));
     }

@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import onsite.exercise.Interview.Question;
 import onsite.listening.questions.TypedQuestion.Meant;
 
-/// Turns chances into what the interviewer does: answer, offer a choice, or neither.
+/// Turns match probabilities into the interviewer's action: answer, offer a choice, or neither.
 public final class Decision {
-    /// From this chance on, the interviewer answers right away.
+    /// At this probability or above, the interviewer answers right away.
     private static final double SURE = 0.85;
 
-    /// From this chance on, they ask "Do you mean this?"
+    /// At this probability or above, an option is suggested with "Do you mean this?"
     private static final double PLAUSIBLE = 0.002;
 
-    /// They don't if all their suggestions together are less likely than this.
+    /// The minimum total probability for making any suggestions.
     private static final double WORTH_ASKING = 0.08;
 
     private static final int CHOICES_MAX = 3;
@@ -28,7 +28,7 @@ public final class Decision {
     private static final Pattern DENIES =
             Pattern.compile("(?i)\\b(?:at least|never|always (?:has|is)|no|not|1 to)\\b|n't");
 
-    /// No answer to "This or that?"
+    /// Matches replies that don't answer an either-or question.
     private static final Pattern NO_CHOICE = Pattern.compile("(?:Any|Both|Either)\\b");
 
     private record Choice(int number, double chance) {
@@ -39,7 +39,7 @@ public final class Decision {
 
     private Decision() {}
 
-    /// @param chances of the questions, by their numbers
+    /// @param chances the probability of each question, by its number
     public static Meant of(String typed, Map<Integer, Question> questions, Map<Integer, Double> chances) {
         List<Choice> choices = likeliest(questions, chances);
         if (choices.stream().mapToDouble(Choice::chance).sum() < WORTH_ASKING) {
@@ -50,7 +50,7 @@ public final class Decision {
         return new Meant(sure, sure ? numbers.subList(0, 1) : numbers);
     }
 
-    /// Sentences that get the same quote are one choice, under the likeliest of them.
+    /// The top choices. Sentences that yield the same quote are merged under the likeliest of them.
     private static List<Choice> likeliest(Map<Integer, Question> questions, Map<Integer, Double> chances) {
         Comparator<Choice> likeliestFirst =
                 Comparator.comparingDouble(Choice::chance).reversed();

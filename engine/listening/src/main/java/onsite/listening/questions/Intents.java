@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.listening.models.Embedder;
 
-/// What candidates ask about many exercises, from `intents.txt` and `cues.txt`.
+/// Classifies a question into the intents that recur across exercises, from `intents.txt` and `cues.txt`.
 final class Intents {
-    /// The last intents are about no exercise.
+    /// The number of off-topic intents at the end of the list.
     private static final int ASIDES = 3;
 
-    /// How much likelier a closer intent is, for each unit of similarity.
+    /// The softmax scale: the log-odds per unit of similarity.
     private static final double SHARPNESS = 16;
 
     /// The similarity at which an intent is as likely as none of them.
@@ -28,16 +28,16 @@ final class Intents {
                     Stream.of(each.getValue().split("\\|")).map(String::strip).toList())
             .toList();
 
-    /// By the place of their intent.
+    /// The cue patterns, by intent index.
     private static final Map<Integer, Pattern> CUES = cues();
 
     private final float[][][] vectors;
 
-    /// By the identity of a vector, for as long as the embedder remembers it.
+    /// Caches probabilities by vector identity, for as long as the embedder caches the vector.
     @SuppressWarnings("UndefinedEquals")
     private final Map<float[], double[]> known = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /// Takes about a second.
+    /// Embeds all example questions, which takes about a second.
     Intents(Embedder embedder) {
         vectors = EXAMPLES.stream()
                 .map(ways -> ways.stream().map(embedder::embed).toArray(float[][]::new))
@@ -57,7 +57,7 @@ final class Intents {
         return cues;
     }
 
-    /// From 0 to 1, for the likeliest intent whose cue is in a question and in other sentences.
+    /// A score from 0 to 1 for the likeliest intent whose cue appears in both the question and the sentences.
     static double sameCue(String question, double[] chances, List<String> sentences) {
         String text = String.join("\n", sentences).toLowerCase(Locale.ROOT);
         return CUES.entrySet().stream()
@@ -72,7 +72,7 @@ final class Intents {
         return EXAMPLES.stream().flatMap(List::stream);
     }
 
-    /// How likely each intent is. What's missing to 1 is the chance that it's none of them.
+    /// The probability of each intent. The remainder is the probability of none.
     double[] chances(float[] sentence) {
         return known.computeIfAbsent(sentence, this::measured);
     }
@@ -94,7 +94,7 @@ final class Intents {
         return Arrays.stream(weights).map(weight -> weight / total).toArray();
     }
 
-    /// From 0 to 1.
+    /// The Bhattacharyya coefficient of two intent distributions, from 0 to 1, without the off-topic intents.
     static double agreement(double[] a, double[] b) {
         double sum = 0;
         for (int i = 0; i < a.length - ASIDES; i++) {
@@ -103,7 +103,7 @@ final class Intents {
         return sum;
     }
 
-    /// The chance that it's about the interview, the job, or nothing.
+    /// The probability that a question is about the interview, the job, or nothing.
     static double aside(double[] chances) {
         return Arrays.stream(chances, chances.length - ASIDES, chances.length).sum();
     }

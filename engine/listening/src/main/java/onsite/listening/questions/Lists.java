@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads this package's files. Each entry is `name: text`, and goes on in indented lines.
+/// Reads this package's resource files. Each entry is `name: text`, and continues on indented lines.
 final class Lists {
     private Lists() {}
 

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reduces a text to what it's about: "How big can it get?" and "max size" are both `#size`.
+/// Reduces a text to normalized keywords: "How big can it get?" and "max size" both give `#size`.
 ///
-/// `synonyms.txt` lists the groups of words that mean the same. Every other word means itself.
+/// `synonyms.txt` lists the synonym groups. Any other word is just stemmed.
 final class Meanings {
     private static final Pattern WORD = Pattern.compile(
             "o\\(\\)|\\[\\[]]|\\[]|\"\"|''|>=|<=|==|<|>" // such as O(n), and empty values
@@ -38,9 +38,9 @@ final class Meanings {
         return of(words(text));
     }
 
-    /// Corrects words with one wrong, missing, extra or swapped letter first.
+    /// Extracts keywords after correcting typos of one wrong, missing, extra or swapped letter.
     ///
-    /// @param context what the text could be about
+    /// @param context texts that supply the vocabulary for corrections
     static Set<String> ofTyped(String text, List<String> context) {
         Set<String> known = new HashSet<>(KNOWN);
         context.forEach(each -> known.addAll(words(each)));
@@ -73,7 +73,7 @@ final class Meanings {
                 .toList();
     }
 
-    /// Without its ending: "swaps", "swapped" and "swapping" become "swap".
+    /// Stems a word: "swaps", "swapped" and "swapping" become "swap".
     private static String stem(String word) {
         if (word.startsWith("-")) {
             return "-1"; // any negative number

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import onsite.exercise.Example;
 import onsite.exercise.Interview.Question;
 
-/// The sentences of a statement, as answers to questions that nobody prepared.
+/// Turns the sentences of a problem statement into answers for questions that have no prepared one.
 public final class Quotes {
-    /// The number of the first sentence, after those of all questions.
+    /// The option number of the first sentence, above those of all prepared questions.
     private static final int FIRST = 2_000;
 
     private static final int FIRST_EXAMPLE = 3_000;
@@ -75,7 +75,7 @@ public final class Quotes {
                 .toList();
     }
 
-    /// Without the marks for code, emphasis, links, and quotations.
+    /// Strips the markup for code, emphasis, links, and quotations.
     static String plain(String markdown) {
         return markdown.replaceAll("\\*{1,2}(\\w[^*`]*)\\*{1,2}|\\[([^]]+)]\\(/[^)]*\\)", "$1$2")
                 .replaceAll("[`“”]", "");

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Rewrites a typed question the way the model knows questions: without a run-up, shorthand or
-/// typos, and with a question mark.
+/// Normalizes a typed question for the embedding model: removes filler, expands shorthand, fixes typos, and adds a
+/// question mark.
 final class Tidy {
     private static final Pattern WORD = Pattern.compile("[a-z]+(?:'[a-z]+)?");
     private static final Pattern RUN_UP = Pattern.compile(
@@ -56,8 +56,8 @@ final class Tidy {
 
     private Tidy() {}
 
-    /// @param context what the question could be about; typos become its words
-    /// @param isWord whether something is a word as it stands
+    /// @param context texts that supply the vocabulary for corrections
+    /// @param isWord whether a word is already valid
     static String of(String typed, List<String> context, Predicate<String> isWord) {
         Set<String> known = new TreeSet<>();
         Stream.concat(context.stream(), Intents.examples())

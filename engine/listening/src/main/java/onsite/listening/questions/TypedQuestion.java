@@ -14,14 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Interview.Question;
 
-/// Works out which prepared question a candidate means, from the words alone.
+/// Matches a typed question to a prepared one by keywords alone.
 ///
-/// Every prepared question gets points for each meaning that it shares with the typed one, more if
-/// few others have it, and for a phrasing that's alike. The points decide how likely it is the one
-/// that the candidate means; so does [#NONE], for "none of these". Whoever changes a number here
-/// should run TypedQuestionTest, which has hundreds of typed questions.
+/// Each prepared question scores points for shared keywords, more for rare ones, and for a similar phrasing. A softmax
+/// over the scores and [#NONE], for "none of these", gives the probabilities. After changing a constant here, run this
+/// class's test, which has hundreds of typed questions.
 public final class TypedQuestion {
-    /// The number of the question about the constraints of a problem, after those that it prepared.
+    /// The number of the question about a problem's constraints, above those of its prepared questions.
     public static final int CONSTRAINTS = 1_000;
 
     private static final double SHARED = 2;
@@ -31,11 +30,11 @@ public final class TypedQuestion {
     private static final double SURE = 0.8;
     private static final double PLAUSIBLE = 0.15;
 
-    /// What a question is about if a candidate asks it about nearly every problem. The constraints
-    /// answer it if no prepared question does: whatever they don't promise can happen.
+    /// Topics that candidates ask about for nearly every problem. The constraints answer them if no prepared question
+    /// does: whatever they don't rule out can happen.
     private static final Set<String> BASIC = Set.of("#size", "#range", "#empty", "#negative", "#duplicate", "#sorted");
 
-    /// What the constraints always tell.
+    /// Topics that the constraints always cover.
     private static final Set<String> LIMITS = Set.of("#size", "#range", "#negative");
 
     /// "Is the array sorted?" asks the same as "Are the values sorted?" and "Is it sorted?".
@@ -44,7 +43,7 @@ public final class TypedQuestion {
     private static final Pattern LEANING = Pattern.compile(
             "(?:Yes|No)[,.]|(?:Return|They|Any of them|Either is|That's|It does|It can|It is|There's exactly)\\b");
 
-    /// What a candidate may mean.
+    /// The result of matching a typed question.
     ///
     /// @param sure whether the first question is certainly the right one; then it's the only one
     /// @param questions up to three, the likeliest first
@@ -70,7 +69,7 @@ public final class TypedQuestion {
 
     private TypedQuestion() {}
 
-    /// @param all questions of an interview, by their numbers. Words alone can't find a quote
+    /// @param all the interview's questions, by number. Quotes are ignored, because keywords alone can't match them
     public static Meant meant(String typed, Map<Integer, Question> all) {
         Map<Integer, Question> questions = new HashMap<>(all);
         questions.keySet().removeIf(Quotes::isQuote);
@@ -113,7 +112,7 @@ public final class TypedQuestion {
                 : "I take that as “" + question.question() + "” " + question.answer();
     }
 
-    /// The answer to a question that's only about something basic.
+    /// Matches a question that is about just one of the [#BASIC] topics.
     private static Optional<Integer> basic(Set<String> meanings, Map<Integer, Prepared> prepared) {
         Set<String> about = minus(meanings, INPUT);
         if (about.size() != 1 || !BASIC.containsAll(about)) {
@@ -165,7 +164,7 @@ public final class TypedQuestion {
         return SHARED * shared + ALIKE * alike;
     }
 
-    /// From 0, if they have nothing in common, to 1, if they mean the same.
+    /// The Dice coefficient of two keyword sets: 0 if they're disjoint, 1 if they're equal.
     static double alike(Set<String> a, Set<String> b) {
         int size = a.size() + b.size();
         return size == 0 || Collections.disjoint(a, b)

@@ -10,8 +10,8 @@ import onsite.listening.models.Models;
 import onsite.listening.questions.TypedQuestion.Meant;
 import org.jspecify.annotations.Nullable;
 
-/// Works out which prepared question a candidate means: from words and meaning if the model is
-/// installed, and from words alone otherwise. Thread-safe.
+/// Matches a typed question to a prepared one: by keywords and embeddings if the model is installed, and by keywords
+/// alone otherwise. Thread-safe.
 public final class Understanding {
     private final Models models;
     private final AtomicBoolean prepared = new AtomicBoolean();
@@ -42,8 +42,7 @@ public final class Understanding {
                 .orElseGet(() -> TypedQuestion.meant(typed, questions));
     }
 
-    /// What speaks for each question, by its number. Empty without the model, or without anything
-    /// to compare.
+    /// The features of each question, by its number. Empty without the model, or without anything to compare.
     public Optional<Map<Integer, Map<Clue, Double>>> clues(String typed, Map<Integer, Question> questions) {
         return models.embedder()
                 .filter(_ -> !questions.isEmpty() && typed.chars().anyMatch(Character::isLetter))

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Turns clues into chances.
+/// Turns features into match probabilities.
 ///
-/// An option's points are the weighted sum of its clues, and it's as likely as e^points. "None of
-/// these" has 0 points. This is a conditional logit model (McFadden, 1974).
+/// An option's score is the weighted sum of its features, and its probability is proportional to e^score. "None of
+/// these" scores 0. This is a conditional logit model (McFadden, 1974).
 public record Weights(Map<Clue, Double> byClue) {
     static final Weights FITTED = new Weights(Lists.read("weights.txt").stream()
             .collect(Collectors.toMap(line -> Clue.valueOf(line.getKey()), line -> Double.valueOf(line.getValue()))));
@@ -16,7 +16,7 @@ public record Weights(Map<Clue, Double> byClue) {
         byClue = Map.copyOf(byClue);
     }
 
-    /// By the number of each option. What's missing to 1 is the chance that none of them is meant.
+    /// The probability of each option, by its number. The remainder is the probability of none.
     public Map<Integer, Double> chances(Map<Integer, Map<Clue, Double>> clues) {
         Map<Integer, Double> chances = new HashMap<>();
         clues.forEach((number, each) -> chances.put(number, Math.exp(points(each))));

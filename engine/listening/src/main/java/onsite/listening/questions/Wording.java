@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What the model overlooks in a question: its form, and the values in it.
+/// Regex checks for what embeddings miss in a question: its form, and the literal values in it.
 final class Wording {
     private static final Pattern WHAT_TO_DO =
             Pattern.compile("(?i)\\bwhat (?:if|happens)\\b|\\breturn\\b|^(?:if|when)\\b");
@@ -50,7 +50,7 @@ final class Wording {
         return RULE.matcher(question).find();
     }
 
-    /// The inputs that it spells out, without spaces and quotation marks.
+    /// The literal inputs in a text, without spaces and quotation marks.
     static List<String> values(String text) {
         return VALUE.matcher(text)
                 .results()

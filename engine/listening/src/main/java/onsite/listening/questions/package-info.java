@@ -1,10 +1,9 @@
-/// Works out which prepared question a candidate means, or which sentence of a statement answers
-/// them. Start with [Understanding].
+/// Matches a candidate's typed question to a prepared question, or to a sentence of the statement that answers it.
+/// Start with [Understanding].
 ///
-/// In: what the candidate typed, prepared questions with their answers, and [Quotes]. Out: one of
-/// them for sure, a few to choose from, or none. [TypedQuestion] goes by words (`synonyms.txt`).
-/// With the model for meaning, [Clues] measures each [Clue], [Weights] makes chances of them, and
-/// [Decision] decides.
+/// In: the typed text, prepared questions with their answers, and [Quotes]. Out: one confident match, a few to choose
+/// from, or none. [TypedQuestion] matches by keywords (`synonyms.txt`). With the embedding model, [Clues] computes each
+/// [Clue], [Weights] turns them into probabilities, and [Decision] applies the thresholds.
 @NullMarked
 package onsite.listening.questions;
 

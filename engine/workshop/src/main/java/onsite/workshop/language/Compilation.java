@@ -3,15 +3,15 @@ package onsite.workshop.language;
 import java.util.List;
 import onsite.exercise.Judgement.CompilerMessage;
 
-/// How a compilation ended.
+/// The result of a compilation.
 ///
-/// @param <P> what runs the result
+/// @param <P> the type of the runnable program
 public sealed interface Compilation<P extends AutoCloseable> {
 
-    /// It can be run. The receiver closes the program.
+    /// A successful compilation. The receiver closes the program.
     record Done<P extends AutoCloseable>(P program) implements Compilation<P> {}
 
-    /// The source is wrong.
+    /// A compile error.
     ///
     /// @param messages at least one
     record Rejected<P extends AutoCloseable>(List<CompilerMessage> messages) implements Compilation<P> {

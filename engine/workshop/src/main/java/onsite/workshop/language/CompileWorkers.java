@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warm, sandboxed javac processes. A worker is replaced after so many compilations and at the
-/// first sign of trouble; what it was compiling is then compiled once more by a fresh one, so that
-/// a worker that somebody ends costs nobody a verdict.
+/// A pool of warm, sandboxed javac processes. A worker is replaced after a fixed number of compilations, or on any
+/// failure. A fresh worker then retries the compilation, so a killed worker doesn't cost anyone a verdict.
 public final class CompileWorkers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CompileWorkers.class);
     private static final int ATTEMPTS_MAX = 3;
@@ -36,7 +35,7 @@ public final class CompileWorkers implements AutoCloseable {
 
     private final WarmPool.Starter starter;
 
-    /// Who worked last comes first, so that others start only when they are needed.
+    /// LIFO, so that additional workers start only when they're needed.
     private final LinkedBlockingDeque<Slot> idle = new LinkedBlockingDeque<>();
 
     /// @param forOnePerson lets javac keep its symbols between compilations
@@ -47,8 +46,8 @@ public final class CompileWorkers implements AutoCloseable {
         }
     }
 
-    /// What is compiled: a program that must also compile elsewhere, a solution, which doesn't need
-    /// the usual imports, or an author's tests, which can use the generator language.
+    /// The kind of source: a program that must also compile elsewhere, a solution, which gets default imports, or an
+    /// author's tests, which can use the `onsite.tests` DSL.
     public enum Mode {
         PLAIN,
         SOLUTION,
@@ -62,7 +61,7 @@ public final class CompileWorkers implements AutoCloseable {
 
     public record Rejected(List<CompilerMessage> messages) implements Outcome {}
 
-    /// Starts a worker unless one runs already.
+    /// Starts a worker unless one is already running.
     public void warmUp() throws IOException, InterruptedException {
         Slot slot = idle.take();
         try {
@@ -72,7 +71,7 @@ public final class CompileWorkers implements AutoCloseable {
         }
     }
 
-    /// Ends the workers that haven't compiled for so long, except the one that compiled last.
+    /// Stops the workers that have been idle for this long, except the most recently used one.
     public void closeUnused(Duration time) {
         for (Slot slot : idle.stream().skip(1).toList()) {
             if (System.nanoTime() - slot.usedAt > time.toNanos() && idle.remove(slot)) {
@@ -98,7 +97,7 @@ public final class CompileWorkers implements AutoCloseable {
         }
     }
 
-    /// @return empty if the worker ended without an answer
+    /// @return empty if the worker died without replying
     private static Optional<Outcome> attempt(Slot slot, Mode mode, Map<String, String> files)
             throws IOException, InterruptedException {
         Worker worker = slot.worker();
@@ -123,7 +122,7 @@ public final class CompileWorkers implements AutoCloseable {
         }
     }
 
-    /// A place for one worker. Held by one thread at a time.
+    /// Holds one lazily started worker. Used by one thread at a time.
     private final class Slot {
         private @Nullable Worker worker;
         private volatile long usedAt = System.nanoTime();

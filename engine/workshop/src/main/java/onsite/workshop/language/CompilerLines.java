@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// Reads what a compiler printed in the usual form, `file:line:column: message`.
+/// Parses compiler output of the form `file:line:column: message`.
 final class CompilerLines {
     private static final Pattern MESSAGE =
             Pattern.compile("(?:\\S*/)?([\\w.+-]+\\.\\w+):(\\d+):(?:(\\d+):)? (?:(?:fatal )?error: )?(.*)");
@@ -37,8 +37,8 @@ final class CompilerLines {
         return messages;
     }
 
-    /// The line that blames the machine. Messages about the source can quote anything, so they
-    /// count only where one of our own libraries can't be opened.
+    /// Finds a line that indicates a machine failure. Messages about the source can quote anything, so they count only
+    /// if one of our own libraries can't be opened.
     static Optional<String> trouble(String said) {
         boolean blamesSource = said.lines().anyMatch(MESSAGE.asMatchPredicate());
         return said.lines()

@@ -20,7 +20,7 @@ import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.sandbox.SharedLibraries;
 import onsite.workshop.sandbox.ShellQuoting;
 
-/// Runs compilers that make one native program, in the sandbox, with bounded time.
+/// Runs a native compiler in the sandbox, with a time limit.
 final class ConfinedCompiler {
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Path PROGRAM = Path.of("/judge/program");
@@ -40,9 +40,9 @@ final class ConfinedCompiler {
         this.builds = builds;
     }
 
-    /// @param sources by name, for `src/`
-    /// @param script for the shell: makes `out/program` of what is in `src/`
-    /// @param mounts what it needs of the host's files beside the shell
+    /// @param sources by name, written to `src/`
+    /// @param script a shell script that builds `out/program` from `src/`
+    /// @param mounts the host files that it needs besides the shell
     record Call(
             Map<String, String> sources,
             String script,
@@ -51,9 +51,8 @@ final class ConfinedCompiler {
             long memoryBytes,
             int secondsMax) {}
 
-    /// @param folder with `src/` and `out/program`, which the receiver deletes; empty if the
-    ///   compiler failed
-    /// @param said by the compiler, shortened
+    /// @param folder contains `src/` and `out/program`, and the receiver deletes it; empty if the compiler failed
+    /// @param said the compiler's output, truncated
     record Outcome(Optional<Path> folder, String said, Exit exit) {}
 
     /// @throws IOException also if the compiler keeps failing because of the machine
@@ -65,8 +64,7 @@ final class ConfinedCompiler {
             fill(Files.createDirectory(folder.resolve("src")), call.sources());
             Attempt attempt = attempt(folder, call);
             for (int i = 1; i < ATTEMPTS_MAX && attempt.trouble().isPresent(); i++) {
-                // Each attempt has a user of its own, who could not write over what the last one
-                // left.
+                // Each attempt runs as a different user, who couldn't overwrite the previous one's files.
                 BuildFolder.delete(folder.resolve("out"));
                 attempt = attempt(folder, call);
             }
@@ -87,7 +85,7 @@ final class ConfinedCompiler {
     }
 
     private record Attempt(String said, Exit exit, boolean tooSlow) {
-        /// Why it failed, if the source isn't to blame.
+        /// The cause of a failure that isn't the source's fault.
         Optional<String> trouble() {
             if (exit.status() == 0 || exit.outOfMemory() || tooSlow) {
                 return Optional.empty();
@@ -128,11 +126,10 @@ final class ConfinedCompiler {
         }
     }
 
-    /// Compiles a program that reads standard input, which finds its sources in the folder that it
-    /// starts in.
+    /// Compiles a program that reads standard input. Its working directory contains its sources.
     ///
     /// @param environment of the program
-    /// @param overheadBytes that its runtime takes
+    /// @param overheadBytes the memory that its runtime uses
     /// @param threads of its runtime
     Compilation<StandardProgram> standard(Call call, Map<String, String> environment, long overheadBytes, int threads)
             throws IOException, InterruptedException {
@@ -154,7 +151,7 @@ final class ConfinedCompiler {
     /// Writes files into a folder, for the sandbox's user to read.
     static void fill(Path folder, Map<String, String> files) throws IOException {
         for (var file : files.entrySet()) {
-            // getBytes bears half of a surrogate pair, which the compiler then complains of
+            // getBytes tolerates a lone surrogate, which the compiler then reports
             Path written =
                     Files.write(folder.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
             written.toFile().setReadable(true, false);

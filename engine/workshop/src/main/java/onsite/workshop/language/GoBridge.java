@@ -79,7 +79,7 @@ final class GoBridge {
         out.append(code).append('\n');
     }
 
-    /// Tells the harness where a node keeps its value and its links.
+    /// Emits the accessors that tell the harness where a node keeps its value and its links.
     private void fields(Type.Linked node) {
         String link = "func(n *NODE) **NODE { return &n.%s }";
         String links = switch (node) {
@@ -99,7 +99,7 @@ final class GoBridge {
                 .replace("NODE", node.toString()));
     }
 
-    /// The type under our name, and under the usual one if the submission uses that.
+    /// Declares the node type under our name, and under its well-known name if the submission uses that.
     private static String declaration(Type.Linked node, GoDeclarations declared) {
         String ours = resource(SnakeCase.of(node.toString()) + ".go.txt");
         String usual = node.knownAs();
@@ -111,7 +111,7 @@ final class GoBridge {
                 : ours + (declared.names(usual) ? "" : "\ntype " + usual + " = " + node + "\n");
     }
 
-    /// How the submission declares a parameter.
+    /// The type that the submission declares for a parameter.
     private static String declared(Optional<Function> callee, List<Parameter> asked, int i) {
         return callee.filter(found -> found.parameters().size() == asked.size())
                 .map(found -> found.parameters().get(i))
@@ -140,7 +140,7 @@ final class GoBridge {
         line("t.Stop()");
     }
 
-    /// Passes on what the first method of a round trip returns.
+    /// Emits the first half of a round trip, which passes on the first method's result.
     private void first(Signature.Method method, Signature.Method back) {
         read("a", method.parameters(), callees.function(method), "1");
         timed(method, arguments("a", method.parameters().size(), "0"));
@@ -234,8 +234,8 @@ final class GoBridge {
         line("t.Out = append(t.Out, '" + punctuation + "')");
     }
 
-    /// Method `m` has its arguments in `bm_0`, `bm_1` and so on, and its results in `rm`. `im`
-    /// counts its calls. Only the calls are timed.
+    /// Emits the driver for a class problem. Method `m` has its arguments in `bm_0`, `bm_1` and so on, and its results
+    /// in `rm`. `im` counts its calls. Only the calls are timed.
     private void life(Signature.ClassOf type) {
         String name = callees.type(type).orElse(type.name());
         Optional<Function> constructor = callees.constructor(name);

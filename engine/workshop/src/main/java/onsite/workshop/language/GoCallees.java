@@ -8,7 +8,7 @@ import onsite.exercise.Signature;
 import onsite.harness.Names;
 import onsite.workshop.language.GoDeclarations.Function;
 
-/// Finds what a signature requires in Go source, under its own name or the one most people know.
+/// Finds the functions and types that a signature requires in Go source, by our name or their well-known name.
 final class GoCallees {
     private final GoDeclarations declared;
 

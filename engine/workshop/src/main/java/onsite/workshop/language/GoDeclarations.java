@@ -9,8 +9,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.harness.BareCode;
 
-/// What Go source declares outside of every block, as far as a signature asks for it: read loosely,
-/// for the compiler has the last word.
+/// A lenient parser for the top-level declarations of Go source. It reads only what signature matching needs, and
+/// leaves errors to the compiler.
 public final class GoDeclarations {
     private static final Pattern TOKEN = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*|\\.{3}|\\n|\\S");
     private static final Set<String> WORDS_OF_TYPES = Set.of("chan", "func", "interface", "map", "struct");
@@ -22,10 +22,10 @@ public final class GoDeclarations {
     private final List<Function> functions = new ArrayList<>();
     private int at;
 
-    /// A function, or a method where its receiver is not empty.
+    /// A function, or a method if its receiver isn't empty.
     ///
-    /// @param receiver the name of its type, without a star
-    /// @param parameters their types as they are written, one for each
+    /// @param receiver the name of its type, without `*`
+    /// @param parameters the type of each, as written
     record Function(String receiver, String name, List<String> parameters, List<String> results) {}
 
     public GoDeclarations(String source) {
@@ -65,7 +65,7 @@ public final class GoDeclarations {
                                 each -> each.receiver().isEmpty() && each.name().equals(name));
     }
 
-    /// Whether the name occurs anywhere, inside of a block too.
+    /// Whether the name occurs anywhere, including inside blocks.
     boolean mentions(String name) {
         return tokens.contains(name);
     }
@@ -74,7 +74,7 @@ public final class GoDeclarations {
         return functions;
     }
 
-    /// Reads one declaration, or passes over what is none.
+    /// Reads one declaration, or skips something that isn't one.
     private void declaration() {
         boolean begins = at == 0 || endsStatement(tokens.get(at - 1));
         if (begins && next("type")) {
@@ -90,7 +90,7 @@ public final class GoDeclarations {
         }
     }
 
-    /// Reads the names of one declaration, or of a group of them; of `var a, b int` only the first.
+    /// Reads the names in a declaration or a declaration group; for `var a, b int` only the first.
     private void declared(Set<String> names) {
         skipLineEnds();
         if (!token().equals("(")) {
@@ -195,9 +195,9 @@ public final class GoDeclarations {
         return text.toString();
     }
 
-    /// Passes over a group in brackets.
+    /// Consumes a bracketed group.
     ///
-    /// @return what is between its brackets
+    /// @return the tokens between its brackets
     private List<String> group() {
         int begin = at + 1;
         int depth = 0;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.Type;
 
-/// The Go types that can represent one value: `int`, `int64` or `uint32`, `string` or `[]byte`. The
+/// Maps signature types to the Go types that can represent them: `int`, `int64` or `uint32`, `string` or `[]byte`. The
 /// harness has functions that read and write each of them.
 final class GoForms {
     static final String HARNESS = "onsiteHarness";
@@ -66,7 +66,7 @@ final class GoForms {
                 : Optional.empty();
     }
 
-    /// The type in Go; empty for none.
+    /// The type's name in Go; empty for `void`.
     static String name(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->

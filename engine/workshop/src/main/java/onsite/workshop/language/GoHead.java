@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.harness.BareCode;
 
-/// Completes the head of a Go file: adds a missing package clause and missing imports from the
-/// standard library and [GoGods], and marks unused imports as used. Line numbers don't change.
+/// Completes the header of a Go file: adds a missing package clause and missing imports from the standard library and
+/// [GoGods], and marks unused imports as used. Preserves line numbers.
 final class GoHead {
     private static final Pattern PACKAGE = Pattern.compile("\\s*+package\\s++\\w+");
     private static final Pattern IMPORT =

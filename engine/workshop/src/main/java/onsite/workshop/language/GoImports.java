@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Finds the packages of Go's standard library that a program imports and may have.
+/// Finds the standard library packages that a Go program imports and is allowed to use.
 final class GoImports {
     private static final Pattern STATEMENT =
             Pattern.compile("(?m)(?:^|;|\\*/)[ \\t]*+import\\b(?:\\s*+\\([^)]{0,4000}+|[^\\n;]{0,200}+)");

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 
-/// What the Go compiler said of a submission. Messages about the judge's own files, which call what
-/// the signature asks for, are replaced by one that says what the submission lacks. A missing
-/// library hides all other messages, because it causes most of them.
+/// Converts Go compiler output into messages for the candidate. Errors in the generated bridge files become one message
+/// that says what the submission lacks. A missing library suppresses all other messages, because it causes most of
+/// them.
 final class GoMessages {
     private static final Pattern NOT_FOUND =
             Pattern.compile("could not import (\\S+) \\((?:open |file not found|can't find)");

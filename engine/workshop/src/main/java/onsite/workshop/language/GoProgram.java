@@ -32,8 +32,7 @@ final class GoProgram {
         return program.toString();
     }
 
-    /// A comment that gives the compiler the line and column of what follows, if anything follows
-    /// on the same line.
+    /// A `line` directive that restores the position of what follows, if anything follows on the same line.
     private static String place(String source, int at) {
         int lineEnd = source.indexOf('\n', at);
         if (source.substring(at, lineEnd < 0 ? source.length() : lineEnd).isBlank()) {

@@ -15,8 +15,8 @@ import onsite.workshop.sandbox.Programs;
 /// @param root its GOROOT, without symbolic links
 /// @param version such as `1.19.8` or `1.22rc1`
 record GoRelease(Path root, String version, int major, int minor, int patch) implements Comparable<GoRelease> {
-    /// The first that knows GOMEMLIMIT, by which a program collects garbage before it reaches its
-    /// bound. Generics, which the harness is written with, are one release older.
+    /// The first release with GOMEMLIMIT, which makes a program collect garbage before it hits its limit. The harness
+    /// also needs generics, which are one release older.
     static final int OLDEST_MINOR = 19;
 
     private static final int BEFORE_ITS_RELEASE = -1;
@@ -26,7 +26,7 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
             .thenComparingInt(GoRelease::minor)
             .thenComparingInt(GoRelease::patch);
 
-    /// What newer releases brought that solutions often use.
+    /// Features of newer releases that solutions often use.
     private static final List<Novelty> NOVELTIES = List.of(
             new Novelty(21, "min, max, clear and the packages slices, maps and cmp"),
             new Novelty(22, "range over an integer"),
@@ -34,9 +34,9 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
 
     private record Novelty(int minor, String what) {}
 
-    /// Asks a `go` program what it is; empty if it does not answer as one.
+    /// Queries a `go` binary for its version; empty if it doesn't respond like one.
     ///
-    /// The environment of whoever started us has no say: GOROOT would make every `go` the same one.
+    /// Ignores the inherited environment, because GOROOT would make every `go` look the same.
     static Optional<GoRelease> ask(Path program) {
         return Programs.outputOf(List.of(
                         "/usr/bin/env",
@@ -53,8 +53,7 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
                 .flatMap(lines -> read(Path.of(lines.get(0)), lines.get(1)));
     }
 
-    /// @param version as GOVERSION says it: `go1.19.8`, `devel go1.27-3f2c…`; before Go 1.16 it
-    ///   says nothing
+    /// @param version the value of GOVERSION: `go1.19.8`, `devel go1.27-3f2c…`; empty before Go 1.16
     static Optional<GoRelease> read(Path root, String version) {
         Matcher matcher = VERSION.matcher(version);
         if (!matcher.find()) {
@@ -77,7 +76,7 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
         }
     }
 
-    /// Whether the judge can work with it: it is new enough, and all of it is there.
+    /// Whether it's new enough and completely installed.
     boolean isUsable() {
         return (major > 1 || minor >= OLDEST_MINOR)
                 && Files.isExecutable(root.resolve("bin/go"))
@@ -89,7 +88,7 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
         return "go" + major + "." + minor;
     }
 
-    /// What solutions can't use with it, each with the version that brought it.
+    /// The features that this release lacks, each with the version that introduced it.
     List<String> lacks() {
         return NOVELTIES.stream()
                 .filter(novelty -> major == 1 && minor < novelty.minor())

@@ -13,17 +13,17 @@ import java.util.stream.Collectors;
 import onsite.exercise.Language;
 import onsite.workshop.sandbox.Programs;
 
-/// The releases of Go on this machine, and which of them judges: the newest that is usable, unless
-/// somebody named another one.
+/// The Go releases on this machine, and the one chosen for judging: the newest usable one, unless another is
+/// configured.
 ///
-/// @param found without repetition; of equal versions the first on the PATH comes first
-/// @param named a GOROOT or a `go` program
+/// @param found without duplicates; for equal versions, in PATH order
+/// @param named a GOROOT or a `go` binary
 record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoRelease> chosen) {
     private static final String WANTED = "Go 1." + GoRelease.OLDEST_MINOR + " or newer";
     private static final List<Path> USUAL = List.of(
             Path.of("/usr/local/go/bin/go"), Path.of("/usr/lib/golang/bin/go"), Path.of("/opt/homebrew/bin/go"));
 
-    /// Debian's releases, beside each other.
+    /// Debian installs releases side by side here.
     private static final Path LIBRARIES = Path.of("/usr/lib");
 
     GoReleases {
@@ -60,14 +60,14 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
         return programs;
     }
 
-    /// One program is often found under several names, and each answer costs a process.
+    /// Deduplicates first: one binary often has several paths, and each query starts a process.
     private static List<GoRelease> ask(List<Path> programs) {
         Set<Path> distinct = new LinkedHashSet<>();
         for (Path program : programs) {
             try {
                 distinct.add(program.toRealPath());
             } catch (IOException e) {
-                // it is not there
+                // it doesn't exist
             }
         }
         Set<Path> roots = new LinkedHashSet<>();
@@ -83,7 +83,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
                 .orElseGet(() -> Toolchain.missing(Language.GO, advice()));
     }
 
-    /// What to do when none of them is usable.
+    /// Installation advice for when no release is usable.
     String advice() {
         if (named.isPresent()) {
             return "ONSITE_GO names " + named.get() + ", but Onsite needs " + WANTED;

@@ -52,7 +52,7 @@ final class GoStarter {
                 + shape(method);
     }
 
-    /// What follows the name: `(key int) int`.
+    /// The parameters and result: `(key int) int`.
     static String shape(Signature.Method method) {
         String result = GoForms.name(method.result());
         return parameters(method.parameters()) + (result.isEmpty() ? "" : " " + result);

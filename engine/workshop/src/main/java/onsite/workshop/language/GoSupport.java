@@ -30,7 +30,7 @@ public final class GoSupport implements LanguageSupport {
     private record Installation(GoReleases releases, Optional<GoToolchain> go) {}
 
     /// @param toolchains the folder for the compiled standard library
-    /// @param named the Go to use, its folder or its program, rather than the newest
+    /// @param named the GOROOT or `go` binary to use instead of the newest
     public GoSupport(Sandbox sandbox, SharedLibraries libraries, Path toolchains, Path cache, Optional<Path> named)
             throws IOException {
         this.sandbox = sandbox;

@@ -20,13 +20,11 @@ import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
 
-/// The Go compiler and linker with everything that they need compiled beforehand: the common
-/// packages of the standard library, and the harness. Any other package, of the standard library or
-/// of [GoGods], is compiled when the first submission imports it.
+/// The Go compiler and linker, with the harness and the common standard library packages precompiled. Any other
+/// package, from the standard library or [GoGods], is compiled when a submission first imports it.
 ///
-/// The compiler and the linker are called directly. `go build` would decide again, for every
-/// submission, that the standard library is up to date, and wants a cache that it can write to. No
-/// `#cgo` line or build directive has a say either.
+/// Calls the compiler and the linker directly. `go build` would recheck the standard library for every submission, and
+/// needs a writable cache. It also means that `#cgo` lines and build directives have no effect.
 final class GoToolchain implements AutoCloseable {
     private static final List<String> COMMON = List.of(
             "bufio",
@@ -159,8 +157,8 @@ final class GoToolchain implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
-    /// Takes some seconds the first time. Go's builds are reproducible, so the new archives fit the
-    /// common ones.
+    /// Compiles a less common standard package, which takes a few seconds the first time. Go's builds are reproducible,
+    /// so the new archives are compatible with the common ones.
     ///
     /// @return a file like [#PACKAGES], with what the common packages don't include
     private Path compiledStandard(String path) throws IOException, InterruptedException {
@@ -253,8 +251,8 @@ final class GoToolchain implements AutoCloseable {
         CacheFile.write(folder.resolve(PACKAGES), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Compiles packages and what they need, one `path=archive` a line. A package that came with a
-    /// later release is left out.
+    /// Compiles packages and their dependencies, and returns a `path=archive` line for each. Skips packages that this
+    /// release doesn't have.
     private String listExports(List<String> paths, Path home) throws IOException, InterruptedException {
         String go = root().resolve("bin/go").toString();
         Set<String> present = run(List.of(go, "list", "std"), home).lines().collect(Collectors.toSet());
@@ -267,7 +265,7 @@ final class GoToolchain implements AutoCloseable {
         return run(command, home);
     }
 
-    /// @param home gets the Go command's cache
+    /// @param home the folder for the Go command's cache
     private String run(List<String> command, Path home) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().putAll(environment(home));
@@ -277,7 +275,7 @@ final class GoToolchain implements AutoCloseable {
             close(); // it came in between
         }
         process.getOutputStream().close();
-        // Not through a file, which a full disk would leave empty.
+        // Use a pipe: a full disk would leave a file empty.
         CompletableFuture<List<String>> errors = CompletableFuture.supplyAsync(
                 () -> process.errorReader().lines().toList(),
                 Thread.ofPlatform().daemon()::start);
@@ -290,8 +288,7 @@ final class GoToolchain implements AutoCloseable {
         return output;
     }
 
-    /// Ends what is being prepared, with the compilers it has started: nothing is written
-    /// afterwards.
+    /// Kills a running build and its child processes, so that nothing is written afterward.
     @Override
     public void close() {
         closed = true;

@@ -23,8 +23,8 @@ import onsite.exercise.Signature;
 import onsite.harness.RunWorker;
 import onsite.workshop.sandbox.CacheFile;
 
-/// What runs inside the sandbox, as one jar in the judge's cache: class data archives want a jar,
-/// and the sandbox must see nothing else of Onsite.
+/// Packs the classes that run inside the sandbox into one jar in the judge's cache. AOT caches need a jar, and the
+/// sandbox must see nothing else of Onsite.
 final class HarnessJar {
     private HarnessJar() {}
 
@@ -36,7 +36,7 @@ final class HarnessJar {
         Path folder = cache.resolve("harness-" + digest(entries));
         Path jar = folder.resolve("harness.jar");
         CacheFile.makeOnce(jar, () -> {
-            // An ahead-of-time cache only fits the very file that it was made from.
+            // An AOT cache is only valid for the exact file that it was created from.
             try (var stale = Files.newDirectoryStream(folder, "*.aot")) {
                 for (Path each : stale) {
                     Files.deleteIfExists(each);
@@ -72,8 +72,8 @@ final class HarnessJar {
         }
     }
 
-    /// The folder or jar that a class comes from. Its code source would say so too, but a class
-    /// from an ahead-of-time cache has none once the whole installation was moved.
+    /// The folder or jar that a class comes from. Doesn't use its code source, which a class from an AOT cache loses
+    /// once the installation is moved.
     static Path origin(Class<?> type) throws IOException {
         String file = type.getName().replace('.', '/') + ".class";
         URL url = Objects.requireNonNull(type.getResource("/" + file), file);

@@ -9,7 +9,7 @@ import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.workshop.sandbox.SandboxedProcess;
 
-/// Compiled Java. A process that runs one can be told to run another one next, without a start.
+/// A compiled Java submission. A process that runs one can switch to another without restarting.
 public final class JavaProgram implements Program {
     private final Map<String, byte[]> classes;
     private final Signature signature;
@@ -51,7 +51,7 @@ public final class JavaProgram implements Program {
         return lines(classes);
     }
 
-    /// Classes as the workers read them.
+    /// Serializes classes in the workers' format.
     public static String lines(Map<String, byte[]> classes) {
         var lines = new StringBuilder().append(classes.size()).append('\n');
         classes.forEach((name, bytes) -> lines.append(name)
@@ -61,7 +61,7 @@ public final class JavaProgram implements Program {
         return lines.toString();
     }
 
-    /// Whether both were compiled to the same bytes, so that nothing can tell them apart.
+    /// Whether both have identical bytecode.
     public boolean isSameAs(JavaProgram other) {
         return classes.keySet().equals(other.classes.keySet())
                 && classes.entrySet().stream()

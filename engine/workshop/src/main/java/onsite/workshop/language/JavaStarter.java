@@ -5,7 +5,7 @@ import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import onsite.harness.JavaHeads;
 
-/// Starter code in Java, and the node classes that are given.
+/// Starter code in Java, and the provided node classes.
 final class JavaStarter {
     private JavaStarter() {}
 
@@ -65,8 +65,8 @@ final class JavaStarter {
         return whole.substring(0, bracket) + "[0]" + whole.substring(bracket + 2);
     }
 
-    /// @param name our name of the type, or the usual one
-    /// @param packageLine of the submission, so that the node stands beside it
+    /// @param name our name for the type, or its well-known one
+    /// @param packageLine the submission's package declaration, so that the node class is in the same package
     static String node(Type.Linked type, String name, String packageLine) {
         return packageLine + declaration(type).replace(type.toString(), name);
     }

@@ -12,7 +12,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.Type;
 import onsite.harness.BareCode;
 
-/// Java: compiled by a warm javac, run in a JVM that was started beforehand.
+/// Java: compiled by a warm javac, and run in a prestarted JVM.
 public final class JavaSupport implements LanguageSupport {
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++[^;{}]{1,1000}+;");
 
@@ -77,8 +77,7 @@ public final class JavaSupport implements LanguageSupport {
         return "";
     }
 
-    /// Whether a type of this name stands in a file outside of every other one: a nested one leaves
-    /// the judge's own its place.
+    /// Whether a file declares a top-level type with this name. A nested one doesn't conflict with the judge's own.
     private static boolean declares(String bare, String name) {
         Matcher declared = Pattern.compile("[{}]|\\b(?:class|record|interface|enum)\\s++" + name + "\\b")
                 .matcher(bare);

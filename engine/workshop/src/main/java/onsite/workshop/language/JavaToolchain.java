@@ -21,8 +21,7 @@ import onsite.workshop.sandbox.SharedLibraries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts the JVMs that live inside the sandbox: the same JDK that runs the judge, with an
-/// ahead-of-time cache of each worker's classes.
+/// Starts the sandboxed JVMs, using the judge's own JDK and an AOT cache for each kind of worker.
 public final class JavaToolchain {
     private static final Logger LOG = LoggerFactory.getLogger(JavaToolchain.class);
     private static final long OVERHEAD_BYTES = 320L << 20;
@@ -65,7 +64,7 @@ public final class JavaToolchain {
         return home;
     }
 
-    /// What a JVM needs to see of the host's files.
+    /// The host files that a JVM needs.
     List<Mount> mounts() throws IOException {
         return mounts.get();
     }
@@ -130,7 +129,7 @@ public final class JavaToolchain {
                 THREADS_OF_A_JVM));
     }
 
-    /// A process for a package's `Tests.java`.
+    /// Starts a process for a package's `Tests.java`.
     public SandboxedProcess startAuthorWorker() throws IOException {
         return WarmPool.startReady(
                 () -> sandbox.start(confinement(
@@ -152,8 +151,8 @@ public final class JavaToolchain {
         if (Files.exists(archive)) {
             command.add("-XX:AOTCache=" + archive);
             command.add("-Xlog:disable");
-            // Moving the cache to a random address slows every start, and protects nothing in a
-            // process that runs anybody's code.
+            // Relocating the cache to a random address slows every start, and protects nothing in a process that
+            // already runs arbitrary code.
             command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         }
         command.addAll(mainClass(harness, worker));
@@ -169,8 +168,8 @@ public final class JavaToolchain {
                 1 << 20);
     }
 
-    /// Reflection goes through JNI: method handles would be spun for every submission anew, at 20
-    /// ms each.
+    /// Reflection goes through JNI, because method handles would be generated again for every submission, at 20 ms
+    /// each.
     private static List<String> commonOptions() {
         return List.of(
                 "-XX:-UsePerfData",
@@ -181,7 +180,7 @@ public final class JavaToolchain {
                 "-Dstderr.encoding=UTF-8");
     }
 
-    /// Another one for every change of what makes tests and runs beside submissions.
+    /// A version string that changes with any change to the harness classes.
     public String harnessVersion() {
         return harness.getFileName().toString();
     }
@@ -201,8 +200,7 @@ public final class JavaToolchain {
         return harness.resolve(worker + "-" + version + ".aot");
     }
 
-    /// Makes what is missing of the ahead-of-time caches, side by side. Takes a few seconds the
-    /// first time.
+    /// Creates the missing AOT caches in parallel. Takes a few seconds the first time.
     public void train() {
         try (var executor = Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().daemon().name("training-", 1).factory())) {
@@ -212,8 +210,8 @@ public final class JavaToolchain {
         }
     }
 
-    /// Makes the ahead-of-time cache of a worker by a run of our own code. Without one everything
-    /// works, more slowly.
+    /// Creates a worker's AOT cache with a training run of our own code. Everything works without one, just more
+    /// slowly.
     private void train(String worker) {
         Path archive = archive(worker);
         try {

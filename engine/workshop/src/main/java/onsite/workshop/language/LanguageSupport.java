@@ -5,18 +5,18 @@ import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 
-/// What the judge needs of a language. Thread-safe.
+/// Compiles and runs function-style submissions in one language. Thread-safe.
 public interface LanguageSupport extends AutoCloseable {
     Language language();
 
     Toolchain toolchain();
 
-    /// Compiles, or finds out that there is nothing to compile.
+    /// Compiles a submission, if the language needs that.
     ///
-    /// @throws IOException if the judge's own machinery failed
+    /// @throws IOException if Onsite itself failed
     Compilation<Program> compile(Submission submission, Signature signature) throws IOException, InterruptedException;
 
-    /// Prepares what makes the first submission as fast as the others. May take long.
+    /// Warms up, so that the first submission is as fast as later ones. May take a long time.
     void warmUp() throws IOException, InterruptedException;
 
     @Override

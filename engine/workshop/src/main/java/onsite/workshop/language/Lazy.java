@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A value that takes time to find and is looked up when it is first needed. Thread-safe.
+/// A lazily computed value. Thread-safe.
 final class Lazy<T> {
     private final Source<T> source;
     private volatile @Nullable T value;
@@ -17,7 +17,7 @@ final class Lazy<T> {
         this.source = source;
     }
 
-    /// The value, if it has been looked up.
+    /// The value, if it has been computed.
     Optional<T> found() {
         return Optional.ofNullable(value);
     }

@@ -8,17 +8,16 @@ import onsite.workshop.sandbox.SandboxedProcess;
 /// A submission that is ready to run, any number of times, each time in a fresh process.
 public interface Program extends AutoCloseable {
 
-    /// A process that waits for its [#header]. It was started beforehand where the language gains
-    /// by that.
+    /// Returns a process that waits for its [#header]. It's prestarted if the language benefits from that.
     SandboxedProcess start(Limits limits) throws IOException, InterruptedException;
 
-    /// What it was compiled for.
+    /// The signature that it was compiled for.
     Signature signature();
 
     /// The lines that come before the tests, each ended by a newline.
     String header(String nonce);
 
-    /// Deletes what the compilation left.
+    /// Deletes the build output.
     @Override
     void close();
 }

@@ -26,7 +26,7 @@ import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.sandbox.SharedLibraries;
 
-/// Python: an interpreter that was started beforehand reads the submission and runs it.
+/// Python: a prestarted interpreter reads the submission and runs it.
 public final class PythonSupport implements LanguageSupport {
     private static final String ADVICE = "install Python 3.10 or newer, such as: apt-get install python3";
 
@@ -71,7 +71,7 @@ public final class PythonSupport implements LanguageSupport {
         }
     }
 
-    /// The real interpreter: `python3` on the PATH may be a shim that costs 30 ms at every start.
+    /// Finds the real interpreter: `python3` on the PATH may be a shim that adds 30 ms to every start.
     private Installation find(SharedLibraries libraries) throws IOException {
         Optional<List<String>> answer = Programs.find("python3")
                 .flatMap(python -> Programs.outputOf(List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
@@ -101,9 +101,9 @@ public final class PythonSupport implements LanguageSupport {
                 Toolchain.found(Language.PYTHON, answer.get().get(0), interpreter), List.copyOf(mounts), compiled);
     }
 
-    /// Compiling the harness would take a third of every interpreter's start.
+    /// Precompiles the harness, which would otherwise take a third of every interpreter's startup.
     ///
-    /// @param magic the first bytes of its bytecode, in hex. A release candidate has other ones
+    /// @param magic the interpreter's bytecode magic number, in hex; a release candidate has a different one
     private Path compiledHarness(Path interpreter, String version, String magic) {
         Path bytecode = harness.resolveSibling(version + "-harness.pyc");
         try {
@@ -163,7 +163,7 @@ public final class PythonSupport implements LanguageSupport {
                 1 << 20));
     }
 
-    /// What the interpreter needs to see of the host's files.
+    /// The host files that the interpreter needs.
     List<Mount> mounts() throws IOException {
         return installation.get().mounts();
     }
@@ -182,8 +182,7 @@ public final class PythonSupport implements LanguageSupport {
         }
     }
 
-    /// The interpreter compiles when it loads the submission; a mistake in the syntax comes back
-    /// from there.
+    /// Compiles nothing. The interpreter reports syntax errors when it loads the submission.
     @Override
     public Compilation<Program> compile(Submission submission, Signature signature) {
         return new Compilation.Done<>(new Source(submission.files(), signature));

@@ -7,7 +7,7 @@ import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
-/// Which types a signature speaks of.
+/// Collects the types that a signature uses.
 public final class SignatureTypes {
     private SignatureTypes() {}
 

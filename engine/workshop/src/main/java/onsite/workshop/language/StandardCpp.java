@@ -13,9 +13,8 @@ import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.Programs;
 import onsite.workshop.sandbox.SharedLibraries;
 
-/// C and C++ programs, for validators: most packages that are about have theirs in one of the two.
-/// Compiled in the sandbox, which sees the system's programs and libraries and nothing else, and
-/// linked statically, so that a run needs nothing of the host's.
+/// Builds C and C++ programs, the languages of most packages' validators. Compiles in a sandbox that sees only the
+/// system's programs and libraries, and links statically, so that a run needs no host files.
 final class StandardCpp implements StandardLanguage {
     private static final Pattern SOURCE = Pattern.compile(".+\\.(c|cc|cpp|cxx|c\\+\\+|C)");
     private static final int SECONDS_MAX = 60;
@@ -23,10 +22,10 @@ final class StandardCpp implements StandardLanguage {
     private static final long OVERHEAD_BYTES = 32L << 20;
     private static final Path SYSTEM = Path.of("/usr");
 
-    /// Which of the two.
+    /// C or C++.
     enum Dialect {
         C("install a C compiler, such as: apt-get install gcc", "c", "gnu17", "gnu11"),
-        /// Sources of C among those of C++ are compiled as C++.
+        /// C sources in a C++ program are compiled as C++.
         CPP("install a C++ compiler, such as: apt-get install g++", "c++", "gnu++20", "gnu++17");
 
         private final String advice;
@@ -34,8 +33,8 @@ final class StandardCpp implements StandardLanguage {
         private final String newest;
         private final String older;
 
-        /// @param older for a compiler that does not know the newest standard, and for sources that
-        ///   it took something from
+        /// @param older the fallback standard, for compilers that lack the newest and for sources that use something it
+        ///     removed
         Dialect(String advice, String language, String newest, String older) {
             this.advice = advice;
             this.language = language;

@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// Go programs of `package main`, compiled and linked in the sandbox against the standard library
-/// that was compiled beforehand.
+/// Builds Go programs of `package main`, compiled and linked in the sandbox against the precompiled standard library.
 final class StandardGo implements StandardLanguage {
     private static final long OVERHEAD_BYTES = 64L << 20;
 

@@ -18,14 +18,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import onsite.workshop.sandbox.Confinement.Mount;
 
-/// Java with a `main` of its own: compiled by the warm javac, then run in a fresh JVM for each
-/// test.
+/// Builds Java programs with their own `main`: compiled by the warm javac, then run in a fresh JVM for each test.
 ///
-/// A JVM that was started beforehand would take its start, about 90 ms of CPU time with the JDK's
-/// own class data archive, out of the wait but not off the machine, and would not be what the
-/// format promises: `System.exit`, an exception that ends the process with status 1, shutdown hooks
-/// and the bytes of standard input belong to the program here, and only a process that is the
-/// program's alone keeps them apart from ours.
+/// A prestarted JVM would hide the startup (about 90 ms of CPU time with the JDK's own CDS archive) but not save it,
+/// and would break the format's contract. `System.exit`, exit status 1 on an uncaught exception, shutdown hooks and
+/// standard input all belong to the program, so it needs a process of its own.
 final class StandardJava implements StandardLanguage {
     private static final Path INSIDE = Path.of("/judge/program.jar");
     private static final Path HOME = Path.of("/judge/files");
@@ -143,7 +140,7 @@ final class StandardJava implements StandardLanguage {
         return startable && !flags.has(AccessFlag.PRIVATE) && !flags.has(AccessFlag.ABSTRACT);
     }
 
-    /// A file of our making, so that no class name can become a path of the host.
+    /// Packs the classes into a jar, so that no class name can become a path on the host.
     private static byte[] jar(Map<String, byte[]> classes) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var out = new ZipOutputStream(bytes)) {

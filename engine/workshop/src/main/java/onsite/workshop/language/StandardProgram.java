@@ -6,15 +6,14 @@ import java.util.Map;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.Confinement.Mount;
 
-/// A program that reads standard input and writes standard output, built and ready to be started
-/// any number of times.
+/// A built program that reads standard input and writes standard output, and can be started any number of times.
 ///
 /// @param command without the arguments of a run
-/// @param mounts what it needs to see of the host's files
-/// @param home the folder inside in which it is started: all files that it was made of, read-only
-/// @param overheadBytes that its runtime takes beside what the program is given
-/// @param threads of its runtime, beside the program's own
-/// @param folder of the host that [#close()] deletes
+/// @param mounts the host files that it needs
+/// @param home its working directory inside the sandbox, with all its source files, read-only
+/// @param overheadBytes the runtime's memory on top of the program's limit
+/// @param threads the runtime's threads on top of the program's own
+/// @param folder on the host, which [#close()] deletes
 public record StandardProgram(
         List<String> command,
         List<Mount> mounts,

@@ -11,8 +11,7 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import onsite.workshop.sandbox.Confinement.Mount;
 
-/// Python scripts. Nothing is compiled beforehand: a mistake in the syntax is a run-time error, as
-/// elsewhere.
+/// Prepares Python scripts. Nothing is compiled in advance, so a syntax error is a run-time error, as on other judges.
 final class StandardPython implements StandardLanguage {
     private static final Path INSIDE = Path.of("/judge/program");
     private static final long OVERHEAD_BYTES = 64L << 20;

@@ -3,7 +3,7 @@ package onsite.workshop.language;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
 
-/// What a candidate starts from. Needs no toolchain, and no judge that is open.
+/// Generates starter code. Needs no toolchain and no running judge.
 public final class Starters {
     private Starters() {}
 

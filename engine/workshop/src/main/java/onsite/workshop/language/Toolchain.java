@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Language;
 
-/// Whether a language can be judged on this machine.
+/// A language's installation on this machine, or its absence.
 ///
-/// @param version empty when it is missing
-/// @param advice what to install when it is missing; empty otherwise
-/// @param remarks sentences about the one that was found: what else could have been taken, what it
-///   can't do
+/// @param version empty if it's missing
+/// @param advice what to install if it's missing; empty otherwise
+/// @param remarks sentences about alternative installations and missing features
 public record Toolchain(
         Language language, Optional<String> version, Optional<Path> home, String advice, List<String> remarks) {
     public Toolchain {

@@ -12,21 +12,21 @@ import onsite.exercise.Limits;
 import onsite.workshop.sandbox.Deadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 
-/// Processes that are started before they are needed. Each is used once. The next one starts after
-/// it has ended, so that they don't compete for the CPU. It waits a moment, so that the verdict
-/// reaches the screen first, and longer if another one is ready.
+/// A pool of prestarted, single-use processes. A replacement starts only after the used process exits, so that they
+/// don't compete for the CPU. It waits a moment, so that the verdict reaches the screen first, and longer if another
+/// process is ready.
 final class WarmPool implements AutoCloseable {
     private static final int FAILED_STARTS_MAX = 5;
     private static final long START_SECONDS_MAX = 60;
     private static final long REFILL_MILLIS = 200;
     private static final long URGENT_REFILL_MILLIS = 30;
 
-    /// Starts one process, which says `ready` on a line when it is.
+    /// Starts one process, which prints `ready` when it is.
     interface Starter {
         SandboxedProcess start() throws IOException;
     }
 
-    /// Starts one that is held to limits.
+    /// Starts one process with the given limits.
     interface LimitedStarter {
         SandboxedProcess start(Limits limits) throws IOException;
     }
@@ -39,7 +39,7 @@ final class WarmPool implements AutoCloseable {
     private final LinkedBlockingQueue<CompletableFuture<SandboxedProcess>> waiting = new LinkedBlockingQueue<>();
     private volatile boolean closed;
 
-    /// @param size how many processes with the usual limits wait; 0 starts each one on demand
+    /// @param size the number of idle processes with the default limits; 0 starts each one on demand
     WarmPool(String name, int size, LimitedStarter starter) {
         this.name = name;
         this.size = size;
@@ -112,7 +112,7 @@ final class WarmPool implements AutoCloseable {
         return line.toString();
     }
 
-    /// A process that is ready.
+    /// Returns a ready process, from the pool if the limits are the default ones.
     SandboxedProcess take(Limits limits) throws IOException, InterruptedException {
         boolean usual = limits.memoryBytes() == Limits.DEFAULT.memoryBytes()
                 && limits.processes() == Limits.DEFAULT.processes();

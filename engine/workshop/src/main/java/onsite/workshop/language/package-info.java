@@ -1,18 +1,17 @@
-/// The languages: how each is found on the machine, compiled, started and spoken to, and what its
-/// starter code looks like. Pasted solutions work unchanged: `GoCallees`, `EntrySearch` (Java) and
-/// `harness.py` decide which names of methods and classes are accepted; `GoHead`, `UsualImports`
-/// and `harness.py` add the usual imports.
+/// Language support: how each language is detected, compiled, started and driven, and its starter code. Pasted
+/// solutions work unchanged: [GoCallees], [onsite.harness] (Java) and `harness.py` decide which method and class names
+/// are accepted; [GoHead], the Java harness and `harness.py` add the usual imports.
 ///
-/// `imported` in `harness.py` decides which libraries a submission in Python can import beside the
-/// standard ones. `GoGods` does that for Go, and `UsualPair` for Java.
+/// `imported` in `harness.py` decides which non-standard libraries a Python submission can import. [GoGods] does that
+/// for Go, and `PairShim` for Java.
 ///
 /// To add a language:
 ///
 /// - Add a constant to [onsite.exercise.Language].
 /// - Implement [LanguageSupport], and add it to the list in [onsite.workshop.Workshop].
 /// - Write the starter code, and add it to [Starters].
-/// - Write a harness that reads the tests, calls the submission and writes its answers.
-///   [onsite.workshop.wire] describes their format.
+/// - Write a harness that reads the tests, calls the submission and writes its answers. [onsite.workshop.wire]
+///   describes their format.
 /// - Add an accepted solution to every problem.
 ///
 /// To test another version of Go, name its folder: `mvn -pl engine/judge -am test

@@ -2,10 +2,10 @@ package onsite.workshop.run;
 
 import java.time.Duration;
 
-/// What one run of a standard-input program may use.
+/// Resource limits for one run of a standard-input program.
 ///
-/// @param wall stops what sleeps or hangs
-/// @param memoryBytes beside what the language's runtime takes
-/// @param outputBytes on standard output, and again on standard error
-/// @param processes beside the threads of the language's runtime
+/// @param wall stops code that sleeps or hangs
+/// @param memoryBytes on top of the language's runtime
+/// @param outputBytes for standard output, and separately for standard error
+/// @param processes on top of the runtime's threads
 public record Allowance(Duration cpu, Duration wall, long memoryBytes, long outputBytes, int processes) {}

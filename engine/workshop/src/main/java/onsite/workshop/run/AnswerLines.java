@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// Reads the answer channel line by line, with a bound on the whole of it.
+/// Reads the answer stream line by line, with a limit on its total size.
 final class AnswerLines {
     private final InputStream in;
     private final long bytesMax;
@@ -24,8 +24,8 @@ final class AnswerLines {
         private static final long serialVersionUID = 1L;
     }
 
-    /// @return empty at the end of the stream; a line without its end is no line
-    /// @throws TooLong past the bound
+    /// @return empty at the end of the stream; an unterminated line is dropped
+    /// @throws TooLong past the limit
     Optional<String> next() throws IOException {
         ByteArrayOutputStream begun = null;
         while (true) {

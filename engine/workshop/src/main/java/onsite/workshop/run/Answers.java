@@ -12,8 +12,7 @@ import onsite.exercise.Signature;
 import onsite.workshop.wire.AnswerDecoder;
 import onsite.workshop.wire.WrongShapeException;
 
-/// Reads the lines of the answer channel that carry the nonce; others were forged or printed and
-/// count for nothing.
+/// Parses the harness's answer stream. Ignores lines without the nonce, which the submission printed or forged.
 final class Answers {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -46,37 +45,37 @@ final class Answers {
         return unloadable;
     }
 
-    /// What probably made the first test fail: parameters of other types than the signature's.
+    /// A likely cause of the first test's failure: parameter types that differ from the signature's.
     Optional<RunLog.Unloadable> doubt() {
         return doubt;
     }
 
-    /// Waits for the answers to these inputs, too.
+    /// Registers more inputs whose answers are expected.
     void expect(Signature signature, List<String> inputs) {
         var decoder = new AnswerDecoder(signature);
         inputs.forEach(input -> expected.add(payload -> decoder.decode(input, payload)));
     }
 
-    /// Waits for one weight, too.
+    /// Registers one more expected memory measurement.
     void expectWeight() {
         expected.add(payload -> payload);
     }
 
-    /// Once a test has thrown an error, the rest of the run is kept short.
+    /// Limits the rest of the run's CPU time once a test has thrown.
     void hurryAfterError() {
         hurries = true;
     }
 
-    /// Reads until the harness says that it is done.
+    /// Reads until the harness reports that it's done.
     ///
     /// @return whether every test was answered
     boolean readToEnd() {
         return read(false) && outcomes.size() == expected.size();
     }
 
-    /// Reads until as many answers are there as were expected.
+    /// Reads until all expected answers have arrived.
     ///
-    /// @return false if the process ended before
+    /// @return false if the process ended first
     boolean readExpected() {
         return outcomes.size() >= expected.size() || (read(true) && outcomes.size() >= expected.size());
     }
@@ -92,12 +91,12 @@ final class Answers {
         } catch (AnswerLines.TooLong e) {
             watch.end(RunLog.Ending.ANSWERS);
         } catch (IOException e) {
-            // the process was ended while we read: what came until then counts
+            // the process was killed during the read; keep what arrived
         }
         return false;
     }
 
-    /// @return whether nothing more is to come
+    /// @return whether to stop reading
     private boolean take(String line) {
         String[] parts = line.substring(prefix.length()).split(" ", 3);
         if (parts.length < 3) {
@@ -154,9 +153,9 @@ final class Answers {
         }
     }
 
-    /// Adds what came of a test.
+    /// Records a test's outcome.
     ///
-    /// @return whether nothing more is to come, because nobody wants to know
+    /// @return whether to stop reading, because the listener ended the run
     private boolean isEnoughWith(RunLog.Outcome outcome) {
         if (outcomes.size() >= expected.size()) {
             return false;

@@ -2,11 +2,11 @@ package onsite.workshop.run;
 
 import java.nio.charset.StandardCharsets;
 
-/// Bytes that a program wrote.
+/// The captured output of a program.
 public final class Captured {
     private final byte[] bytes;
 
-    /// @param bytes not copied: the giver lets go of them
+    /// @param bytes not copied, so the caller must not modify them afterward
     public Captured(byte[] bytes) {
         this.bytes = bytes;
     }
@@ -19,7 +19,7 @@ public final class Captured {
         return bytes[index];
     }
 
-    /// The text from one index to another, a character for each byte.
+    /// Decodes a range as Latin-1, one character per byte.
     public String latin1(int from, int to) {
         return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
     }
@@ -28,7 +28,7 @@ public final class Captured {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /// The beginning, for showing, with an ellipsis where something is left out.
+    /// A prefix for display, with an ellipsis if it's truncated.
     public String beginning(int bytesMax) {
         return bytes.length <= bytesMax ? text() : new String(bytes, 0, bytesMax, StandardCharsets.UTF_8) + "…";
     }
@@ -37,7 +37,7 @@ public final class Captured {
         out.write(bytes);
     }
 
-    /// What writes these bytes to a program's standard input.
+    /// These bytes as another program's standard input.
     public Feed feed() {
         return this::writeTo;
     }

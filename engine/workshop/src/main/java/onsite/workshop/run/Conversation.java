@@ -17,11 +17,10 @@ import onsite.workshop.sandbox.Exit;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.wire.InputEncoder;
 
-/// One process of a submission that is asked round after round, where a [Runner#run] would start a
-/// process for each round. Of one thread.
+/// One process of a submission that takes several batches of tests, where [Runner#run] would start a process for each.
+/// Not thread-safe.
 ///
-/// What it remembers from round to round is the submission's own affair: who draws a conclusion
-/// from an answer asks a fresh process again.
+/// The submission may keep state between batches, so confirm any conclusion in a fresh process.
 public final class Conversation implements AutoCloseable {
     private static final long PRINTED_BYTES_MAX = 1L << 30;
     private static final long ANSWER_BYTES_MAX = 256L << 20;
@@ -53,7 +52,7 @@ public final class Conversation implements AutoCloseable {
         write(List.of(), program.header(nonce));
     }
 
-    /// @return the outcomes of the first of the inputs; of all of them unless the process ended
+    /// @return the outcomes in input order; fewer than the inputs only if the process ended
     public List<RunLog.Outcome> ask(List<String> inputs) throws InterruptedException {
         if (ended || inputs.isEmpty()) {
             return List.of();
@@ -66,7 +65,7 @@ public final class Conversation implements AutoCloseable {
 
     /// Runs a test to measure its memory. The answer is `[allocated,live,input]`, in bytes.
     ///
-    /// @param looks how often to measure the live heap
+    /// @param looks the number of live heap samples
     /// @return empty if the process ended
     public Optional<RunLog.Outcome> weigh(String input, int looks) throws InterruptedException {
         if (ended) {
@@ -97,11 +96,10 @@ public final class Conversation implements AutoCloseable {
         return List.copyOf(answers.outcomes().subList(before, asked));
     }
 
-    /// Puts another program of the same signature in the place of the one that runs, with as much
-    /// wall time as that had. A process whose program has left threads running does not do that: it
-    /// ends at the next question.
+    /// Switches to another program with the same signature, and resets the wall time. If the current program left
+    /// threads running, the process exits at the next request instead.
     ///
-    /// @param cpuPerTest of the new one
+    /// @param cpuPerTest for the new program
     public void replace(JavaProgram next, Duration cpuPerTest) {
         watch.restart(cpuPerTest);
         write(List.of(new Frame(Frame.PROGRAM, new byte[0])), next.classLines());
@@ -115,7 +113,7 @@ public final class Conversation implements AutoCloseable {
             questions.write(lines.getBytes(StandardCharsets.UTF_8));
             questions.flush();
         } catch (IOException e) {
-            // the process is gone, which the answers show
+            // the process has exited, which reading the answers will detect
         }
     }
 
@@ -124,19 +122,19 @@ public final class Conversation implements AutoCloseable {
         return process.cpuNanos();
     }
 
-    /// Whether the process is over, so that nothing more can be asked.
+    /// Whether the process has exited, so that it takes no more tests.
     public boolean hasEnded() {
         return ended;
     }
 
-    /// How a process that [#hasEnded] came to its end.
+    /// The reason why a process that [#hasEnded] stopped.
     public RunLog.Ending ending() throws InterruptedException {
         Exit exit = process.await();
         RunLog.Ending ending = watch.finish();
         return ending == RunLog.Ending.DIED && exit.outOfMemory() ? RunLog.Ending.MEMORY : ending;
     }
 
-    /// The beginning of what a process that [#hasEnded] has printed.
+    /// The start of the output of a process that [#hasEnded].
     public String printed() throws InterruptedException {
         printing.join();
         return String.join("", printed.parts());

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What a program is given on its standard input.
+/// Writes a program's standard input.
 @FunctionalInterface
 public interface Feed {
     void write(OutputStream out) throws IOException;

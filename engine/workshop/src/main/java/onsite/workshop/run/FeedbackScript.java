@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The shell commands around a program whose output uses a file descriptor of its own
+/// The shell wrapper for a program whose output uses its own file descriptor
 /// ([onsite.workshop.sandbox.Confinement#OUTPUT_APART]).
 ///
-/// A validator writes its reports to the sandbox's own temporary folder, whose size is limited.
-/// Even if a report is a link, a pipe or a gigabyte, it can't read or fill anything on the host.
-/// When the validator has ended, the shell writes the reports to standard error, each after a
-/// marker.
+/// A validator writes its reports to the sandbox's own temporary folder, whose size is limited. Even if a report is a
+/// link, a pipe or a gigabyte, it can't read or fill anything on the host. When the validator has exited, the shell
+/// writes the reports to standard error, each after a marker.
 final class FeedbackScript {
     private static final String STACK = "ulimit -s 524288 2>/dev/null || ulimit -s unlimited 2>/dev/null; ";
     private static final List<String> REPORTS =
@@ -22,7 +21,7 @@ final class FeedbackScript {
 
     private FeedbackScript() {}
 
-    /// @param home where the program is started
+    /// @param home the program's working directory
     static List<String> plain(List<String> command, String home) {
         String script = STACK + "cd \"$1\"; shift; exec \"$@\" >&8 8>&-";
         var words = new ArrayList<>(List.of("/bin/sh", "-c", script, "sh", home));
@@ -47,7 +46,7 @@ final class FeedbackScript {
         return words;
     }
 
-    /// The reports behind the marks. A validator that writes marks of its own deceives itself only.
+    /// Extracts the reports that follow the markers. A validator that forges markers only corrupts its own reports.
     static Map<String, String> reports(Captured errors, String mark) {
         String[] parts = errors.latin1(0, errors.size()).split("\n" + mark + " ", -1);
         var reports = new TreeMap<String, String>();

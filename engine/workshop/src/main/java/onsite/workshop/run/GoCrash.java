@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads what the Go runtime prints when it ends a program without unwinding.
+/// Parses the Go runtime's output after a fatal error or an unrecovered panic.
 public final class GoCrash {
     private static final Pattern FRAME = Pattern.compile("(?m)^\\s+(?:\\S*/)?((?!onsite_)[\\w.-]+\\.go):(\\d+)");
 
@@ -25,7 +25,7 @@ public final class GoCrash {
         return panic.find() ? Optional.of("panic: " + panic.group(1)) : Optional.empty();
     }
 
-    /// The first line of the submission in the printed stack.
+    /// The submission's topmost line in the stack trace.
     public static Optional<Integer> line(String printed) {
         Matcher frame = FRAME.matcher(printed);
         while (frame.find()) {

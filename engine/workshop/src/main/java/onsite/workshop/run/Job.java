@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.workshop.sandbox.PrivateNetwork;
 
-/// Programs that run at the same time, each in a sandbox of its own. They can be started, ended and
-/// replaced at any moment. Closing the job ends them all.
+/// A group of concurrent programs, each in its own sandbox. They can be started, killed and replaced at any time.
+/// Closing the job kills them all.
 ///
-/// Programs of a [StandardRunner#networked] job reach each other on `localhost`, on any port, and
-/// nothing else: not the host, and no other job.
+/// Programs of a [StandardRunner#networked] job can reach each other on any `localhost` port, and nothing else: not the
+/// host, and no other job.
 public final class Job implements AutoCloseable {
     private final StandardRunner runner;
     private final Optional<PrivateNetwork> network;
@@ -19,7 +19,7 @@ public final class Job implements AutoCloseable {
     private final List<RunningProgram> programs = new ArrayList<>();
     private boolean closed;
 
-    /// @param shared a folder of the host that every program can write, under its own path
+    /// @param shared a host folder that every program can write to, mounted at the same path
     Job(StandardRunner runner, Optional<PrivateNetwork> network, Optional<Path> shared) {
         this.runner = runner;
         this.network = network;

@@ -5,12 +5,11 @@ import java.util.Optional;
 import onsite.workshop.language.StandardProgram;
 import onsite.workshop.sandbox.Confinement.Mount;
 
-/// One start of a standard-input program.
+/// The parameters for starting a standard-input program.
 ///
-/// @param arguments after those of the program itself
-/// @param mounts beside those of the program itself
-/// @param feedback the folder that it may write reports into, whose files come back with
-///   [StandardRun#feedback()]; empty for none
+/// @param arguments appended to the program's own
+/// @param mounts in addition to the program's own
+/// @param feedback the folder for its reports, which are returned in [StandardRun#feedback()]; empty for none
 public record Launch(
         StandardProgram program,
         List<String> arguments,

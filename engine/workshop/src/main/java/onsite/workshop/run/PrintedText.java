@@ -8,11 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Divides what a submission prints by the marks that the harness writes in front of what each test
-/// prints. Where a test prints nothing, its mark may be missing.
+/// Splits a submission's output by test, using the markers that the harness writes. A test that prints nothing may have
+/// no marker.
 ///
-/// Reads on one thread until the stream ends, keeps the beginning of each part, and counts
-/// everything.
+/// Reads on one thread until the stream ends, keeps the start of each part, and counts all bytes.
 final class PrintedText {
     private static final int KEPT_PER_TEST = 4 << 10;
     private static final int KEPT_TOTAL = 256 << 10;
@@ -28,7 +27,7 @@ final class PrintedText {
     private long bytes;
     private long kept;
 
-    /// @param marksMax how many tests there are; other marks are forged, and are taken for prints
+    /// @param marksMax the number of tests; other markers are forged, and are treated as output
     /// @param tooMuch called once when more than `bytesMax` bytes were printed
     PrintedText(String nonce, int marksMax, long bytesMax, Runnable tooMuch) {
         this.mark = (nonce + " ").getBytes(StandardCharsets.US_ASCII);
@@ -50,14 +49,14 @@ final class PrintedText {
                 }
             }
         } catch (IOException e) {
-            // the process was ended while we read: what came until then counts
+            // the process was killed during the read; keep what arrived
         }
         endPart();
     }
 
-    /// Reads the rest of a mark.
+    /// Reads the rest of a marker.
     ///
-    /// @return the index of its test; -1 if it is none, or of a test that has ended
+    /// @return the index of its test; -1 if it isn't a marker, or is for an earlier test
     private int marked(BufferedInputStream in) throws IOException {
         in.mark(mark.length + INDEX_DIGITS_MAX + 1);
         for (byte expected : mark) {
@@ -81,7 +80,7 @@ final class PrintedText {
         return -1;
     }
 
-    /// Adds nothing for the tests before that left no mark.
+    /// Adds empty parts for the preceding tests that had no marker.
     private synchronized void skipTo(int test) {
         while (parts.size() <= test) {
             parts.add("");

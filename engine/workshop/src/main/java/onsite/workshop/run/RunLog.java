@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.workshop.sandbox.Exit;
 
-/// What happened in one run.
+/// The record of one run.
 ///
 /// @param outcomes of the tests that were answered, in order
-/// @param printed during each test that was begun, shortened; the first entry is what was printed
-///   before the first test
-/// @param unloadable why no test could be begun
-/// @param cpuMicrosOfUnanswered CPU time of the test that was running when the process ended; 0 if
-///   there was none
+/// @param printed the truncated output of each test that started; the first entry is the output before the first test
+/// @param unloadable why no test could start
+/// @param cpuMicrosOfUnanswered CPU time of the test that was running when the process ended; 0 if there was none
 public record RunLog(
         List<Outcome> outcomes,
         List<String> printed,
@@ -23,7 +21,7 @@ public record RunLog(
         long cpuMicrosOfUnanswered,
         long memoryBytesMax,
         Duration elapsed) {
-    /// On a crowded machine, a busy program gets only this fraction of a processor.
+    /// On a loaded machine, a CPU-bound program may get only one over this much of a core.
     private static final int BUSY_PART = 5;
 
     public RunLog {
@@ -31,23 +29,23 @@ public record RunLog(
         printed = List.copyOf(printed);
     }
 
-    /// Why the run is over.
+    /// The reason why a run ended.
     public enum Ending {
         /// Every test was answered.
         COMPLETE,
-        /// The process ended by itself before that.
+        /// The process exited before answering every test.
         DIED,
-        /// We ended it: a test had failed, and the others took long or were not wanted.
+        /// Killed: a test had failed, and the rest were slow or no longer needed.
         FAILED,
-        /// We ended it: too much CPU time in one test.
+        /// Killed: a test exceeded the CPU limit.
         CPU,
-        /// We ended it: too long a wait.
+        /// Killed: the run exceeded the wall time limit.
         WALL,
-        /// We ended it: too much was printed.
+        /// Killed: too much output.
         OUTPUT,
-        /// We ended it: its answers were longer than is read.
+        /// Killed: its answers exceeded the size limit.
         ANSWERS,
-        /// We ended it: it held too much memory, which only we were watching.
+        /// Killed: it exceeded the memory limit.
         MEMORY
     }
 
@@ -55,28 +53,28 @@ public record RunLog(
         long cpuMicros();
     }
 
-    /// @param json canonical if the submission is honest; any text if it is not
+    /// @param json canonical unless the submission forged it, in which case it may be any text
     public record Answered(String json, long cpuMicros) implements Outcome {}
 
-    /// The answer has no place in its type.
+    /// An answer that doesn't fit its type.
     public record Misshapen(String message, long cpuMicros) implements Outcome {}
 
-    /// @param line of the submission, 0 if none of its frames is known
+    /// @param line in the submission; 0 if the stack trace has none of its frames
     public record Threw(String type, String message, int line, long cpuMicros) implements Outcome {}
 
-    /// @param kind of what stood in the way
+    /// @param kind the reason why it couldn't be loaded
     public record Unloadable(Kind kind, String message, String file, int line, int column) {
         public enum Kind {
-            /// A mistake in the syntax.
+            /// A syntax error.
             SYNTAX,
-            /// The class or the method asked for is missing.
+            /// The required class or method is missing.
             ENTRY,
-            /// The submission failed while it was loaded.
+            /// The submission threw while loading.
             THREW
         }
     }
 
-    /// Whether a signal ended it that we did not send, nor the kernel for its memory.
+    /// Whether it got a SIGKILL that came neither from us nor from the OOM killer.
     boolean endedFromOutside() {
         return ending == Ending.DIED && exit.killed() && !exit.outOfMemory();
     }
@@ -87,7 +85,7 @@ public record RunLog(
         return ending == Ending.WALL && BUSY_PART * micros > elapsed.toNanos() / 1_000;
     }
 
-    /// This complete run and another one, as if one process had made both.
+    /// Concatenates this complete run and another, as if one process had run both.
     public RunLog followedBy(RunLog next) {
         return new RunLog(
                 Stream.concat(outcomes.stream(), next.outcomes.stream()).toList(),
@@ -100,12 +98,12 @@ public record RunLog(
                 elapsed.plus(next.elapsed));
     }
 
-    /// Whether a test was begun, answered or not.
+    /// Whether any test started, answered or not.
     public boolean begun() {
         return !outcomes.isEmpty() || printed.size() > 1;
     }
 
-    /// What was printed during the test with this index, from 0; before the first one with -1.
+    /// The output of the test with this index, from 0; -1 gives the output before the first test.
     public String printedDuring(int test) {
         return test + 1 < printed.size() ? printed.get(test + 1) : "";
     }

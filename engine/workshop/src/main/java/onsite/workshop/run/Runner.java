@@ -19,13 +19,13 @@ import onsite.workshop.sandbox.MachineTrouble;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.wire.InputEncoder;
 
-/// Runs programs. Thread-safe.
+/// Runs a function-style submission on test inputs, through its language's harness. Thread-safe.
 public final class Runner {
     private static final long ANSWER_BYTES_MAX = 64L << 20;
     private static final long ANSWER_BYTES_MIN = 32L << 20;
     private static final long ANSWER_PER_INPUT = 16;
 
-    /// A program may well end itself as if somebody else did; then it does so every time.
+    /// The limit on attempts after an outside kill. A program can fake one, but then it does so every time.
     private static final int RUNS_MAX = 3;
 
     private static final long DEAF_MILLIS_MAX = 2_000;
@@ -34,16 +34,16 @@ public final class Runner {
     private final boolean kernelBoundsMemory;
     private final InputEncoder encoder = new InputEncoder();
 
-    /// @param kernelBoundsMemory whether control groups do; otherwise memory is watched
+    /// @param kernelBoundsMemory whether cgroups enforce the memory limit; otherwise it's polled
     public Runner(boolean kernelBoundsMemory) {
         this.kernelBoundsMemory = kernelBoundsMemory;
     }
 
-    /// Who waits for the outcomes of a run.
+    /// Receives each test's outcome during a run.
     @FunctionalInterface
     public interface Listener {
-        /// @param test its place, from 0
-        /// @return false to end the run, whose ending is `FAILED` then if there were more tests
+        /// @param test its index, from 0
+        /// @return false to stop the run, which then ends as `FAILED` if there were more tests
         boolean goesOn(int test, RunLog.Outcome outcome);
     }
 
@@ -60,10 +60,10 @@ public final class Runner {
         return frames;
     }
 
-    /// Runs a program on all inputs, until a test uses more than `cpuPerTest`, or those after one
-    /// that threw an error do in all. A process that somebody ended is run again.
+    /// Runs a program on all inputs. Stops when a test uses more than `cpuPerTest`, or when the tests after one that
+    /// threw use that much in total. Retries if the process was killed from outside.
     ///
-    /// @param listener told of each test, and asked whether the run goes on
+    /// @param listener receives each outcome, and decides whether to continue
     /// @throws IOException if no process could be started
     public RunLog run(Program program, Limits limits, Duration cpuPerTest, List<String> inputs, Listener listener)
             throws IOException, InterruptedException {
@@ -122,15 +122,15 @@ public final class Runner {
         }
     }
 
-    /// What is answered in all may be a good deal longer than what was asked.
+    /// The limit on all answers together, which may be much larger than the inputs.
     private static long answerBytesMax(List<String> inputs) {
         long asked = inputs.stream().mapToLong(String::length).sum();
         return Math.min(ANSWER_BYTES_MAX, ANSWER_BYTES_MIN + ANSWER_PER_INPUT * asked);
     }
 
-    /// Starts a program that will be asked in several rounds.
+    /// Starts a process that takes several batches of tests.
     ///
-    /// @param limits of the whole conversation; what is printed is not kept
+    /// @param limits for the whole session; its output isn't kept
     /// @throws IOException if no process could be started
     public Conversation converse(Program program, Limits limits, Duration cpuPerTest)
             throws IOException, InterruptedException {
@@ -144,7 +144,7 @@ public final class Runner {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /// The answer channel is closed: a process that goes on all the same has nothing more to say.
+    /// Kills a process that keeps running after its answer stream has closed.
     private static void endIfDeaf(SandboxedProcess process) {
         var _ = process.onExit()
                 .orTimeout(DEAF_MILLIS_MAX, TimeUnit.MILLISECONDS)
@@ -163,7 +163,7 @@ public final class Runner {
                 frame.writeTo(out);
             }
         } catch (IOException e) {
-            // the process ended before it had read everything, which the answers show
+            // the process exited before reading everything, which reading the answers will detect
         }
     }
 }

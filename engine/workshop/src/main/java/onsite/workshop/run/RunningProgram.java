@@ -12,13 +12,11 @@ import java.util.concurrent.TimeUnit;
 import onsite.workshop.sandbox.Exit;
 import onsite.workshop.sandbox.SandboxedProcess;
 
-/// A program of a [Job], with its streams. It ends if it uses more than its [Allowance].
+/// A running program of a [Job], with its streams. It's killed if it exceeds its [Allowance].
 ///
-/// Somebody has to read its standard output: whoever asks for [#output], or [#capture], or
-/// [#passTo].
+/// Its standard output must be consumed, through [#output], [#capture], or [#passTo].
 public final class RunningProgram implements AutoCloseable {
-    /// How long it can take until we see that a process has ended after it closed its output, even
-    /// on a busy machine.
+    /// The longest delay between a process closing its output and our seeing it exit, even on a busy machine.
     private static final long ENDING_MILLIS = 2_000;
 
     private final Launch launch;
@@ -30,8 +28,8 @@ public final class RunningProgram implements AutoCloseable {
     private final List<Thread> readers = new ArrayList<>();
     private final Thread watching;
 
-    /// @param mark comes before each report of the program
-    /// @param watchesMemory whether no kernel does
+    /// @param mark the marker before each of the program's reports
+    /// @param watchesMemory whether to poll memory, because the kernel doesn't limit it
     RunningProgram(Launch launch, String mark, SandboxedProcess process, boolean watchesMemory) {
         this.launch = launch;
         this.mark = mark;
@@ -51,12 +49,12 @@ public final class RunningProgram implements AutoCloseable {
         return process.output();
     }
 
-    /// Keeps the output for [#await].
+    /// Captures the output for [#await].
     void capture() {
         readers.add(Thread.ofPlatform().daemon().name("output").start(() -> keep(process.output(), output)));
     }
 
-    /// Reads to the end, keeps what is allowed, and ends a process that writes more.
+    /// Reads to the end, keeps the allowed amount, and kills a process that writes more.
     private void keep(InputStream in, ByteArrayOutputStream kept) {
         byte[] buffer = new byte[1 << 16];
         long total = 0;
@@ -70,28 +68,27 @@ public final class RunningProgram implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // it was ended while we read: what came until then counts
+            // it was killed during the read; keep what arrived
         }
     }
 
-    /// Told what a program does to another one, before the other one notices.
+    /// Notified of a program's writes and exit before its peer sees them.
     public interface Listener {
-        /// It wrote something.
+        /// The program wrote something.
         void spoke();
 
-        /// It has ended with this status. The other one doesn't see the end of its input yet.
+        /// The program exited with this status. Its peer hasn't seen EOF yet.
         void ended(int status);
     }
 
-    /// Passes everything that this program writes to another one. It keeps reading after the other
-    /// one has ended, so that a broken pipe can't end a program just because its reader finished
-    /// first.
+    /// Pipes this program's output to another program. Keeps reading after the other one has exited, so that a broken
+    /// pipe can't kill a program just because its reader finished first.
     ///
-    /// If it closes its output but keeps running, perhaps to read what the other one still writes,
-    /// the other one's input ends immediately.
+    /// If this one closes its output but keeps running, perhaps to read what the other still writes, the other one gets
+    /// EOF without waiting for the exit.
     ///
-    /// @param bytesMax this program is ended if it writes more
-    /// @return does the work, and ends after this program
+    /// @param bytesMax this program is killed if it writes more
+    /// @return the pump thread, which ends after this program
     public Thread passTo(RunningProgram other, long bytesMax, Listener listener) {
         return Thread.ofPlatform().daemon().name("pump").start(() -> {
             handOver(other, bytesMax, listener);
@@ -134,7 +131,7 @@ public final class RunningProgram implements AutoCloseable {
                 heard = heard && passed(other.input(), buffer, n);
             }
         } catch (IOException e) {
-            // it was ended while we read
+            // it was killed during the read
         }
     }
 
@@ -156,7 +153,7 @@ public final class RunningProgram implements AutoCloseable {
         }
     }
 
-    /// Another task begins: its time counts from here, with the whole [Allowance].
+    /// Resets the time limits for a new task, to the full [Allowance].
     public void renew() {
         watch.restart(launch.allowance().cpu());
     }
@@ -166,17 +163,17 @@ public final class RunningProgram implements AutoCloseable {
         return process.cpuNanos();
     }
 
-    /// Completes with its status when it has ended.
+    /// Completes with its exit status.
     public CompletableFuture<Integer> ended() {
         return process.onExit().thenApply(Process::exitValue);
     }
 
-    /// Ends it at once, as a crash would.
+    /// Kills it immediately, like a crash.
     public void kill() {
         process.kill();
     }
 
-    /// Waits until it has ended.
+    /// Waits for it to exit.
     public StandardRun await() throws InterruptedException {
         Exit exit = process.await();
         long cpuMicros = watch.unansweredCpuNanos() / 1_000;

@@ -5,12 +5,12 @@ import java.util.Map;
 import onsite.workshop.sandbox.Exit;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// What happened in one run of a standard-input program.
+/// The result of one run of a standard-input program.
 ///
-/// @param ending `COMPLETE` or `DIED` when it ended by itself, with status 0 or another
-/// @param errors what it wrote to standard error
-/// @param feedback reports by file name, shortened; empty unless they were asked for
-/// @param memoryBytesMax 0 where it can't be measured
+/// @param ending `COMPLETE` if it exited by itself with status 0, `DIED` with another status
+/// @param errors its standard error
+/// @param feedback truncated reports by file name; empty unless they were requested
+/// @param memoryBytesMax 0 if it can't be measured
 public record StandardRun(
         RunLog.Ending ending,
         Exit exit,
@@ -29,7 +29,7 @@ public record StandardRun(
         return this;
     }
 
-    /// Whether it ended by itself, however.
+    /// Whether it exited by itself, with any status.
     public boolean endedByItself() {
         return ending == RunLog.Ending.COMPLETE || ending == RunLog.Ending.DIED;
     }

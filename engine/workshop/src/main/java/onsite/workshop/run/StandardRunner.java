@@ -14,8 +14,8 @@ import onsite.workshop.sandbox.Programs;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SharedLibraries;
 
-/// Runs standard-input programs, each in a sandbox of its own: one to its end, or several at the
-/// same time as a [Job]. Thread-safe.
+/// Runs standard-input programs, each in its own sandbox: one to completion, or several concurrently as a [Job].
+/// Thread-safe.
 public final class StandardRunner {
     private static final long FILE_BYTES_MAX = 16L << 20;
     private static final Path SHELL = Path.of("/bin/sh");
@@ -40,9 +40,9 @@ public final class StandardRunner {
         return Programs.find(program).orElseThrow(() -> new IOException("the program " + program + " is missing"));
     }
 
-    /// Runs a program to its end.
+    /// Runs a program to completion.
     ///
-    /// @throws IOException if it could not be started
+    /// @throws IOException if it couldn't be started
     public StandardRun run(Launch launch, Feed feed) throws IOException, InterruptedException {
         try (RunningProgram program = start(launch, Optional.empty(), Optional.empty())) {
             Thread feeding = Thread.ofPlatform().daemon().start(() -> feed(feed, program.input()));
@@ -57,21 +57,19 @@ public final class StandardRunner {
         try (stream) {
             feed.write(stream);
         } catch (IOException e) {
-            // it ended before it had read everything, which is no mistake
+            // it exited before reading everything, which is allowed
         }
     }
 
-    /// Programs without a network. They can still [RunningProgram#passTo] each other what they
-    /// write.
+    /// Creates a job without a network. Its programs can still be piped together with [RunningProgram#passTo].
     public Job job() {
         return new Job(this, Optional.empty(), Optional.empty());
     }
 
-    /// Programs that reach each other on `localhost`, and nothing else.
+    /// Creates a job whose programs can reach each other on `localhost`, and nothing else.
     ///
-    /// @param shared a folder that they can all write. Nobody bounds how much; the caller deletes
-    ///   it
-    /// @throws IOException if this machine can't have a private network
+    /// @param shared a folder that they can all write to, without a size limit; the caller deletes it
+    /// @throws IOException if this machine doesn't support private networks
     public Job networked(Optional<Path> shared) throws IOException {
         shared.map(Path::toFile).ifPresent(folder -> {
             folder.setReadable(true, false);

@@ -2,7 +2,7 @@ package onsite.workshop.run;
 
 import onsite.exercise.Limits;
 
-/// What a candidate is told of something that was thrown.
+/// Formats a submission's exception as a message for the candidate.
 public final class ThrownWords {
     private static final String DEADLOCK = "onsite.Deadlock";
     private static final String NO_MORE_THREADS = "unable to create native thread";

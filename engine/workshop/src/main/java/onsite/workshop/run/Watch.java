@@ -6,12 +6,11 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import onsite.workshop.sandbox.SandboxedProcess;
 
-/// Ends a run that uses too much: CPU time within one test, waiting, or memory that no kernel
-/// bounds.
+/// A watchdog that kills a run for exceeding its CPU time per test, its wall time, or a memory limit that the kernel
+/// doesn't enforce.
 ///
-/// It sleeps until the earliest moment at which a bound could be reached (all cores burning CPU
-/// time at once), looks, and sleeps again: no fixed interval, so the precision is that of the
-/// clock.
+/// It sleeps until the earliest moment at which a limit could be reached (with all cores busy), checks, and sleeps
+/// again. There is no fixed polling interval, so it's as precise as the clock.
 final class Watch {
     private static final long NAP_NANOS_MIN = 1_000_000;
     private static final long READING_NANOS = 5_000_000;
@@ -33,7 +32,7 @@ final class Watch {
     private boolean over;
     private RunLog.Ending ending = RunLog.Ending.DIED;
 
-    /// @param memoryBytes to be watched for; 0 where the kernel does
+    /// @param memoryBytes the limit to poll for; 0 if the kernel enforces it
     Watch(SandboxedProcess process, Duration cpuPerTest, Duration wall, long memoryBytes) {
         this.process = process;
         this.cpuNanosPerTest = cpuPerTest.toNanos();
@@ -60,7 +59,7 @@ final class Watch {
         }
     }
 
-    /// @return nanoseconds until a bound can be reached at the earliest
+    /// @return nanoseconds until the earliest moment at which a limit can be reached
     private long look() {
         long cpu = process.cpuNanos();
         long cpuLeft = cpuNanosPerTest - (cpu - cpuNanosAtTest);
@@ -78,12 +77,11 @@ final class Watch {
         return Math.min(Math.min(cpuLeft, lastLeft) / CORES, wallLeft);
     }
 
-    /// Time spent waiting for a CPU doesn't count, because a starved process isn't sleeping. The
-    /// watch still ends: sooner or later the process gets a CPU and uses up its CPU time.
+    /// The remaining wall time. Time spent waiting for a CPU doesn't count, because a starved process isn't sleeping.
+    /// This still terminates: sooner or later the process gets a CPU and uses up its CPU time.
     ///
-    /// A process's statistics don't show the time that a virtual machine's host takes away, or the
-    /// wait for a page. So a process that is still awake gets extra time, up to a limit, until it
-    /// sleeps or its CPU time reaches the wall-clock limit.
+    /// A process's statistics don't show hypervisor steal time or page fault waits. So a process that is still awake
+    /// gets extra time, up to a limit, until it sleeps or its CPU time reaches the wall-clock limit.
     private long wallLeft(long cpu) {
         long left = wallNanos - (System.nanoTime() - start);
         if (left <= 0) {
@@ -102,7 +100,7 @@ final class Watch {
         process.kill();
     }
 
-    /// Ends the process for a reason that somebody else saw.
+    /// Kills the process for a reason detected elsewhere.
     void end(RunLog.Ending reason) {
         lock.lock();
         try {
@@ -115,8 +113,8 @@ final class Watch {
         }
     }
 
-    /// A test was answered: the next one's CPU time counts from here, or from a few milliseconds
-    /// earlier. Reading the CPU time takes longer than most tests.
+    /// Restarts the CPU clock for the next test. The baseline may be a few milliseconds old, because reading the CPU
+    /// time takes longer than most tests.
     void answered() {
         lock.lock();
         try {
@@ -130,7 +128,7 @@ final class Watch {
         }
     }
 
-    /// The run has failed: from here on, all tests together may use what one of them might have.
+    /// Marks the run as failed: from now on, all remaining tests share one test's CPU limit.
     void failed() {
         lock.lock();
         try {
@@ -143,7 +141,7 @@ final class Watch {
         }
     }
 
-    /// Another program begins in the same process: its waiting and its CPU time count from here.
+    /// Resets the wall and CPU clocks for another program in the same process.
     void restart(Duration cpuPerTest) {
         lock.lock();
         try {
@@ -157,7 +155,9 @@ final class Watch {
         }
     }
 
-    /// The run is over; @return why, `DIED` unless it was ended by us.
+    /// Stops watching.
+    ///
+    /// @return the reason for the end: `DIED` unless we killed the process
     RunLog.Ending finish() {
         lock.lock();
         try {

@@ -1,6 +1,5 @@
-/// Runs one program on a list of inputs in one process and writes down what happened: an answer and
-/// a CPU time for each test, what was printed during it, and how the process ended. Knows no
-/// expected answer and concludes nothing.
+/// Runs one program on a list of inputs in one process, and records an answer, a CPU time and the output for each test,
+/// and how the process ended. Never sees expected answers, and decides no verdicts.
 @NullMarked
 package onsite.workshop.run;
 

@@ -13,13 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/// Confines a process by Linux namespaces, a root of nothing but what it is given, a system call
-/// filter, rlimits, and control groups where they can be had.
+/// Sandboxes a process with Linux namespaces, a root that contains only the given mounts, a seccomp filter, rlimits,
+/// and cgroups if they're available.
 ///
-/// Everything is arranged by a one-line shell script that turns into `bwrap`: it joins the control
-/// groups and sets rlimits before anything else runs. A server that runs as root gives each process
-/// a user of its own, which is nobody on the host; a server of an ordinary user makes a user
-/// namespace instead.
+/// A one-line shell script joins the cgroups and sets the rlimits before anything else runs, then execs `bwrap`. A
+/// server that runs as root gives each process its own unprivileged UID; otherwise it creates a user namespace.
 final class Bubblewrap implements Sandbox {
     private final BubblewrapScript script;
     private final ResourceGroups groups;
@@ -35,9 +33,8 @@ final class Bubblewrap implements Sandbox {
         this.libraries = libraries;
     }
 
-    /// @param scratch where the compiled system call filters are kept
-    /// @return empty where bubblewrap is missing or the kernel refuses namespaces; the reason goes
-    ///   to `complaints`
+    /// @param scratch the folder for the compiled seccomp filters
+    /// @return empty if bubblewrap is missing or the kernel denies namespaces; the reason goes to `complaints`
     static Optional<Bubblewrap> open(Path scratch, SharedLibraries libraries, List<String> complaints)
             throws IOException {
         Optional<BubblewrapRelease> bwrap = Programs.find("bwrap").flatMap(BubblewrapRelease::of);
@@ -97,7 +94,7 @@ final class Bubblewrap implements Sandbox {
         return Optional.of(sandbox);
     }
 
-    /// What to do about a kernel setting that denies user namespaces, or nothing if none does.
+    /// Advice for a kernel setting that denies user namespaces; an empty string if none does.
     static String remedy(Path settings) {
         if (holds(settings.resolve("kernel/apparmor_restrict_unprivileged_userns"), "1")) {
             return ". AppArmor restricts user namespaces, as on Ubuntu 24.04:"

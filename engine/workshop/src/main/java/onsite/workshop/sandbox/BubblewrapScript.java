@@ -9,11 +9,10 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// Writes the one-line shell script that joins control groups, sets rlimits, and turns into
-/// `bwrap`.
+/// Writes the one-line shell script that joins cgroups, sets rlimits, and execs `bwrap`.
 final class BubblewrapScript {
-    /// Users that exist nowhere: one for each slot, so that the kernel counts their processes
-    /// apart.
+    /// The first of a range of unassigned UIDs. Each sandbox gets one, so that the kernel counts its processes
+    /// separately.
     private static final int FIRST_USER = 63_000;
 
     private static final int USERS = 500;
@@ -28,8 +27,8 @@ final class BubblewrapScript {
     private final Path hosts;
     private final AtomicInteger users = new AtomicInteger();
 
-    /// @param boundsProcesses whether no control group does
-    /// @param hosts tells programs in a network what `localhost` is
+    /// @param boundsProcesses whether rlimits must limit processes, because no cgroup does
+    /// @param hosts the `/etc/hosts` that defines `localhost` for networked programs
     BubblewrapScript(
             BubblewrapRelease bwrap,
             Optional<Path> setpriv,
@@ -131,8 +130,7 @@ final class BubblewrapScript {
         return command;
     }
 
-    /// No pseudo-terminals and no shared memory folder: the machine has few of the one, and nobody
-    /// bounds the other.
+    /// Omits pseudo-terminals, which are scarce, and `/dev/shm`, which has no size limit.
     private static void addDevices(List<String> command) {
         command.addAll(List.of("--perms", "0755", "--dir", "/dev"));
         for (String device : List.of("null", "zero", "full", "random", "urandom")) {
@@ -141,8 +139,8 @@ final class BubblewrapScript {
         command.addAll(List.of("--symlink", "/proc/self/fd", "/dev/fd"));
     }
 
-    /// The folders above what is mounted. Left to itself, bubblewrap makes them for its own user
-    /// alone, which the confined process is not.
+    /// Creates the parent folders of the mounts. By default, bubblewrap would make them accessible only to its own
+    /// user, not to the sandboxed process.
     private void addFolders(List<String> command, Confinement confinement) {
         var folders = new TreeSet<Path>();
         Stream<Path> targets = confinement.mounts().stream().map(Confinement.Mount::target);

@@ -17,9 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The folder in a cache for files that are needed only for a while, such as a compiled submission.
-/// Each process deletes its own. What a killed process left there is deleted by the next one that
-/// has the cache to itself.
+/// The cache's folder for temporary files, such as a compiled submission. Each process deletes its own. A killed
+/// process's leftovers are deleted by the next process that has the cache to itself.
 public final class BuildFolder {
     private static final Logger LOG = LoggerFactory.getLogger(BuildFolder.class);
 

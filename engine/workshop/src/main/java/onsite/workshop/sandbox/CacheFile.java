@@ -29,13 +29,13 @@ public final class CacheFile {
 
     private CacheFile() {}
 
-    /// Creates one file. The file must appear complete, by a move.
+    /// Creates one file, which must appear atomically, by a move.
     public interface Maker<E extends Exception> {
         void make() throws IOException, E;
     }
 
-    /// Calls the maker unless the file is as it was made: a cache cleaner, a power cut or `chmod`
-    /// may have spoiled it. If the process that holds the lock dies, the lock is released.
+    /// Calls the maker unless the file is intact: a cache cleaner, a power cut or `chmod` may have damaged it. If the
+    /// process that holds the lock dies, the lock is released.
     ///
     /// @param parts other files that the maker creates, or folders of them
     public static <E extends Exception> void makeOnce(Path file, Maker<E> maker, Path... parts) throws IOException, E {
@@ -121,7 +121,7 @@ public final class CacheFile {
         }
     }
 
-    /// Writes a file that anybody may read, unless it already has this content.
+    /// Writes a world-readable file atomically, unless it already has this content.
     public static Path write(Path file, byte[] content) throws IOException {
         if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), content)) {
             return file;

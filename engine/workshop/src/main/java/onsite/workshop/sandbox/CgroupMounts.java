@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds where this process stands in the control group hierarchies, from `/proc/self/mountinfo`
-/// and `/proc/self/cgroup` (see proc(5) and cgroups(7)).
+/// Locates this process in the cgroup hierarchies, from `/proc/self/mountinfo` and `/proc/self/cgroup` (see proc(5) and
+/// cgroups(7)).
 final class CgroupMounts {
     private CgroupMounts() {}
 
@@ -30,7 +30,7 @@ final class CgroupMounts {
         return folders;
     }
 
-    /// Folders under which groups may be made, best first: beside the own group, then at the top.
+    /// Candidate parent folders for new cgroups, best first: the parent of our own group, then the root.
     static List<Path> version2Parents() throws IOException {
         String own = ownPaths().get("");
         var parents = new ArrayList<Path>();
@@ -46,7 +46,7 @@ final class CgroupMounts {
         return parents;
     }
 
-    /// Whether a group was made by a process that is gone.
+    /// Whether a group belongs to a process that has exited.
     static boolean isAbandoned(Path folder, String prefix) {
         String name = folder.getFileName().toString();
         if (!name.startsWith(prefix)) {

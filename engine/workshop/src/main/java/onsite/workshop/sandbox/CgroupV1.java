@@ -10,13 +10,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Control groups of the first version: one hierarchy for each of memory, pids and cpuacct.
+/// Resource limits with cgroup v1: separate hierarchies for memory, pids and cpuacct.
 ///
 /// Source: the kernel's Documentation/admin-guide/cgroup-v1.
 final class CgroupV1 implements ResourceGroups {
     private static final String PREFIX = "onsite-";
 
-    /// Counts for the whole process: several judges in it share one parent.
+    /// Static, because several judges in one process share a parent group.
     private static final AtomicLong SEQUENCE = new AtomicLong();
 
     private final Folders parents;
@@ -51,7 +51,7 @@ final class CgroupV1 implements ResourceGroups {
         this.parents = parents;
     }
 
-    /// @return empty where the hierarchies are missing or can't be written
+    /// @return empty if the hierarchies are missing or not writable
     static Optional<CgroupV1> open() {
         try {
             Optional<Folders> parents = Folders.find();
@@ -67,7 +67,7 @@ final class CgroupV1 implements ResourceGroups {
         }
     }
 
-    /// Groups of a server that was killed: its processes died with it, their groups stayed.
+    /// Removes the groups that a killed server left behind.
     private void removeAbandoned() throws IOException {
         for (Path parent : parents.all()) {
             try (Stream<Path> children = Files.list(parent)) {
@@ -124,7 +124,7 @@ final class CgroupV1 implements ResourceGroups {
 
         @Override
         public void started(ProcessHandle process) {
-            // it has put itself into the group
+            // the process joins the group itself
         }
 
         @Override
@@ -142,7 +142,7 @@ final class CgroupV1 implements ResourceGroups {
             try {
                 ControlFile.write(memory("memory.max_usage_in_bytes"), "0");
             } catch (IOException e) {
-                // the peak then includes the start, which the baseline takes off in part
+                // the peak then includes startup, which the baseline partly offsets
             }
             baselineBytes = ControlFile.readLong(memory("memory.usage_in_bytes"));
         }

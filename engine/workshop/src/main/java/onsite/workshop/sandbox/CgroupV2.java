@@ -9,15 +9,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Control groups of the second version: one hierarchy for all controllers.
+/// Resource limits with cgroup v2: one hierarchy for all controllers.
 ///
-/// A group with processes of its own can't hand controllers down, so groups are made beside the
-/// server's own group where that may be written (as root or with delegation). Source: the kernel's
-/// Documentation/admin-guide/cgroup-v2.
+/// A group that contains processes can't delegate controllers, so new groups are siblings of the server's own, if its
+/// parent is writable (as root or with delegation). Source: the kernel's Documentation/admin-guide/cgroup-v2.
 final class CgroupV2 implements ResourceGroups {
     private static final String PREFIX = "onsite-";
 
-    /// Counts for the whole process: several judges in it share one parent.
+    /// Static, because several judges in one process share a parent group.
     private static final AtomicLong SEQUENCE = new AtomicLong();
 
     private final Path parent;
@@ -28,7 +27,7 @@ final class CgroupV2 implements ResourceGroups {
         this.parent = parent;
     }
 
-    /// @return empty where there is no such hierarchy with memory and pids that can be written
+    /// @return empty if there is no writable hierarchy with the memory and pids controllers
     static Optional<CgroupV2> open() {
         try {
             for (Path parent : CgroupMounts.version2Parents()) {
@@ -101,7 +100,7 @@ final class CgroupV2 implements ResourceGroups {
 
         @Override
         public void started(ProcessHandle process) {
-            // it has put itself into the group
+            // the process joins the group itself
         }
 
         @Override

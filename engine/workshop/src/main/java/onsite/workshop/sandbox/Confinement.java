@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A command with all that it may see and use.
+/// A command to run in the sandbox, with its mounts and resource limits.
 ///
 /// @param command its first word is a path inside the sandbox
-/// @param mounts what of the host's files is seen, read-only
-/// @param writable a folder that is seen, writable, under its own path; empty for none
-/// @param environment nothing else is inherited
+/// @param mounts the host files that it can see, read-only
+/// @param writable a folder to mount writable at the same path; empty for none
+/// @param environment the complete environment; nothing is inherited
 /// @param memoryBytes for the whole process group
 /// @param processes including threads
 /// @param fileBytes the largest file that may be written
-/// @param scratchBytes of the temporary folder; 0 for none
-/// @param outputApart whether the command gets its standard output as descriptor [#OUTPUT_APART],
-///   which no other process holds open; only then does closing it end the stream
+/// @param scratchBytes the size of the temporary folder; 0 for none
+/// @param outputApart whether the command gets its standard output as descriptor [#OUTPUT_APART], which no other
+///     process holds open; only then does closing it end the stream
 public record Confinement(
         List<String> command,
         List<Mount> mounts,
@@ -43,7 +43,7 @@ public record Confinement(
     }
 
     /// @param source on the host
-    /// @param target inside
+    /// @param target inside the sandbox
     public record Mount(Path source, Path target) {
         public static Mount same(Path path) {
             return new Mount(path, path);
@@ -56,7 +56,7 @@ public record Confinement(
         environment = Map.copyOf(environment);
     }
 
-    /// With one more file or folder of the host.
+    /// Returns a copy with one more mount.
     Confinement with(Mount mount) {
         return new Confinement(
                 command,

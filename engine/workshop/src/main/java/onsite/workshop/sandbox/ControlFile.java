@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Reads and writes the kernel's one-line files.
+/// Reads and writes cgroup control files.
 final class ControlFile {
     private ControlFile() {}
 
@@ -23,7 +23,7 @@ final class ControlFile {
         }
     }
 
-    /// The number behind a word in a file of lines `word number`; 0 if it is missing.
+    /// The value for a key in a file of `key number` lines; 0 if it's missing.
     static long readField(Path file, String word) {
         try {
             for (String line : Files.readAllLines(file, StandardCharsets.US_ASCII)) {

@@ -5,9 +5,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Kills a process that takes too long over something. One that is closed before then does nothing
-/// and holds nothing: a deadline of a minute must not keep a process in memory that lived for a
-/// tenth of a second.
+/// Kills a process unless it's closed within a timeout. Closing cancels the timer, so a one-minute deadline doesn't
+/// keep a short-lived process in memory.
 ///
 /// Time that the process spent waiting for a CPU doesn't count, up to a limit.
 public final class Deadline implements AutoCloseable {
@@ -42,12 +41,12 @@ public final class Deadline implements AutoCloseable {
         }
     }
 
-    /// Whether the process was killed for it.
+    /// Whether the deadline expired and killed the process.
     public boolean passed() {
         return passed;
     }
 
-    /// What was waited for is done.
+    /// Cancels the deadline.
     @Override
     public void close() {
         decided.set(true);

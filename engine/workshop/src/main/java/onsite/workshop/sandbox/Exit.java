@@ -1,9 +1,9 @@
 package onsite.workshop.sandbox;
 
-/// How a process ended.
+/// The exit status of a process.
 ///
-/// @param status what it exited with; 128 + n after signal n
-/// @param outOfMemory whether the kernel ended it for exceeding its memory
+/// @param status the exit code; 128 + n after signal n
+/// @param outOfMemory whether the kernel's OOM killer ended it
 public record Exit(int status, boolean outOfMemory) {
     private static final int SIGKILL = 9;
 
@@ -11,7 +11,7 @@ public record Exit(int status, boolean outOfMemory) {
         return status > 128 && status < 193;
     }
 
-    /// By the signal that can't be caught.
+    /// Whether it got SIGKILL.
     public boolean killed() {
         return signal() == SIGKILL;
     }

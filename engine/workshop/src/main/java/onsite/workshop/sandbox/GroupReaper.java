@@ -13,9 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
-/// Removes control groups whose processes were killed: the kernel refuses while the last of them is
-/// still dying, so each removal is tried again, a little later every time, and whoever is left is
-/// killed.
+/// Removes cgroups after their processes were killed. The kernel refuses while the last process is still exiting, so
+/// this kills any survivors and retries with backoff.
 final class GroupReaper implements AutoCloseable {
     private static final int ATTEMPTS_MAX = 100;
     private static final long PAUSE_MILLIS_MAX = 100;
@@ -71,8 +70,8 @@ final class GroupReaper implements AutoCloseable {
         }
     }
 
-    /// Whoever is left in a group that is to go. A sandbox that was killed while it was being set
-    /// up can have a child that has not yet asked to die with it.
+    /// Kills the processes left in a group. A sandbox that was killed during setup can have a child that hasn't yet set
+    /// its parent-death signal.
     static void killMembers(Path folder) {
         members(folder).forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
     }
@@ -94,7 +93,7 @@ final class GroupReaper implements AutoCloseable {
         }
     }
 
-    /// Returns when every group is gone, or after some seconds.
+    /// Returns when every group is removed, or after a few seconds.
     @Override
     public void close() {
         closed = true;

@@ -15,7 +15,8 @@ import onsite.exercise.Verdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Failures that are the fault of neither the candidate nor Onsite. They never lead to a verdict.
+/// Failures of the host machine, such as a full disk, that are the fault of neither the candidate nor Onsite. They
+/// never lead to a verdict.
 public enum MachineTrouble {
     DISK("the disk is full. Free some space", "no space left|quota exceeded|printf: i/o error"),
     PERMISSION(
@@ -51,7 +52,7 @@ public enum MachineTrouble {
         return "Onsite couldn't judge your code, because " + causeAndRemedy + ", and try again.";
     }
 
-    /// @param message of the operating system or a tool; never what a submission printed
+    /// @param message from the operating system or a tool; never a submission's output
     public static Optional<MachineTrouble> in(String message) {
         String lower = message.toLowerCase(Locale.ROOT);
         return Stream.of(values())
@@ -102,7 +103,7 @@ public enum MachineTrouble {
                 && Stream.of(values()).anyMatch(each -> message.contains(each.sentence()));
     }
 
-    /// A warning, if verdicts are likely to fail for want of this folder.
+    /// A warning if a problem with this folder is likely to make judging fail.
     public static Optional<String> foreseenIn(Path folder) {
         if (!Files.isWritable(folder)) {
             return Optional.of("Onsite can't write to " + folder + ": change its permissions");

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Starts processes without isolation: for one's own code on a machine without bubblewrap. Reads
-/// and writes what its user may; only rlimits and the judge's watch bound it.
+/// Starts processes without isolation, for a user's own code on a machine without bubblewrap. They have the user's file
+/// access, and only rlimits and the judge's watchdog limit them.
 final class PlainProcesses implements Sandbox {
     private final ResourceGroups groups = new RlimitsOnly();
     private final Spawner spawner = new Spawner();
@@ -41,7 +41,7 @@ final class PlainProcesses implements Sandbox {
         return new PrivateNetwork(Optional.empty());
     }
 
-    /// Words name files as they are seen inside; here inside is the host.
+    /// Translates paths inside the sandbox to host paths, since nothing is mounted here.
     private static String onHost(String word, Confinement confinement) {
         String translated = word;
         for (Confinement.Mount mount : confinement.mounts()) {

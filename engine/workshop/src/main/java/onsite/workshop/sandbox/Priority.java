@@ -39,10 +39,11 @@ final class Priority {
         }
     }
 
-    /// Linux may share the processors between sessions first, and a sandbox is one. See sched(7).
+    /// Lowers the priority of the sandbox's autogroup, because Linux may divide CPU time between sessions first. See
+    /// sched(7).
     ///
-    /// Without root, the whole machine may change only one session in a tenth of a second. A stream
-    /// reports that refusal as an `IOException`, and `Files.write` doesn't.
+    /// Without root, the kernel allows only one such change per 100 ms on the whole machine. A stream reports that
+    /// refusal as an `IOException`, and `Files.write` doesn't.
     private static void lowerSession(Path autogroup) {
         try {
             String session = Files.readString(autogroup);

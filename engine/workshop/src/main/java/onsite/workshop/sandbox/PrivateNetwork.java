@@ -2,16 +2,15 @@ package onsite.workshop.sandbox;
 
 import java.util.Optional;
 
-/// A network that has nothing but its own loopback interface. Only the processes that were started
-/// in it reach each other, and they reach nobody else. They run as the same user, so that they can
-/// share files. Closing it leaves running processes alone.
+/// A network namespace with only a loopback interface. Its processes can reach each other and nothing else. They run as
+/// the same user, so that they can share files. Closing it doesn't kill running processes.
 public final class PrivateNetwork implements AutoCloseable {
 
-    /// Where the network lives.
+    /// The process that keeps the namespace alive.
     ///
-    /// @param process keeps it alive
-    /// @param pid of a process in it
-    /// @param user of the host, as whom its processes run if the server runs as root
+    /// @param process its sandbox
+    /// @param pid of a process inside the namespace
+    /// @param user the host UID that its processes use if the server runs as root
     record Holder(SandboxedProcess process, long pid, String user) {}
 
     private final Optional<Holder> holder;
@@ -20,7 +19,7 @@ public final class PrivateNetwork implements AutoCloseable {
         this.holder = holder;
     }
 
-    /// Empty where there is no isolation: then it's the network of the host.
+    /// Empty without isolation, in which case it's the host's network.
     Optional<Holder> holder() {
         return holder;
     }

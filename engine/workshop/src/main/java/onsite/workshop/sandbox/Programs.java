@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds programs on the host.
+/// Finds executables on the host.
 public final class Programs {
     private static final List<String> USUAL = List.of("/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin");
 
@@ -38,14 +38,14 @@ public final class Programs {
                     folders.add(Path.of(folder));
                 }
             } catch (InvalidPathException e) {
-                // somebody's PATH is odd: the other folders count
+                // skip an invalid PATH entry
             }
         }
         USUAL.forEach(folder -> folders.add(Path.of(folder)));
         return folders;
     }
 
-    /// What a program of the host prints; empty if it fails. For finding toolchains only.
+    /// Runs a host program outside the sandbox and returns its output; empty if it fails. For finding toolchains only.
     public static Optional<String> outputOf(List<String> command) {
         try {
             Process process =

@@ -4,18 +4,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// What accounts for and bounds the resources of one sandboxed process and its children.
+/// Accounts for and limits the resources of one sandboxed process and its children.
 interface ResourceGroup extends AutoCloseable {
 
-    /// Files into which the process has to write its own id before it does anything else.
+    /// The files to which the process must write its id before it does anything else.
     List<Path> membership();
 
-    /// Told the process once it runs.
+    /// Called once the process has started.
     void started(ProcessHandle process);
 
     long cpuNanos();
 
-    /// The processes that are in it now.
+    /// The processes currently in the group.
     LongStream pids();
 
     void beginMemoryMeasurement();
@@ -24,12 +24,11 @@ interface ResourceGroup extends AutoCloseable {
 
     boolean outOfMemory();
 
-    /// Ends whoever is still in it, where that can be known. A sandbox whose leader was killed
-    /// while it was being set up leaves a child that waits for it for ever, and holds its streams
-    /// open.
+    /// Kills the remaining members, if they're known. If a sandbox's leader is killed during setup, a child can wait
+    /// for it forever and hold its streams open.
     void killMembers();
 
-    /// Gives the group back once its processes are gone. Never blocks.
+    /// Releases the group once its processes have exited. Never blocks.
     @Override
     void close();
 }

@@ -2,7 +2,7 @@ package onsite.workshop.sandbox;
 
 import java.io.IOException;
 
-/// Makes a resource group for each process.
+/// Creates a resource group for each process.
 interface ResourceGroups extends AutoCloseable {
     ResourceGroup create(long memoryBytes, int processes) throws IOException;
 

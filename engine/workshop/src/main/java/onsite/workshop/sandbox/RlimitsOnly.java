@@ -12,9 +12,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Where there are no control groups: usage is summed over the process and its children as `/proc`
-/// shows them, or as the JDK does where there is no `/proc`; bounds are the rlimits that the
-/// process sets for itself.
+/// The fallback without cgroups. Sums usage over the process tree from `/proc`, or from the JDK without `/proc`. The
+/// only limits are the rlimits that the process sets for itself.
 final class RlimitsOnly implements ResourceGroups {
     private static final boolean KERNEL_LISTS_CHILDREN = Files.exists(Path.of("/proc/thread-self/children"));
 
@@ -37,8 +36,8 @@ final class RlimitsOnly implements ResourceGroups {
         // holds nothing
     }
 
-    /// A process and everything below it. The JDK reads every process on the computer for that,
-    /// which takes longer than most tests.
+    /// A process and its descendants. Reads `/proc` directly if possible, because the JDK scans every process on the
+    /// computer, which takes longer than most tests.
     static List<ProcessHandle> tree(ProcessHandle root) {
         if (!KERNEL_LISTS_CHILDREN) {
             return Stream.concat(Stream.of(root), root.descendants()).toList();
@@ -103,7 +102,7 @@ final class RlimitsOnly implements ResourceGroups {
             return all().stream().mapToLong(ProcessHandle::pid);
         }
 
-        /// @return the memory that is held now
+        /// @return the current resident memory
         private long look() {
             long nanos = 0;
             long bytes = 0;
@@ -150,12 +149,12 @@ final class RlimitsOnly implements ResourceGroups {
 
         @Override
         public void killMembers() {
-            // nobody keeps a list of them
+            // members aren't tracked without cgroups
         }
 
         @Override
         public void close() {
-            // nothing to give back
+            // nothing to release
         }
     }
 }

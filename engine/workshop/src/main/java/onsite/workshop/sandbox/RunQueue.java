@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// What the scheduler knows about threads: whether they want to run, and how long they had to wait.
+/// Reads kernel scheduler statistics: whether threads are runnable, and how long they waited for a CPU.
 ///
 /// Source: the kernel's Documentation/scheduler/sched-stats, and proc_pid_stat(5).
 final class RunQueue {
@@ -21,7 +21,7 @@ final class RunQueue {
         return threads(pids).mapToLong(RunQueue::waitedNanos).sum();
     }
 
-    /// Whether a thread can run, or waits for the kernel to get it a page. False without `/proc`.
+    /// Whether any thread is runnable or in uninterruptible sleep, as during a page fault. False without `/proc`.
     static boolean isAnyAwake(LongStream pids) {
         return threads(pids).anyMatch(RunQueue::isAwake);
     }

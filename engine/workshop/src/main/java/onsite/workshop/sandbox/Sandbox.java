@@ -3,10 +3,10 @@ package onsite.workshop.sandbox;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Starts confined processes.
+/// Starts sandboxed processes.
 public interface Sandbox extends AutoCloseable {
 
-    /// Starts a process that reaches no network.
+    /// Starts a process without network access.
     default SandboxedProcess start(Confinement confinement) throws IOException {
         return start(confinement, Optional.empty());
     }
@@ -14,15 +14,15 @@ public interface Sandbox extends AutoCloseable {
     /// @param network that the process joins
     SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network) throws IOException;
 
-    /// A new network for processes of this sandbox.
+    /// Creates a private network for this sandbox's processes.
     ///
-    /// @throws IOException if this machine can't have one
+    /// @throws IOException if this machine doesn't support that
     PrivateNetwork network() throws IOException;
 
     /// Such as `bubblewrap+cgroup1`.
     String description();
 
-    /// Whether a stranger's code may be run in it.
+    /// Whether it's safe for untrusted code.
     boolean isolates();
 
     @Override

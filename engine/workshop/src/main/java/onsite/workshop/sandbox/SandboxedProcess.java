@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// A confined process. Closing it ends it and everything that it started.
+/// A sandboxed process. Closing it kills it and all its descendants.
 public final class SandboxedProcess implements AutoCloseable {
     private static final long STREAM_SECONDS_MAX = 2;
 
@@ -47,23 +47,22 @@ public final class SandboxedProcess implements AutoCloseable {
         return RunQueue.waitedNanos(group.pids());
     }
 
-    /// Whether a thread of it is running right now, or is only held up by the machine.
+    /// Whether any of its threads is running, runnable, or in uninterruptible sleep.
     public boolean isAwake() {
         return RunQueue.isAnyAwake(group.pids());
     }
 
-    /// From here on [#memoryBytesMax] counts.
+    /// Sets the baseline for [#memoryBytesMax].
     public void beginMemoryMeasurement() {
         group.beginMemoryMeasurement();
     }
 
-    /// The most memory held since [#beginMemoryMeasurement], above what was held then; 0 where it
-    /// can't be measured.
+    /// The peak memory above the baseline from [#beginMemoryMeasurement]; 0 if it can't be measured.
     public long memoryBytesMax() {
         return group.memoryBytesMax();
     }
 
-    /// Lets everything else on this machine go first.
+    /// Gives it the lowest CPU priority.
     public void lowerPriority() {
         Priority.lower(process.toHandle());
     }
@@ -72,10 +71,10 @@ public final class SandboxedProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /// Ends it. What it wrote until then can still be read.
+    /// Kills it. Its earlier output can still be read.
     public void kill() {
         process.toHandle().destroyForcibly();
-        // what it started goes with it, or else holds the streams open: they are closed then
+        // its children should die with it; if one still holds the streams open, close them after a delay
         var _ = process.onExit()
                 .thenRunAsync(
                         process::destroyForcibly,
@@ -86,7 +85,7 @@ public final class SandboxedProcess implements AutoCloseable {
         return process.onExit();
     }
 
-    /// Waits for the end.
+    /// Waits for it to exit.
     public Exit await() throws InterruptedException {
         int status = process.waitFor();
         return new Exit(status, group.outOfMemory());

@@ -9,8 +9,8 @@ import java.util.Optional;
 public final class Sandboxes {
     private Sandboxes() {}
 
-    /// @param scratch a folder of the judge's own
-    /// @param complaints receives a sentence for everything that is weaker than it could be
+    /// @param scratch the judge's own folder
+    /// @param complaints receives a sentence for each missing protection
     public static Sandbox open(Path scratch, SharedLibraries libraries, List<String> complaints) throws IOException {
         if (System.getProperty("os.name").equals("Linux")) {
             Optional<Bubblewrap> bubblewrap = Bubblewrap.open(scratch, libraries, complaints);

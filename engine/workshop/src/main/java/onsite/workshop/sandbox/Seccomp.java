@@ -8,14 +8,12 @@ import java.util.Optional;
 
 /// A system call filter, as the classic BPF program that seccomp(2) takes.
 ///
-/// Namespaces already take away what can be reached; the filter takes away ways into the kernel
-/// that no submission needs and exploits like: new namespaces, mounts, tracing, keys, `bpf`,
-/// `io_uring`, `userfaultfd`, modules, and sockets. What is refused answers EPERM; `clone3`, whose
-/// flags a filter can't read, answers ENOSYS, upon which every C library falls back to `clone`.
+/// Namespaces limit what a process can reach; the filter removes kernel attack surface that no submission needs: new
+/// namespaces, mounts, tracing, keys, `bpf`, `io_uring`, `userfaultfd`, modules, and sockets. Denied calls return
+/// EPERM. `clone3`, whose flags a filter can't read, returns ENOSYS, so that every C library falls back to `clone`.
 ///
-/// Pairs of connected stream sockets are allowed, because every event loop of `asyncio` needs one.
-/// They reach nobody: unlike a datagram socket, neither end can connect to another address.
-/// Programs in a [PrivateNetwork] may also open sockets to each other.
+/// Connected stream socket pairs are allowed, because every `asyncio` event loop needs one. Unlike a datagram socket,
+/// neither end can connect to another address. Programs in a [PrivateNetwork] may also open sockets to each other.
 final class Seccomp {
     private static final int LOAD_WORD = 0x20; // BPF_LD | BPF_W | BPF_ABS
     private static final int JUMP_EQUAL = 0x15; // BPF_JMP | BPF_JEQ | BPF_K
@@ -40,10 +38,10 @@ final class Seccomp {
     private static final int NEW_NAMESPACES =
             0x10000000 | 0x00020000 | 0x02000000 | 0x04000000 | 0x08000000 | 0x20000000 | 0x40000000;
 
-    /// The numbers of the calls that are refused, on one kind of processor.
+    /// The system call numbers of one architecture.
     ///
-    /// @param audit how the kernel names the processor
-    /// @param abiEnd numbers from here on belong to another calling convention; 0 if there is none
+    /// @param audit the kernel's `AUDIT_ARCH` value
+    /// @param abiEnd numbers from here on belong to another ABI; 0 if there is none
     @SuppressWarnings("ArrayRecordComponent") // two constants
     private record Abi(
             int audit, int abiEnd, int cloneCall, int clone3Call, int socketCall, int socketpairCall, int[] refused) {
@@ -84,10 +82,9 @@ final class Seccomp {
 
     private Seccomp() {}
 
-    /// The program, in the layout that `bwrap --seccomp` reads; empty for a processor whose calls
-    /// we have not listed.
+    /// The program, in the layout that `bwrap --seccomp` reads; empty for an unsupported architecture.
     ///
-    /// @param networked whether the program may open sockets of the internet's families
+    /// @param networked whether IPv4 and IPv6 sockets are allowed
     static Optional<byte[]> program(String processor, boolean networked) {
         return switch (processor) {
             case "amd64", "x86_64" -> Optional.of(assemble(Abi.X86_64, networked));

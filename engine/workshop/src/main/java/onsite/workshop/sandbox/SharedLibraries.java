@@ -24,13 +24,12 @@ public final class SharedLibraries {
     private final Path folder;
     private final ConcurrentHashMap<List<Path>, List<Confinement.Mount>> known = new ConcurrentHashMap<>();
 
-    /// @param folder for the results
+    /// @param folder for the cached results
     public SharedLibraries(Path folder) {
         this.folder = folder;
     }
 
-    /// The libraries of all these programs and libraries together. Where `ldd` is missing: the
-    /// usual folders.
+    /// Mounts for the dependencies of all these binaries. Falls back to the usual library folders if `ldd` is missing.
     public List<Confinement.Mount> mounts(List<Path> programs) {
         return known.computeIfAbsent(List.copyOf(programs), this::find);
     }
@@ -41,7 +40,7 @@ public final class SharedLibraries {
         if (libraries.isEmpty()) {
             libraries = ask(programs);
             if (libraries.isEmpty()) {
-                // Isn't stored, because ldd may have been interrupted.
+                // Don't cache this, because ldd may have been interrupted.
                 libraries = usualFolders();
             } else {
                 keep(file, programs, libraries);
@@ -85,14 +84,14 @@ public final class SharedLibraries {
         return lines;
     }
 
-    /// @return empty if `ldd` didn't answer
+    /// @return empty if `ldd` failed
     private static List<Path> ask(List<Path> programs) {
         var libraries = new LinkedHashSet<Path>();
         for (int from = 0; from < programs.size(); from += 100) {
             List<Path> batch = programs.subList(from, Math.min(programs.size(), from + 100));
             var command = new ArrayList<>(List.of("ldd"));
             batch.forEach(program -> command.add(program.toString()));
-            // ldd answers 1 when one of many files is static; what it printed holds for the others
+            // ldd exits with 1 if one of the files is static; its output is still valid for the others
             Optional<String> output =
                     Programs.outputOf(List.of("/bin/sh", "-c", ShellQuoting.quote(command) + " 2>&1; exit 0"));
             if (output.isEmpty()) {

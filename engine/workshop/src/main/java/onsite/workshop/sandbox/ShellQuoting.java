@@ -3,7 +3,7 @@ package onsite.workshop.sandbox;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Writes words so that a POSIX shell reads them unchanged.
+/// Quotes words so that a POSIX shell reads them unchanged.
 public final class ShellQuoting {
     private ShellQuoting() {}
 

@@ -9,8 +9,8 @@ import java.util.concurrent.Executors;
 
 /// Starts every process from one thread that lives as long as the judge.
 ///
-/// The kernel's parent-death signal, by which sandboxes die with the server, fires when the
-/// *thread* that started the process ends, and a pooled or virtual thread ends when it likes.
+/// Sandboxes die with the server through the kernel's parent-death signal, which fires when the starting *thread*
+/// exits. A pooled or virtual thread could exit at any time.
 final class Spawner implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("spawner").factory());

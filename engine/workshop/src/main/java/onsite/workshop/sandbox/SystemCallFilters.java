@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The compiled system call filters. Empty for a processor whose calls we don't know.
+/// The compiled seccomp filter files. Empty for an unsupported architecture.
 ///
 /// @param alone for processes without a network
 /// @param networked for those in a [PrivateNetwork]

@@ -1,11 +1,11 @@
-/// Starts processes that can't do any harm.
+/// Starts sandboxed processes.
 ///
-/// In: a command, the files it may see and the resources it may use. Out: its streams, its usage
-/// and its [Exit]. A status isn't a verdict yet.
+/// In: a command, the files it may see and the resources it may use. Out: its streams, its usage and its [Exit]. An
+/// exit status isn't a verdict yet.
 ///
-/// [Bubblewrap] and [Seccomp] decide what the sandbox allows, and control groups limit memory and
-/// processes. `docs/security.md` explains the layers. To change a rule, first add the attack that
-/// it's about to `engine/judge/src/test/resources/hostile`.
+/// [Bubblewrap] and [Seccomp] decide what the sandbox allows, and cgroups limit memory and processes.
+/// `docs/security.md` explains the layers. To change a rule, first add the attack that it's about to
+/// `engine/judge/src/test/resources/hostile`.
 @NullMarked
 package onsite.workshop.sandbox;
 

@@ -14,16 +14,16 @@ import onsite.exercise.Signature.Answer;
 import onsite.exercise.Type;
 import onsite.workshop.language.SignatureTypes;
 
-/// Turns what a harness answers into the JSON that checkers compare. Thread-safe.
+/// Decodes a harness's answer into the JSON that checkers compare. Thread-safe.
 ///
-/// Answers are untrusted and may have 64 MB, so they're streamed, and never parsed into a tree.
+/// Answers are untrusted and may be 64 MB, so they're streamed, and never parsed into a tree.
 public final class AnswerDecoder {
-    /// Beyond a prefix, Python solutions leave anything, such as `float("inf")`.
+    /// Python solutions may leave anything after a prefix, such as `float("inf")`.
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .build();
 
-    /// Of nodes and links in one answer. Their JSON can be several times as long as their table.
+    /// The limit on nodes and links in one answer. Their JSON can be several times as long as their table.
     private static final int TABLE_NUMBERS_MAX = 4_000_000;
 
     private final Signature signature;
@@ -172,7 +172,7 @@ public final class AnswerDecoder {
 
     /// The elements of an array in compact JSON.
     ///
-    /// @param starts where each one begins, and then the place after the closing bracket
+    /// @param starts the offset of each element, followed by the offset after the closing bracket
     private record Elements(String text, Words starts) {
         static Elements of(String text) throws IOException {
             var starts = new Words();

@@ -11,8 +11,7 @@ import java.util.WeakHashMap;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 
-/// Turns the inputs of tests into columns. Remembers the result for as long as the input itself
-/// stays in memory. Thread-safe.
+/// Encodes test inputs as columns. Caches each result for as long as its input string is reachable. Thread-safe.
 public final class InputEncoder {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -92,7 +91,7 @@ public final class InputEncoder {
             columns = parameters.stream().map(each -> Column.of(each.type())).toArray(Column[]::new);
         }
 
-        /// Reads those of one call, and the closing bracket.
+        /// Reads the arguments of one call, and the closing bracket.
         void add(JsonParser json) throws IOException {
             for (Column column : columns) {
                 json.nextToken();

@@ -9,7 +9,7 @@ final class NodeAnswers {
     private final NodeTable table;
     private final StringBuilder out;
 
-    /// For each node, where its links begin.
+    /// The offset of each node's first link.
     private final int[] firstLinks;
 
     private NodeAnswers(NodeTable table, StringBuilder out) throws WrongShapeException {

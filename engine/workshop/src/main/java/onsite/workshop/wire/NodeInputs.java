@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import onsite.exercise.Type;
 
-/// Makes tables of the lists, trees and graphs in a test. [Type] describes their JSON.
+/// Converts the lists, trees and graphs in a test to node tables. [Type] describes their JSON.
 final class NodeInputs {
     private NodeInputs() {}
 

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/// A growing list of 32-bit numbers.
+/// A growable array of 32-bit words.
 final class Words {
     private int[] words = new int[8];
     private int size;
