@@ -17,7 +17,7 @@ enum Bar implements Identified {
     ARCHIVE("archive to first page", " ms", 0.2, "other"),
     BUSY("page or save", " ms", 3, "usual");
 
-    /// Python has no compiling to take out of the wait.
+    /// A looser limit, because Python has no compile time to save.
     private static final double PYTHON_IN_BROWSER = 0.65;
 
     private final String label;
@@ -32,7 +32,7 @@ enum Bar implements Identified {
         this.baseline = baseline;
     }
 
-    /// @param variant tells the rows of one bar apart, such as a language's label; may be empty
+    /// @param variant distinguishes the rows of one goal, such as a language's label; may be empty
     String label(String variant) {
         return variant.isEmpty() ? label : label + ", " + variant;
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import onsite.exercise.Language;
 
-/// Runs the benchmark that the words name, and prints its table. `bench/run` lists them.
+/// Runs the benchmark named on the command line, and prints its table. `bench/run` lists them.
 public final class Bench {
     private static final String BEGIN = "<!-- written by bench/run -->\n";
     private static final String END = "<!-- end of bench/run -->";
@@ -54,7 +54,7 @@ public final class Bench {
         ProcessHandle.current().children().forEach(ProcessHandle::destroy);
     }
 
-    /// The folder that the words name, or else this one.
+    /// The checkout named in the arguments, or else this one.
     private static Path checkout(Path own, List<String> words) {
         return words.stream()
                 .filter(word -> !word.equals("patient"))
@@ -63,7 +63,7 @@ public final class Bench {
                 .orElse(own);
     }
 
-    /// @return the exit code: 1 if something couldn't be measured, 2 for a wrong word
+    /// @return the exit code: 1 if something couldn't be measured, 2 for a bad argument
     private static int compare(Path root, Path scratch, List<String> words) throws IOException, InterruptedException {
         Options options;
         try {
@@ -92,7 +92,7 @@ public final class Bench {
 
     /// Measures an import, pages and crashes with ten times the usual data.
     ///
-    /// @param patient whether to cut nothing off
+    /// @param patient whether to multiply the timeouts by 20
     private static void size(Path root, Path home, boolean patient) throws Exception {
         if (Onsite.command(root, home, "--help").waitFor() != 0) {
             throw new IOException(root + " can't be started: " + Onsite.output(home));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A built checkout, packed and installed as users get it. Its own launcher would rebuild and train
 /// in place; this way, the checkout is only read, and may belong to another account.
 final class Build implements AutoCloseable {
-    /// A change to any of these calls for a new archive.
+    /// A change to any of these requires a new archive.
     private static final List<String> PACKED =
             List.of("onsite", "scripts", "content", "app/target/app-1.jar", "app/target/onsite/lib");
 
@@ -53,7 +53,7 @@ final class Build implements AutoCloseable {
         return name;
     }
 
-    /// Empty, and deleted after the run.
+    /// Creates an empty folder that is deleted after the run.
     Path newFolder() throws IOException {
         return Files.createTempDirectory(scratch, "data");
     }

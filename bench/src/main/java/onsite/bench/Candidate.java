@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 
-/// A simulated candidate in a real browser, which measures the times itself.
+/// Drives a real browser like a candidate, and measures latency inside the page.
 final class Candidate implements AutoCloseable {
     private static final double WAIT_MILLIS = 120_000;
 

@@ -18,9 +18,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A group's machines on this one: PostgreSQL, two servers that don't judge, and workers. Each
-/// worker has a network namespace of its own, with a veth pair that leads to PostgreSQL. Needs
-/// root.
+/// A local test cluster: PostgreSQL, two servers that don't judge, and workers. Each worker has its own network
+/// namespace, with a veth pair that leads to PostgreSQL. Needs root.
 final class Cluster implements AutoCloseable {
     private static final List<String> AS_POSTGRES =
             List.of("setpriv", "--reuid", "postgres", "--regid", "postgres", "--init-groups");
@@ -131,7 +130,7 @@ final class Cluster implements AutoCloseable {
         return folder.resolve(name + ".log");
     }
 
-    /// Of the servers.
+    /// The servers' base URLs.
     List<String> addresses() {
         return addresses;
     }

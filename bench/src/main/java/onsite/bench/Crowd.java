@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import onsite.bench.Tally.Span;
 import onsite.exercise.Language;
 
-/// A group practices on a [Cluster], while a worker, a server and the database are killed in turn.
+/// A load test against a [Cluster], in which a worker, a server and the database are killed in turn.
 ///
-/// People act at random times, and submit again without waiting for the last verdict. So a slow
+/// The load is open-loop: users act at random times, and submit again without waiting for the last verdict. So a slow
 /// system gets the same load as a fast one.
 final class Crowd {
     private static final double DRAFT_SECONDS = 10;
@@ -31,7 +31,7 @@ final class Crowd {
     private static final double RIGHT_SHARE = 0.6;
     private static final List<String> PAGES = List.of("/today", "/problems", "/progress", "/submissions");
 
-    /// How long a victim stays dead, and how long after its start waits are still put down to it.
+    /// How long a killed node stays down, and how long after its restart latency is still attributed to it.
     private static final Duration DOWN = Duration.ofSeconds(10);
 
     private final CrowdOptions options;
@@ -161,7 +161,7 @@ final class Crowd {
         });
     }
 
-    /// With exponential pauses, as people who don't know of each other produce them.
+    /// Repeats with exponential pauses, the Poisson process of independent users.
     private void repeat(ExecutorService threads, long seed, double seconds, long end, Action action) {
         var random = new Random(seed);
         start(threads, () -> {
@@ -185,7 +185,7 @@ final class Crowd {
         kill("the database", cluster.databases.getFirst());
     }
 
-    /// Waits until a worker has a job without a verdict, because an idle victim proves nothing.
+    /// Waits until a worker has a job without a verdict, because killing an idle one proves nothing.
     private Node busyWorker() throws SQLException, InterruptedException {
         try (Connection connection = cluster.connect();
                 Statement statement = connection.createStatement()) {

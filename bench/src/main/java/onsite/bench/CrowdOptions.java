@@ -6,16 +6,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The words after `bench/run crowd`, such as `minutes=2 workers=1`.
+/// The arguments of `bench/run crowd`, such as `minutes=2 workers=1`.
 ///
-/// @param rate how often each person submits in a minute
+/// @param rate submissions per person per minute
 /// @param cores of each worker
 /// @param problems how many different ones people work on
 /// @param launcher starts Onsite
 record CrowdOptions(
         Duration length, int people, int workers, int cores, double rate, int problems, boolean kills, Path launcher) {
 
-    /// @throws IllegalArgumentException with a sentence that names the word
+    /// @throws IllegalArgumentException with a message that names the bad argument
     static CrowdOptions of(Path root, List<String> words) {
         Map<String, String> all = new HashMap<>(Map.of(
                 "minutes", "10",

@@ -6,10 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a server and all processes that it started hold.
+/// The resource usage of a server and all its child processes.
 ///
-/// @param residentBytes physical memory; a page that several share is counted once (proportional
-///   set size)
+/// @param residentBytes physical memory; a shared page is counted once (proportional set size)
 /// @param serverDescriptors open file descriptors of the server itself
 record Footprint(int processes, long residentBytes, long serverBytes, int serverDescriptors) {
 

@@ -16,8 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Tells what saturates first: samples the servers' metrics and the lock for writers, and adds up
-/// processor time.
+/// Finds the bottleneck: samples the servers' metrics and the write lock, and adds up CPU time.
 final class Gauges {
     private static final Pattern METRIC = Pattern.compile(
             "(?m)^(onsite_(?:jobs_waiting|jobs_oldest_seconds|workers_busy|workers_alive))" + " (\\S+)$");

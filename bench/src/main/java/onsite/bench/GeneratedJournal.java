@@ -21,9 +21,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Ten times what a candidate usually has, made up from a seed: two years of submissions, card
-/// reviews, exercises from other sites and applications, and a plan. It has format 212, which every
-/// later version reads.
+/// A seeded journal with ten times a typical candidate's data: two years of submissions, card reviews, external
+/// exercises and applications, and a plan. It has format 212, which every later version reads.
 final class GeneratedJournal {
     static final int SUBMISSIONS = 20_000;
     static final int REVIEWS = 55_000;

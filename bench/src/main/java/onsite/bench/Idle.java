@@ -7,8 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Waits until the whole machine is idle, so that one build's background work never slows down the
-/// next measurement.
+/// Waits until the whole machine is idle, so that one build's background work never slows the next measurement.
 final class Idle {
     private static final Duration WINDOW = Duration.ofMillis(100);
 
@@ -17,7 +16,7 @@ final class Idle {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
-    /// After a timeout, because a run on a machine that stays busy would otherwise take hours.
+    /// The shorter wait after a timeout; otherwise a run on a busy machine would take hours.
     private static final Duration BUSY_WAIT_MAX = Duration.ofMillis(1_500);
 
     private int waits;

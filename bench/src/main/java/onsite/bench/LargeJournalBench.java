@@ -59,7 +59,7 @@ final class LargeJournalBench {
     private final Table table;
     private final int patience;
 
-    /// @param patience multiplies the time after which a measurement is cut off
+    /// @param patience multiplies the timeouts
     LargeJournalBench(Path root, Path home, GeneratedJournal data, Table table, int patience) {
         this.root = root;
         this.home = home;
@@ -72,7 +72,7 @@ final class LargeJournalBench {
         return home.resolve("onsite.db");
     }
 
-    /// Keeps the cache.
+    /// Deletes the database, but keeps the cache.
     private void empty() throws IOException {
         for (String ending : List.of("", "-wal", "-shm")) {
             Files.deleteIfExists(Path.of(database() + ending));
@@ -163,7 +163,7 @@ final class LargeJournalBench {
         row("slowest page", true, slowest, where, 300);
     }
 
-    /// They ask for all those pages in turn.
+    /// Requests the pages from 50 clients at once.
     private void crowd(Onsite onsite) throws IOException, InterruptedException, ExecutionException {
         Deadline deadline = within(4);
         onsite.addWin(deadline);

@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// What the numbers were measured on.
+/// Describes the machine that the benchmark ran on.
 final class Machine {
     private Machine() {}
 
@@ -27,8 +27,7 @@ final class Machine {
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /// The processor time of this process's children that have ended, in Linux's 100 ticks a
-    /// second.
+    /// The CPU time of this process's terminated children, which Linux counts in 100 ticks a second.
     static double childrenCpuSeconds() throws IOException {
         String stat = Files.readString(Path.of("/proc/self/stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);

@@ -24,8 +24,8 @@ final class Node {
     private int logged;
     private double earlierSeconds;
 
-    /// @param ready what it prints when it has started
-    /// @param withChildren whether its child processes are parts of it, as PostgreSQL's are
+    /// @param ready a regex for its output once it has started
+    /// @param withChildren whether its child processes are part of it, as PostgreSQL's are
     Node(ProcessBuilder command, Path log, String ready, boolean withChildren) {
         this.command = command.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         this.log = log;
@@ -52,7 +52,7 @@ final class Node {
         }
     }
 
-    /// What matched `ready`.
+    /// The output that matched `ready`.
     String said() {
         return said;
     }
@@ -61,7 +61,7 @@ final class Node {
         return Files.readString(log);
     }
 
-    /// As `kill -9` does.
+    /// Sends SIGKILL.
     synchronized void kill() throws InterruptedException {
         Process running = Objects.requireNonNull(process);
         earlierSeconds = cpuSeconds();
@@ -72,7 +72,7 @@ final class Node {
         process = null;
     }
 
-    /// Of all its lives.
+    /// CPU time, summed across restarts.
     synchronized double cpuSeconds() {
         Process running = process;
         if (running == null) {
@@ -87,7 +87,7 @@ final class Node {
                 : seconds;
     }
 
-    /// @param ended whether to add its children that have ended
+    /// @param ended whether to add its terminated children
     static double seconds(long pid, boolean ended) {
         try {
             String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));

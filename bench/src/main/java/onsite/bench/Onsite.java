@@ -70,7 +70,7 @@ final class Onsite implements AutoCloseable {
         return start(launcher(root, home), home);
     }
 
-    /// @param builder from [#launcher], without words
+    /// @param builder from [#launcher], without arguments
     static Onsite start(ProcessBuilder builder, Path home) throws IOException {
         builder.command().addAll(List.of("--port", "0"));
         builder.redirectError(home.resolve("server.log").toFile());
@@ -193,7 +193,7 @@ final class Onsite implements AutoCloseable {
 
     /// Submits files, and waits only until they're stored.
     ///
-    /// @return where its events are
+    /// @return the URL of its event stream
     URI hand(String exercise, Language language, Map<String, String> files) throws IOException, InterruptedException {
         String body = json.writeValueAsString(Map.of("problem", exercise, "language", language.id(), "files", files));
         HttpResponse<String> accepted = http.send(
@@ -209,7 +209,7 @@ final class Onsite implements AutoCloseable {
                 address + json.readTree(accepted.body()).path("events").asText());
     }
 
-    /// Submits files and waits until people see the verdict, which may not be explained yet.
+    /// Submits files and waits for the verdict, but not for its explanation.
     Judged verdict(String exercise, Language language, Map<String, String> files)
             throws IOException, InterruptedException {
         Deadline end = Deadline.in(WAIT_MAX);
@@ -229,7 +229,7 @@ final class Onsite implements AutoCloseable {
         }
     }
 
-    /// As a crash would.
+    /// Kills the server, as a crash would.
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }

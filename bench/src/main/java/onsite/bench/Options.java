@@ -9,7 +9,7 @@ import java.util.Set;
 import onsite.exercise.Identified;
 import onsite.exercise.Language;
 
-/// The words after `bench/run`, such as `against=../old rows=api,floor languages=go 6`.
+/// The arguments of `bench/run`, such as `against=../old rows=api,floor languages=go 6`.
 ///
 /// @param other a checkout that has been built
 record Options(Optional<Path> other, Set<Bar> bars, List<Language> languages, List<String> problems) {
@@ -45,7 +45,7 @@ record Options(Optional<Path> other, Set<Bar> bars, List<Language> languages, Li
 
     static final int KINDS = 6;
 
-    /// @throws IllegalArgumentException with a sentence that names the word
+    /// @throws IllegalArgumentException with a message that names the bad argument
     static Options of(Path root, List<String> words) {
         Optional<Path> other = Optional.empty();
         List<Bar> bars = List.of();

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/// Runs programs to their end.
+/// Runs external programs to completion.
 final class Programs {
     private static final int MINUTES_MAX = 5;
 
@@ -19,7 +19,7 @@ final class Programs {
     /// @return what it printed
     /// @throws IOException with what it printed, unless it exits with 0 in time
     static String run(ProcessBuilder command) throws IOException, InterruptedException {
-        // A pipe would stay open as long as anything that the program left in the background.
+        // Use a file: a pipe would stay open as long as any background process that the program started.
         Path log = Files.createTempFile("onsite-bench", ".log");
         try {
             Process process = command.redirectInput(new File("/dev/null"))

@@ -15,11 +15,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Times a page and a save while somebody searches, imports or transcribes, each on a new server.
+/// Times a page load and a save during a search, an import or a transcription, each on a new server.
 ///
-/// Requests leave on a fixed schedule, without waiting for earlier ones. Otherwise a long stall
-/// would count as a single slow sample. A row compares the 95th percentiles with and without the
-/// work, for the page or the save, whichever suffers more.
+/// Requests are sent on a fixed schedule, without waiting for earlier ones, to avoid coordinated omission. A row
+/// compares the 95th percentiles with and without the work, for the page or the save, whichever suffers more.
 final class Responsiveness {
     private static final String PAGE = "/problems";
 
@@ -196,8 +195,8 @@ final class Responsiveness {
         }
     }
 
-    /// One second of silence, then two of a vowel, and so on. Onsite takes that for a voice, and
-    /// runs the speech model on it.
+    /// Alternates one second of silence with two of a vowel. Onsite detects that as voice, and runs the speech model on
+    /// it.
     private static byte[] vowels() {
         int samples = PIECE_SECONDS * SAMPLES_A_SECOND;
         ByteBuffer sound = ByteBuffer.allocate(2 * samples).order(ByteOrder.LITTLE_ENDIAN);

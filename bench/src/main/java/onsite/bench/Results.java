@@ -56,7 +56,7 @@ final class Results {
         }
     }
 
-    /// Short enough for a cell.
+    /// The error message, shortened to fit a table cell.
     private static String reason(Exception e) {
         Throwable cause = e instanceof ExecutionException ? e.getCause() : null;
         String why = String.valueOf(cause == null ? e : cause)

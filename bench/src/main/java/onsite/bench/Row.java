@@ -41,7 +41,7 @@ final class Row {
         of(build).values.add(value);
     }
 
-    /// Each value needs one, unless the bar compares the two builds.
+    /// Each value needs a baseline, unless the goal compares the two builds.
     void addBaseline(Build build, double value) {
         of(build).baselines.add(value);
     }

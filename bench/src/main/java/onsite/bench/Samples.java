@@ -31,7 +31,7 @@ final class Samples {
         return (sorted.get((size() - 1) / 2) + sorted.get(size() / 2)) / 2;
     }
 
-    /// @param share such as 0.5 for the median (the nearest rank)
+    /// @param share the quantile, such as 0.5 for the median; uses the nearest rank
     double millis(double share) {
         List<Double> sorted = durations.stream().sorted().toList();
         int rank = (int) Math.ceil(share * sorted.size());

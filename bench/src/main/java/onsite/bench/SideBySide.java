@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import onsite.exercise.Language;
 
-/// Measures this build beside another checkout and beside the floor, for every [Bar].
+/// Measures this build against another checkout and against the floor, for every [Bar].
 final class SideBySide {
     /// A server releases memory within a minute of its last work.
     private static final Duration REST = Duration.ofSeconds(90);
@@ -65,7 +65,7 @@ final class SideBySide {
             rate(builds);
             rate(builds.reversed());
         }
-        // The next two use extra servers, while those that have judged are resting.
+        // The next two use extra servers, while the ones that judged sit idle.
         Deadline rested = Deadline.in(REST);
         if (results.wantsAny(Bar.FIRST)) {
             System.err.println("today's plan");

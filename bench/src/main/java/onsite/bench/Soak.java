@@ -10,8 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 
-/// An hour's worth of submissions at full rate, with the machine's state in between: nothing may
-/// grow.
+/// A soak test: an hour's worth of submissions at full rate, checking in between that resource usage doesn't grow.
 final class Soak {
     private static final int ROUNDS = 8;
     private static final int VERDICTS = 500;
@@ -58,7 +57,7 @@ final class Soak {
                 controlGroups());
     }
 
-    /// Waits until the pools are full again and nothing is on its way out.
+    /// Waits until the process count is stable: the pools are refilled, and no process is exiting.
     private static Footprint atRest(Onsite onsite) throws IOException, InterruptedException {
         List<Integer> seen = new ArrayList<>();
         for (int look = 0; look < LOOKS_MAX; look++) {

@@ -22,9 +22,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import onsite.bench.Tally.Span;
 
-/// One person of a crowd, who sends what a browser sends. As behind a load balancer, each request
-/// goes to any server, and to the other one if that doesn't answer. After a 503, the person tries
-/// again a second later, and that time counts.
+/// A simulated user in the load test, who sends what a browser sends. As behind a load balancer, each request goes to a
+/// random server, and fails over to the other. After a 503, the user retries a second later, and that time counts.
 final class Student {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -39,7 +38,7 @@ final class Student {
 
     private record Submitted(String id, String source, String verdict) {}
 
-    /// @param kills how many there had been before it was sent
+    /// @param kills the number of nodes killed before it was sent
     private record Saved(String source, long version, int kills) {}
 
     Student(HttpClient http, List<String> servers, Tally tally) {
@@ -72,7 +71,7 @@ final class Student {
         return send(path, 200, it -> it).body();
     }
 
-    /// If something was killed since the last save, this first checks that it is still there.
+    /// If a node was killed since the last save, this first checks that the draft survived.
     synchronized void save(Solutions work) throws IOException, InterruptedException {
         String path = "/api/v1/drafts/" + work.problem() + "/" + work.language().id();
         Saved last = saved.get(path);

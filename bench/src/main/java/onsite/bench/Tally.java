@@ -7,11 +7,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-/// What a crowd has seen. Thread-safe.
+/// The load test's latencies, errors and counters. Thread-safe.
 final class Tally {
-    /// Both are values of [System#nanoTime].
+    /// A timed interval; both ends are values of [System#nanoTime].
     ///
-    /// @param what such as a language
+    /// @param what a label, such as a language
     record Span(String what, long began, long ended) {
         static Span since(String what, long began) {
             return new Span(what, began, System.nanoTime());
@@ -29,7 +29,7 @@ final class Tally {
     /// Responses with the status 503.
     final Queue<Span> refusals = new ConcurrentLinkedQueue<>();
 
-    /// Anything lost or wrong, in a sentence.
+    /// Descriptions of lost or wrong data.
     final Queue<String> faults = new ConcurrentLinkedQueue<>();
 
     final AtomicInteger kills = new AtomicInteger();

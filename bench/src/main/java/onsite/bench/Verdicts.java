@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import onsite.exercise.Language;
 
-/// Measures the wait for single verdicts: in the browser, through the API and on the command line.
-/// The builds take turns after every sample, and at going first.
+/// Measures the latency of single verdicts: in the browser, through the API and on the command line. The builds
+/// alternate after every sample, and in which goes first.
 final class Verdicts {
     /// With the pause for an idle machine, at least half a second passes from saving to submitting.
     private static final Duration AFTER_SAVING = Duration.ofMillis(400);
@@ -25,10 +25,10 @@ final class Verdicts {
     private static final int PLANNED_MAX = 3;
     private static final Pattern PROBLEM_LINK = Pattern.compile("href=\"/problems/([a-z0-9-]+)");
 
-    /// Onsite adds what's missing, and `javac` doesn't.
+    /// Onsite adds missing imports, and `javac` doesn't.
     private static final String IMPORTS = "import java.util.*; import java.util.function.*; import java.util.stream.*;";
 
-    /// The least that makes a solution compile and start. It runs no tests.
+    /// The minimum that makes a solution compile and start. It runs no tests.
     private static final String MAIN = """
             class Main { public static void main(String[] words) {} }
             class ListNode {

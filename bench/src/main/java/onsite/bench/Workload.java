@@ -15,8 +15,8 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 
-/// What the benchmark submits: the accepted solutions of problems drawn from the catalog. The same
-/// seed draws the same problems.
+/// The benchmark's submissions: the accepted solutions of problems sampled from the catalog. The same seed picks the
+/// same problems.
 final class Workload {
     private static final int CLIENTS = 8;
 
@@ -68,7 +68,7 @@ final class Workload {
                 + "\n";
     }
 
-    /// Submits a text that no server has seen, and waits until its verdict is known.
+    /// Submits a unique source, and waits for its verdict.
     ///
     /// @throws IOException unless it's accepted
     Onsite.Judged submit(Onsite onsite, String problem, Language language) throws IOException, InterruptedException {

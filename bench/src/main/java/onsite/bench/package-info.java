@@ -1,8 +1,7 @@
-/// Measures how long people wait for Onsite in everyday use.
+/// Benchmarks the latencies of everyday use.
 ///
-/// Built checkouts go in, and tables in Markdown come out. [Bench] picks the benchmark. In the main
-/// one, [SideBySide] orders the measurements, and [Bar] has the goals. Every server gets a new data
-/// folder and listens only on loopback.
+/// In: built checkouts. Out: Markdown tables. [Bench] picks the benchmark. In the main one, [SideBySide] orders the
+/// measurements, and [Bar] has the goals. Every server gets a new data folder and listens only on loopback.
 @NullMarked
 package onsite.bench;
 

@@ -30,10 +30,10 @@ import onsite.app.text.Text;
 import onsite.app.text.Words;
 import onsite.catalog.Decks;
 
-/// The cards of one file from Anki.
+/// The cards read from one Anki file.
 ///
-/// A card's id follows from Anki's id, or else from its text. So a second import adds nothing, and
-/// undoes neither an edit nor a removal.
+/// A card's id is derived from Anki's id, or else from its text. So a second import adds nothing, and undoes neither an
+/// edit nor a removal.
 public final class AnkiImport {
     public static final SizeLimit PACKAGE =
             new SizeLimit(200, "an Anki package", "Export it without media, or one deck at a time.");
@@ -44,7 +44,7 @@ public final class AnkiImport {
 
     private static final int NAMED_MAX = 20;
 
-    /// Markup takes up much of a field, but rarely this much.
+    /// Allows for HTML markup, which rarely makes a field ten times as long.
     private static final int HTML_CHARACTERS_MAX = 10 * OwnCard.CHARACTERS_MAX;
 
     /// Nothing was imported. The message says why.
@@ -70,8 +70,8 @@ public final class AnkiImport {
         decks.cards().forEach(card -> builtIn.add(card.id().text()));
     }
 
-    /// Whether a file is from Anki, going by its beginning, which stays unread. Old text exports
-    /// have no header, but are called `.txt`.
+    /// Whether a file is an Anki export. Peeks at the stream without consuming it. Old text exports have no header, but
+    /// end in `.txt`.
     public static boolean recognizes(BufferedInputStream in, String name) throws IOException {
         String start = SavedText.decode(peek(in, 4096));
         String first =
@@ -94,8 +94,8 @@ public final class AnkiImport {
         return new String(peek(in, 4), StandardCharsets.ISO_8859_1).equals("PK\3\4");
     }
 
-    /// @param name of the file, to begin a sentence with
-    /// @param decks Onsite's own, which come back in a file that was exported from here
+    /// @param name the file name, for error messages
+    /// @param decks the built-in decks, whose cards are skipped if the file contains them
     /// @throws Refused if the file is damaged, too large, or has no cards
     public static AnkiImport read(BufferedInputStream in, String name, Decks decks) throws IOException {
         var read = new AnkiImport(decks);
@@ -171,7 +171,7 @@ public final class AnkiImport {
         return side.replace(FieldMarkdown.MEDIA, "").isBlank();
     }
 
-    /// An own card that went to Anki comes back with its id.
+    /// A user's card that was exported to Anki keeps its id on reimport.
     private static String id(Note card, String text) {
         if (card.template() == 0 && SubmissionId.of(card.guid()).isPresent()) {
             return card.guid();

@@ -10,7 +10,7 @@ final class Cloze {
 
     private Cloze() {}
 
-    /// A card for each number. A note without deletions is one card as it is.
+    /// Returns one card per cloze number, or the note itself if it has no deletions.
     static List<Note> cards(Note note) {
         List<MatchResult> openings = OPENING.matcher(note.front()).results().toList();
         if (openings.isEmpty()) {

@@ -9,7 +9,7 @@ import org.owasp.html.HtmlSanitizer;
 
 /// Converts the HTML of a field to Markdown. Keeps lines, lists, emphasis, code and links.
 final class FieldMarkdown implements HtmlSanitizer.Policy {
-    /// Stands for a picture or a sound, which own cards can't have.
+    /// Placeholder for an image or a sound, which the user's cards don't support.
     static final String MEDIA = "(media left out)";
 
     private static final Pattern SOUND = Pattern.compile("\\[sound:[^\\]\\[]*\\]");
@@ -130,7 +130,7 @@ final class FieldMarkdown implements HtmlSanitizer.Policy {
         }
     }
 
-    /// Markdown allows no space on the inner side of a mark.
+    /// Keeps whitespace outside the delimiters, as Markdown requires.
     private void wrap(String text, String before, String after) {
         String core = text.strip();
         if (core.isEmpty() || core.contains("\n")) {

@@ -1,9 +1,9 @@
 package onsite.app.anki;
 
-/// The two sides of one of Anki's cards, or of all cards of a cloze note.
+/// The two sides of one Anki card, or of all cards of a cloze note.
 ///
-/// @param guid by which Anki knows the note; empty if the file doesn't say
-/// @param template tells the cards of one note apart, such as the reversed one; from 0
+/// @param guid Anki's id for the note; empty if the file has none
+/// @param template zero-based index of the card within its note, such as the reversed one
 /// @param front HTML
 /// @param back HTML
 record Note(String guid, int template, String front, String back) {}

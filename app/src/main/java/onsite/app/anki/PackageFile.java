@@ -39,7 +39,7 @@ final class PackageFile {
     private static final SizeLimit UNPACKED =
             new SizeLimit(500, "an unpacked collection", "Export one deck at a time.");
 
-    /// The newest first: the older ones then only hold a note that asks you to update Anki.
+    /// Newest format first: if it's present, the older files only hold a note that asks you to update Anki.
     private static final List<String> COLLECTIONS =
             List.of("collection.anki21b", "collection.anki21", "collection.anki2");
 

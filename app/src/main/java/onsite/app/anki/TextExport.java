@@ -55,7 +55,7 @@ final class TextExport {
                 .orElse('\t');
     }
 
-    /// From 0; -1 if the file has no such column.
+    /// Zero-based index, or -1 if the file has no such column.
     private int column(String name) {
         String number = header(name + " column");
         return number.matches("[0-9]{1,4}") ? Integer.parseInt(number) - 1 : -1;

@@ -7,7 +7,7 @@ import onsite.career.application.Board;
 import onsite.career.application.FollowUp;
 import onsite.career.application.Tracked;
 
-/// What happens next with each application, for a calendar program.
+/// Exports each application's upcoming events as iCalendar.
 final class ApplicationCalendar {
     private ApplicationCalendar() {}
 
@@ -33,7 +33,7 @@ final class ApplicationCalendar {
         return calendar.text();
     }
 
-    /// People read an event on its day, when "tomorrow" has become "today".
+    /// Words the description as of the event's date, when "tomorrow" has become "today".
     private static String whyOnItsDay(Board board, FollowUp next) {
         return board.on(next.on()).followUps(next.application()).stream()
                 .filter(each ->

@@ -21,8 +21,7 @@ import onsite.career.typed.Reading;
 import onsite.career.typed.Typed;
 import onsite.exercise.Identified;
 
-/// What a candidate enters about an application, and what is wrong with it. The fields of the
-/// second date end in 2, and so on.
+/// An application's form values and validation errors. The second date's field names end in 2, and so on.
 public final class ApplicationForm extends Form {
     /// The hidden field with the version that the form was opened with.
     private static final String SEEN = "seen";
@@ -78,7 +77,7 @@ public final class ApplicationForm extends Form {
         return new ApplicationForm(values);
     }
 
-    /// The short forms for a new application and for the date of a stage begin with a date.
+    /// Prefills the date in the short forms for a new application and for a stage's date.
     static ApplicationForm on(LocalDate day) {
         return new ApplicationForm(Map.of(ON, day.toString()));
     }
@@ -91,7 +90,7 @@ public final class ApplicationForm extends Form {
         return typed(Forms.typed(context, List.of(fields), Integer.MAX_VALUE));
     }
 
-    /// Complains about text that is too long, and keeps all of it.
+    /// Reports values that are too long, without truncating them.
     static ApplicationForm typed(Map<String, String> values) {
         var form = new ApplicationForm(values);
         values.forEach((field, value) -> {
@@ -109,7 +108,7 @@ public final class ApplicationForm extends Form {
         return form;
     }
 
-    /// The endings of the fields of each date to show: those that are filled in, and one more.
+    /// The field-name suffix of each date row to show: the filled rows, plus a blank one.
     public List<String> rows() {
         int used = IntStream.range(0, DATES_MAX)
                         .filter(row -> row(row).anyMatch(this::has))
@@ -121,7 +120,7 @@ public final class ApplicationForm extends Form {
                 .toList();
     }
 
-    /// The field `on`; empty if it has a mistake.
+    /// Parses the field `on`; empty if it's invalid or in the future.
     Optional<LocalDate> pastDay(LocalDate today) {
         String advice = "Enter today's date or an earlier one, such as " + today + ".";
         require(ON, advice);
@@ -142,10 +141,9 @@ public final class ApplicationForm extends Form {
         return !of(one).values().equals(of(other).values());
     }
 
-    /// Keeps what was changed in this form, and takes the rest from the version that was saved in
-    /// the meantime.
+    /// Three-way merge: keeps this form's edits, and takes the rest from the version saved in the meantime.
     ///
-    /// @param opened the version that the form began with
+    /// @param opened the version that the form was opened with
     ApplicationForm outdated(Application opened, Application now) {
         ApplicationForm before = of(opened);
         ApplicationForm theirs = of(now);
@@ -164,7 +162,7 @@ public final class ApplicationForm extends Form {
         return !complaint(SEEN).isEmpty();
     }
 
-    /// Empty if there is a mistake.
+    /// Empty if any field is invalid.
     Optional<Application> read(Application before, LocalDate today) {
         require("company", "Enter the name of the company.");
         Optional<String> link = read(LINK, ApplicationForm::link);

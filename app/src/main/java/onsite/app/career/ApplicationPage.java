@@ -17,13 +17,13 @@ import onsite.career.application.Letters;
 import onsite.career.application.Stage;
 import onsite.career.application.Tracked;
 
-/// What the page of one application shows.
+/// Builds the view of one application.
 ///
-/// @param planned the date that the plan leads up to
+/// @param planned the study plan's target date
 record ApplicationPage(Board board, Tracked application, Optional<LocalDate> planned) {
 
-    /// @param typed what the candidate entered, if it has mistakes
-    /// @param since the same for the date of the stage
+    /// @param typed the submitted form, if it has errors
+    /// @param since the submitted form for the stage's date, if it has errors
     ApplicationView view(Optional<ApplicationForm> typed, Optional<ApplicationForm> since) {
         Application now = application.now();
         Optional<FollowUp> next = board.followUps().stream()
@@ -34,7 +34,7 @@ record ApplicationPage(Board board, Tracked application, Optional<LocalDate> pla
                 now,
                 next,
                 next.map(this::when).orElseGet(this::nothing),
-                // An email that can wait is in the list beside it.
+                // An email that isn't due yet appears only in the list of emails.
                 next.filter(each -> each.due() || each.letter().isEmpty()).map(this::action),
                 typed.orElseGet(() -> ApplicationForm.of(now)),
                 Letters.fitting(now),

@@ -25,7 +25,7 @@ import onsite.career.application.Stage;
 import onsite.career.application.Tracked;
 import onsite.exercise.Identified;
 
-/// The board of applications, and one application.
+/// Routes for the application board and for a single application.
 public final class ApplicationPages implements Routes {
     private static final String PATH = "/applications";
     private static final String ONE = PATH + "/{id}";
@@ -38,7 +38,7 @@ public final class ApplicationPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        // The addresses of older versions:
+        // Legacy URLs:
         routes.get("/process", context -> context.redirect(PATH));
         routes.post("/process", this::add);
         routes.post("/process/{id}", this::step);
@@ -170,8 +170,7 @@ public final class ApplicationPages implements Routes {
         }
     }
 
-    /// The version that a form began with; empty if it doesn't say. A version that was undone is
-    /// blank.
+    /// The version that the form was opened with; empty if the form doesn't name one. An undone version is blank.
     private static Optional<Application> opened(Context context, Tracked application) {
         return Optional.ofNullable(context.formParam("seen"))
                 .map(_ -> application.changes().stream()
@@ -181,7 +180,7 @@ public final class ApplicationPages implements Routes {
                         .orElse(Application.to("", "")));
     }
 
-    /// To another stage, or to its end.
+    /// Moves an application to another stage, or closes it.
     private void move(Context context) {
         Visit visit = house.visit(context);
         Tracked application = application(context, board(house, visit));
@@ -200,8 +199,7 @@ public final class ApplicationPages implements Routes {
         }
     }
 
-    /// What older versions sent: the candidate passed or failed the stage. A second click changes
-    /// nothing.
+    /// Handles the legacy form: the candidate passed or failed the stage. Idempotent.
     private void step(Context context) {
         Visit visit = house.visit(context);
         Tracked application = application(context, board(house, visit));
@@ -223,7 +221,7 @@ public final class ApplicationPages implements Routes {
         toBoard(context, application.id());
     }
 
-    /// The candidate did what they had planned.
+    /// Marks the planned task as done.
     private void finish(Context context) {
         Visit visit = house.visit(context);
         Tracked application = application(context, board(house, visit));
@@ -238,7 +236,7 @@ public final class ApplicationPages implements Routes {
         toApplication(context);
     }
 
-    /// Takes the last change back, unless there was another one since.
+    /// Undoes the last change, unless another one has happened since.
     private void undo(Context context) {
         Visit visit = house.visit(context);
         Tracked application = application(context, board(house, visit));

@@ -27,8 +27,8 @@ import onsite.career.application.Application;
 import onsite.career.application.Stage;
 import onsite.catalog.text.Wording;
 
-/// Many applications at once, from a job tracker or a spreadsheet, and how each part of the table
-/// was understood. Every line is either an application, or named among the skipped ones.
+/// Parses a job tracker's export or a spreadsheet into applications, and records how each column and status was
+/// interpreted. Every line is either imported or reported as skipped.
 public final class ApplicationTable {
     public static final SizeLimit SIZE = new SizeLimit(5, "a table", "Split it into smaller files.");
     public static final int ROWS_MAX = 100_000;
@@ -38,8 +38,8 @@ public final class ApplicationTable {
     /// @param example its first value; may be empty
     public record ReadColumn(String name, Column column, String example) {}
 
-    /// @param id of a [Status], or `skip`; empty if Onsite doesn't know
-    /// @param lines how many have it
+    /// @param id a [Status] id, or `skip`; empty if unrecognized
+    /// @param lines the number of lines with this status
     public record ReadStatus(String text, String id, int lines) {
         String label() {
             return Status.withId(id).map(Status::label).orElse(id.isEmpty() ? "?" : "Leave out");
@@ -137,7 +137,7 @@ public final class ApplicationTable {
 
     private void readRows() {
         sheet.above().forEach(row -> skip(row, "it's above the header"));
-        // One row with an empty cell too many may have a comma in its text. All of them don't.
+        // An extra empty cell in one row suggests an unquoted comma. If every row has one, it's just padding.
         boolean alike = sheet.rows().size() > 1
                 && sheet.rows().stream()
                                 .map(row -> row.cells().size())
@@ -219,7 +219,7 @@ public final class ApplicationTable {
         skipped.add("Skipped line %s, \"%s\": %s.".formatted(row.line(), Text.cut(text, 60), reason));
     }
 
-    /// Why no line was read.
+    /// The reason the whole table was rejected, if it was.
     public Optional<String> refusal() {
         return refusal;
     }
@@ -255,7 +255,7 @@ public final class ApplicationTable {
         return TableDates.ambiguous(dateCells);
     }
 
-    /// `mdy`, `dmy`, or empty if nothing settles it.
+    /// The date order: `mdy`, `dmy`, or empty if undetermined.
     public String order() {
         return dates.order().map(TableDates.Order::id).orElse("");
     }

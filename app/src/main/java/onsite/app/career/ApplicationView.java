@@ -10,16 +10,16 @@ import onsite.career.application.FollowUp;
 import onsite.career.application.Letter;
 import onsite.career.application.Letters;
 
-/// One application.
+/// View model of one application.
 ///
-/// @param next what to do next; empty if nothing is left to do
+/// @param next the next step; empty if nothing is left to do
 /// @param when its date in words, or why nothing is left to do
 /// @param action the page's main button; empty if the candidate only has to wait
 /// @param letters emails that make sense now
-/// @param history dates, and what happened on them
+/// @param history past events with their dates
 /// @param since the form for when it reached its stage, or ended
 /// @param lastChange its time in milliseconds, to undo it
-/// @param isNew whether the candidate hasn't changed anything since they added it
+/// @param isNew whether it's unchanged since it was added
 public record ApplicationView(
         String id,
         Application now,

@@ -168,7 +168,7 @@ public final class ApplicationsCommand implements Callable<Integer> {
         out.println("  " + Text.padded(Text.cut(name.replace('\n', ' '), 30), 30) + "  " + meaning);
     }
 
-    /// Asks about what's unclear, and then takes corrections until the person says yes or no.
+    /// Prompts for anything ambiguous, then accepts corrections until the user answers yes or no.
     private boolean confirmed(Scanner in) {
         if (table().isHeaderUnsure() && table().lacksCompany() && columns.isEmpty()) {
             String first = table().columns().stream().map(ReadColumn::name).collect(Collectors.joining(", "));

@@ -26,7 +26,7 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.HiringProcess;
 import onsite.exercise.interview.HiringProcess.FunnelStep;
 
-/// What the board shows.
+/// Builds the view of the application board.
 final class BoardPage {
     static final String EMAIL_TIME = "5 min";
 
@@ -100,7 +100,7 @@ final class BoardPage {
         return now.isOpen() && now.next().isEmpty() && (now.stage().hasInterviews() || now.stage() == Stage.OFFER);
     }
 
-    /// What the candidate did in a change, such as `Checked in`; empty if they only edited details.
+    /// Describes a change, such as `Checked in`; empty if only details were edited.
     static String words(Tracked application, int index) {
         Change change = application.changes().get(index);
         Application after = change.after();
@@ -266,7 +266,7 @@ final class BoardPage {
                 odds, to, count(odds.stage()).flatMap(from -> count(to).map(passed -> (double) passed / from)));
     }
 
-    /// How many of a usual candidate's applications come this far.
+    /// How many applications reach this stage in the typical hiring funnel.
     private Optional<Integer> count(Stage stage) {
         String id = stage == Stage.APPLIED ? "application" : stage.id();
         return usual.stream()

@@ -6,14 +6,14 @@ import onsite.career.application.Odds;
 import onsite.career.application.Stage;
 import onsite.exercise.interview.HiringProcess;
 
-/// Every application: what is due, the board, and the odds.
+/// View model of the application board, with follow-ups and pass rates.
 ///
-/// @param changed what the candidate just did, to undo it
+/// @param changed the latest change, for undo
 /// @param next empty before the first application
 /// @param open how many applications are open
 /// @param odds for each stage that has a result
-/// @param usual how hiring usually works
-/// @param companies that Onsite knows, to complete names
+/// @param usual the typical hiring process
+/// @param companies known company names, for autocomplete
 /// @param adding the form for another application
 public record BoardView(
         Optional<Changed> changed,
@@ -30,10 +30,10 @@ public record BoardView(
     /// @param needsDate whether the candidate should enter when the interview or the deadline is
     public record Changed(String id, long at, String words, boolean needsDate) {}
 
-    /// The one thing to do now.
+    /// The suggested next action.
     ///
     /// @param aside such as `5 min`; may be empty
-    /// @param other the words of a second link
+    /// @param other the label of a second link
     public record Next(
             String eyebrow,
             String aside,

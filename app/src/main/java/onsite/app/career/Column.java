@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.exercise.Identified;
 
-/// What a column of a table holds, and what job trackers call it.
+/// The meaning of an imported column, with the header names that job trackers use for it.
 public enum Column implements Identified {
     COMPANY("Company", "company", "(company|employer|organi[sz]ation)(name)?|companies", "name|firm"),
     ROLE("Role", "role", "(job)?(role|position)(title|name|applied(for|to)?)?|job(title|name)", "title|job|name"),
@@ -43,8 +43,8 @@ public enum Column implements Identified {
     private final Pattern names;
     private final Pattern vagueNames;
 
-    /// @param field of [ApplicationForm]
-    /// @param vagueNames count only if no other column has one of the `names`
+    /// @param field the field name in [ApplicationForm]
+    /// @param vagueNames fallback headers, used only if no other column matches `names`
     Column(String label, String field, String names, String vagueNames) {
         this.label = label;
         this.field = field;
@@ -64,7 +64,7 @@ public enum Column implements Identified {
         return this == APPLIED || this == STATUS_DATE || this == INTERVIEW || this == DEADLINE;
     }
 
-    /// Whether a table can have several.
+    /// Whether a table may have several columns of this kind.
     boolean repeats() {
         return this == STATUS || this == NOTES || this == SKIP;
     }
@@ -77,7 +77,7 @@ public enum Column implements Identified {
                 .findFirst();
     }
 
-    /// The likeliest first.
+    /// Columns that an ambiguous header might mean, likeliest first.
     static List<Column> vaguelyNamed(String name) {
         String letters = letters(name);
         return Stream.of(values())

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a person said about their table. It overrules what Onsite would take the table to mean.
+/// The user's overrides for the guessed columns, statuses, date order and header of an imported table.
 final class Corrections {
-    /// The id that leaves out the lines with a status.
+    /// The pseudo-status that skips matching lines.
     static final String SKIP = "skip";
 
     private final Map<String, Column> columns = new HashMap<>();
@@ -15,7 +15,7 @@ final class Corrections {
     private Optional<TableDates.Order> order = Optional.empty();
     private boolean isFirstRowData;
 
-    /// Equal for names that differ only in case and spaces.
+    /// Normalizes case and whitespace.
     static String key(String name) {
         return name.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
     }

@@ -23,7 +23,7 @@ import onsite.career.application.Board;
 import onsite.career.application.FollowUp;
 import onsite.exercise.interview.Day;
 
-/// Checklists, a breath, and what went well.
+/// Routes for the interview day page: checklists, a breathing exercise, and the candidate's list of wins.
 public final class DayPages implements Routes {
     private static final Day NOTHING = new Day(List.of(), new Day.Breathing(4, 4, 4, 4, 5), List.of(), List.of());
 

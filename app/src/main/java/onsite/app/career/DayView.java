@@ -9,7 +9,7 @@ import onsite.career.application.Dates;
 import onsite.career.application.FollowUp;
 import onsite.exercise.interview.Day;
 
-/// What helps on the day of an interview.
+/// View model of the interview day page.
 ///
 /// @param next the candidate's next interview
 /// @param wins the candidate's own, newest first
@@ -40,7 +40,7 @@ public record DayView(Day day, Optional<FollowUp> next, LocalDate today, List<No
         return day.lists().indexOf(list) == (isToday ? 1 : 0);
     }
 
-    /// Another one after each win.
+    /// The prompt for the next win; rotates after each one.
     public String question() {
         return day.wins().isEmpty()
                 ? "What went well?"

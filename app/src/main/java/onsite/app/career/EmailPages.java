@@ -21,7 +21,7 @@ import onsite.career.application.Letters;
 import onsite.career.application.Tracked;
 import onsite.exercise.Identified;
 
-/// The emails around an application, to edit and copy.
+/// Routes for an application's email drafts.
 public final class EmailPages implements Routes {
     private static final String PATH = "/applications/{id}/write/{letter}";
 

@@ -40,7 +40,7 @@ record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List
     private static final Pattern RULE = Pattern.compile("(?=.*\\|)(?=.*-)[-:|\\s]+");
     private static final Pattern PIPE = Pattern.compile("(?<!\\\\)\\|");
 
-    /// @param isFirstRowData what the person said about a first row that Onsite isn't sure of
+    /// @param isFirstRowData whether the user said that an ambiguous first row isn't a header
     static Sheet of(String text, boolean isFirstRowData) {
         List<Row> all = split(text);
         int head = knownHeader(all);
@@ -75,7 +75,7 @@ record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List
         return distinct;
     }
 
-    /// As Markdown, or by the separator that gives the widest header, or else the most cells.
+    /// Parses a Markdown table, or else CSV with the separator that gives the widest header, then the most cells.
     private static List<Row> split(String text) {
         List<String> lines =
                 text.replace("\ufeff", "").lines().map(String::strip).toList();
@@ -130,8 +130,8 @@ record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List
                 .orElse(-1);
     }
 
-    /// The first row that names the company's column, or else two others; -1 if there is none.
-    /// Below a row with three names, "Company" is just a value.
+    /// Index of the first row with a company header, or else with two other known headers; -1 if there is none. Below a
+    /// row with three known headers, "Company" is just a value.
     private static int knownHeader(List<Row> rows) {
         int head = indexOf(rows, row -> filled(row).anyMatch(Sheet::namesCompany));
         if (head >= 0 && !isAnotherHeader(rows.get(head))) {
@@ -161,8 +161,7 @@ record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List
                 && filled(row).filter(Sheet::isName).count() > 1;
     }
 
-    /// Whether a row sums up others, or heads them. A company called Total has a role or a date
-    /// beside it.
+    /// Whether a row is a total or a heading. A company called Total has a role or a date beside it.
     static boolean isSummary(Row row) {
         List<String> cells = filled(row).toList();
         return (cells.size() <= 1 && REMARK.matcher(String.join("", cells)).matches())
@@ -186,7 +185,7 @@ record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List
         return row.cells().stream().filter(BLANK.asMatchPredicate().negate());
     }
 
-    /// Empty for a cell that is missing, or that says it's empty.
+    /// Empty for a missing cell or a placeholder such as `n/a`.
     static String cell(Row row, int column) {
         String cell = column < row.cells().size() ? row.cells().get(column) : "";
         return BLANK.matcher(cell).matches() ? "" : cell;
@@ -197,7 +196,7 @@ record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List
         return rows.stream().map(row -> cell(row, column)).filter(cell -> !cell.isEmpty());
     }
 
-    /// Whether one of the columns has such a name, by its letters.
+    /// Whether the letters of any column name match this regex.
     boolean has(String names) {
         return this.names.stream().map(Column::letters).anyMatch(name -> name.matches(names));
     }
@@ -224,7 +223,7 @@ record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List
         return cells(column).findAny().isPresent() && cells(column).allMatch(test);
     }
 
-    /// What each column seems to hold. Those that Onsite doesn't know go into the notes.
+    /// Guesses each column's meaning. Unrecognized columns go into the notes.
     List<Column> columns() {
         var columns = new ArrayList<>(Collections.nCopies(names.size(), Column.NOTES));
         for (int i = 0; i < names.size(); i++) {

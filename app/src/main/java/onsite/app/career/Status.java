@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import onsite.career.application.Outcome;
 import onsite.career.application.Stage;
 
-/// Where an application stands, and what job trackers call that.
+/// An application's stage and outcome, with the phrases that job trackers use for it.
 public record Status(Stage stage, Outcome outcome) {
     static final Status SAVED = open(Stage.SAVED);
     static final Status APPLIED = open(Stage.APPLIED);
 
-    /// What people can choose from.
+    /// The statuses that users can choose.
     public static final List<Status> ALL = Stream.of(Outcome.OPEN, Outcome.REJECTED, Outcome.WITHDRAWN)
             .flatMap(end -> Stream.of(Stage.values()).map(at -> new Status(at, end)))
             .filter(each -> each.outcome == Outcome.OPEN || each.stage != Stage.SIGNED)
@@ -23,8 +23,8 @@ public record Status(Stage stage, Outcome outcome) {
 
     private static final String PLANNED = "(scheduled|booked|done|completed?|passed|stage|sent)?";
 
-    /// Whole phrases, by their letters. Words such as "Declined", "Closed" and "In progress" are
-    /// missing on purpose: people use them for different things.
+    /// Patterns for whole phrases, matched on letters only. "Declined", "Closed" and "In progress" are omitted on
+    /// purpose: they're ambiguous.
     private static final Map<Status, Pattern> PHRASES = Map.of(
             SAVED,
             phrases(

@@ -14,9 +14,9 @@ import onsite.career.typed.Typed;
 import onsite.catalog.text.Wording;
 import onsite.exercise.Identified;
 
-/// Reads the dates of a table, where one date helps to read another.
+/// Parses an imported table's dates, using unambiguous ones to infer the day/month order.
 ///
-/// @param order empty if nothing settles it
+/// @param order empty if undetermined
 record TableDates(Optional<Order> order, LocalDate today) {
     private static final Pattern NUMERIC = Pattern.compile("([0-9]{1,2})[/-]([0-9]{1,2})(?:[/-]([0-9]{4}|[0-9]{2}))?");
     private static final Pattern STAMP = Pattern.compile("(?i)(.{3,40}?)(?:T|,? (?:at )?)"
@@ -24,7 +24,7 @@ record TableDates(Optional<Order> order, LocalDate today) {
             + " ?(\\(?(?:z|utc|[a-z]{1,3}t)?(?:[-+][0-9:]{1,5})?\\)?)(?: → .*)?");
     private static final Pattern RELATIVE = Pattern.compile("(?i)[^0-9]*|.*\\b(day|week|month)s?\\b.*");
 
-    /// A date without a year that comes out further ahead than this may be a past one.
+    /// A date without a year that resolves to more than this many months ahead may be in the past.
     private static final int AHEAD_MONTHS = 9;
 
     /// How to read `03/12/2027`.
@@ -61,7 +61,7 @@ record TableDates(Optional<Order> order, LocalDate today) {
         return Integer.parseInt(date.group(group));
     }
 
-    /// The order of those dates that can only be read one way, if they agree.
+    /// Infers the order from the unambiguous dates; empty unless they agree.
     static Optional<Order> order(List<String> cells) {
         List<MatchResult> dates = numeric(cells);
         boolean dayFirst = dates.stream().anyMatch(date -> number(date, 1) > 12);
@@ -78,7 +78,7 @@ record TableDates(Optional<Order> order, LocalDate today) {
                 .findFirst();
     }
 
-    /// Without its time, and spelled so that the order no longer matters.
+    /// Drops the time, and rewrites the date in an unambiguous format.
     String day(String cell) {
         String day = Stamp.of(cell).day();
         Matcher parts = NUMERIC.matcher(day);
@@ -97,7 +97,7 @@ record TableDates(Optional<Order> order, LocalDate today) {
                 : String.format(Locale.ROOT, "%s%s-%02d-%02d", year.length() == 2 ? "20" : "", year, month, ofMonth);
     }
 
-    /// A date that follows the application: `Dec 10` is the first December 10 from then on.
+    /// Parses a date relative to the application date: `Dec 10` is the first December 10 from then on.
     Reading<LocalDate> after(LocalDate applied, String day) {
         if (RELATIVE.matcher(day).matches()) {
             return Typed.date(day, today);

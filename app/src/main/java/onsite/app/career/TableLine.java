@@ -17,7 +17,7 @@ import onsite.career.application.Appointment;
 import onsite.career.typed.Reading;
 import onsite.career.typed.Typed;
 
-/// One row of a table, read like the form of an application.
+/// One imported row, validated through [ApplicationForm].
 final class TableLine {
     /// Markdown's `[text](address)`, and Notion's `text (address)`.
     private static final Pattern LINKED = Pattern.compile("\\[?([^\\[\\]]{1,200}?)(?:\\]| )\\((https?://\\S+)\\)");

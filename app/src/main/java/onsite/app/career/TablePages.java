@@ -28,7 +28,7 @@ public final class TablePages implements Routes {
     private static final String COLUMN = "column:";
     private static final String STATUS = "status:";
 
-    /// A form spells a byte with up to three characters.
+    /// URL encoding takes up to three characters per byte.
     private static final int FORM_BYTES_MAX = 3 * (int) ApplicationTable.SIZE.bytes() + Body.BYTES_MAX;
 
     private final House house;
@@ -38,10 +38,10 @@ public final class TablePages implements Routes {
     }
 
     /// @param read the preview of `table`
-    /// @param isOutdated whether the person wanted to add something other than their last preview
+    /// @param isOutdated whether the submitted table differs from the last preview
     /// @param done what was added, in sentences
     public record View(String table, Optional<ApplicationTable> read, boolean isOutdated, List<String> done) {
-        /// Changes with what would be added.
+        /// A hash of what would be added.
         public String fingerprint() {
             return read.map(TablePages::fingerprint).orElse("");
         }

@@ -1,11 +1,10 @@
-/// The candidate's applications, and the day of an interview.
+/// Job application tracking, and the interview day page.
 ///
-/// In: what the candidate enters, and how hiring usually works. Out: the board, one application,
-/// its emails, the interview day, and a calendar. [ApplicationTable] reads many applications from a
-/// job tracker or a spreadsheet, and names each line that it can't read: [Sheet] finds the cells,
-/// [Column] and [Status] know the trackers' words, and [TableDates] reads the dates.
-/// `onsite.career.application` writes the emails, and decides when to follow up. `tabs.jte` links
-/// all pages of Job search.
+/// In: the candidate's entries, and data on the typical hiring process. Out: the board, a page per application, its
+/// emails, the interview day, and a calendar. [ApplicationTable] imports applications from a job tracker or a
+/// spreadsheet, and reports each line that it can't parse: [Sheet] splits the cells, [Column] and [Status] recognize
+/// the trackers' terms, and [TableDates] parses the dates. `onsite.career.application` writes the emails, and decides
+/// when to follow up. `tabs.jte` links all pages of Job search.
 @NullMarked
 package onsite.app.career;
 

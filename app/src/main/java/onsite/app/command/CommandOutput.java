@@ -5,11 +5,10 @@ import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// The response to a [CommandRequest]: frames of one byte for the kind, an `int`, and for [#OUT]
-/// and [#ERR] that many bytes. A response without [#EXIT] tells the client to run the command
-/// itself.
+/// The response to a [CommandRequest]: frames of one byte for the kind, an `int`, and for [#OUT] and [#ERR] that many
+/// bytes. A response without [#EXIT] tells the client to run the command itself.
 ///
-/// Like any `PrintStream`, it ignores a reader that's gone. For use by a single thread.
+/// Like any `PrintStream`, it ignores a disconnected reader. Not thread-safe.
 public final class CommandOutput {
     static final byte OUT = 1;
     static final byte ERR = 2;
@@ -29,7 +28,7 @@ public final class CommandOutput {
         return stream(ERR);
     }
 
-    /// Keeps the client waiting, and prints nothing.
+    /// Sends an empty frame so that the client doesn't time out.
     public void heartbeat() {
         send(ERR, 0, ByteBuffer.allocate(0));
     }

@@ -8,7 +8,7 @@ import onsite.app.web.WebServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Says on a terminal why a command ended early.
+/// Prints a command's exception as one sentence, and maps it to an exit code.
 public final class Failure {
     private static final Logger log = LoggerFactory.getLogger(Failure.class);
 

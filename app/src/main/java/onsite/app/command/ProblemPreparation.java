@@ -9,8 +9,8 @@ import onsite.exercise.Slug;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has another process generate the tests of problems, so that neither this command nor the first
-/// verdict waits for them. Both ways run the hidden command `prepare`.
+/// Generates problems' tests in another process, so that neither this command nor the first verdict waits for them. The
+/// server and a new process both run the hidden command `prepare`.
 public record ProblemPreparation(List<Slug> problems, Language language) {
     private static final Logger log = LoggerFactory.getLogger(ProblemPreparation.class);
 
@@ -39,7 +39,7 @@ public record ProblemPreparation(List<Slug> problems, Language language) {
         var command = new ArrayList<>(List.of("nice", "sh", launcher));
         command.addAll(words());
         try {
-            // With our streams, it would keep a pipe open that somebody reads to its end.
+            // If it inherited our streams, a pipe's reader wouldn't see EOF until it exits.
             new ProcessBuilder(command)
                     .redirectInput(new File("/dev/null"))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)

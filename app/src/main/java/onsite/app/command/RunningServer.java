@@ -23,12 +23,11 @@ import java.util.zip.CRC32;
 import onsite.app.store.Home;
 import onsite.catalog.snapshot.Snapshot;
 
-/// A server that is using a data folder. It writes a file there that tells the command line which
-/// port to use. The command line recognizes and ignores the file of a server that was killed.
+/// A server that is using a data folder. It writes a file there that tells the CLI its port. The CLI ignores the stale
+/// file of a killed server.
 ///
-/// @param started when the process started, in milliseconds; the system may reuse its pid later
-/// @param build identifies the program's files and settings, so that the command line never uses a
-///   server from another build
+/// @param started when the process started, in milliseconds; guards against pid reuse
+/// @param build identifies the program's files and settings, so that the CLI never uses a server from another build
 /// @param key proves that a client can read the data folder. Unlike the token, no browser has it
 public record RunningServer(int port, long pid, long started, String build, String key) {
     private static final Pattern FILE = Pattern.compile("server-\\d+\\.json");
@@ -42,12 +41,12 @@ public record RunningServer(int port, long pid, long started, String build, Stri
     /// Process start times can shift when the system clock is corrected.
     private static final Duration DRIFT_MAX = Duration.ofSeconds(10);
 
-    /// Announces the server of this process.
+    /// Writes the file that advertises this process's server.
     public static RunningServer announce(Home home, int port, Map<String, String> environment) throws IOException {
         ProcessHandle self = ProcessHandle.current();
         String key = UUID.randomUUID().toString();
         var server = new RunningServer(port, self.pid(), started(self), build(environment), key);
-        // Only its owner can read a temporary file.
+        // Temporary files are readable only by their owner.
         Path unfinished = Files.createTempFile(home.directory(), "server", ".tmp");
         Files.writeString(unfinished, server.json());
         Files.move(unfinished, server.file(home), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -63,17 +62,17 @@ public record RunningServer(int port, long pid, long started, String build, Stri
         Files.deleteIfExists(file(home));
     }
 
-    /// A living server for this data folder that was started from the same build.
+    /// Finds a live server for this data folder from the same build.
     public static Optional<RunningServer> find(Home home, Map<String, String> environment) {
         return find(home, server -> server.build.equals(build(environment)));
     }
 
-    /// A living server for this data folder, from whichever build.
+    /// Finds a live server for this data folder from any build.
     public static Optional<RunningServer> any(Home home) {
         return find(home, _ -> true);
     }
 
-    /// The server of this process, if the key is its own.
+    /// Returns this process's server, if the key matches.
     public static Optional<RunningServer> own(Home home, String key) {
         long self = ProcessHandle.current().pid();
         return find(home, server -> server.pid == self && !key.isEmpty() && server.has(key));
@@ -96,7 +95,7 @@ public record RunningServer(int port, long pid, long started, String build, Stri
         }
     }
 
-    /// No two servers have the same port. One that was killed leaves its file to the next.
+    /// Named by port, which is unique. The next server on that port overwrites a stale file.
     private Path file(Home home) {
         return home.directory().resolve("server-" + port + ".json");
     }
@@ -124,7 +123,7 @@ public record RunningServer(int port, long pid, long started, String build, Stri
                 .isPresent();
     }
 
-    /// Whether a content folder is still as this server found it.
+    /// Whether the content folder is unchanged since this server started.
     public boolean hasRead(Path content) {
         return Snapshot.isUnchangedSince(content, Instant.ofEpochMilli(started));
     }

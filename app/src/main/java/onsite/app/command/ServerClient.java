@@ -18,10 +18,10 @@ import onsite.app.store.Home;
 import onsite.app.terminal.Terminal;
 import onsite.app.web.AccessToken;
 
-/// Has the running server run a command, and prints what it sends back.
+/// Forwards a command to the running server, and prints its output.
 ///
-/// It's all that `onsite judge` runs beside a server, so it must load no library, not even for
-/// logging: that would take longer than the verdict.
+/// When a server is up, `onsite judge` runs only this class, so it must load no library, not even for logging: that
+/// would take longer than the verdict.
 ///
 /// @param content the content folder, absolute
 public record ServerClient(Terminal terminal, Map<String, String> environment, Path userHome, Path content) {
@@ -63,7 +63,7 @@ public record ServerClient(Terminal terminal, Map<String, String> environment, P
         }
     }
 
-    /// HTTP/1.0, because then the response has no chunks.
+    /// Uses HTTP/1.0 to avoid a chunked response.
     private static byte[] request(byte[] body, Optional<AccessToken> token) {
         var head = new StringBuilder("POST " + CommandRequest.PATH + " HTTP/1.0\r\n");
         head.append("Host: 127.0.0.1\r\nContent-Type: application/octet-stream\r\n");
@@ -77,7 +77,7 @@ public record ServerClient(Terminal terminal, Map<String, String> environment, P
         return request.toByteArray();
     }
 
-    /// Reads up to the body.
+    /// Checks for status 200, and skips the headers.
     private static boolean isAccepted(DataInputStream response) throws IOException {
         byte[] status = response.readNBytes("HTTP/1.1 200".length());
         if (!new String(status, StandardCharsets.US_ASCII).endsWith(" 200")) {

@@ -15,9 +15,9 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 
-/// A file of source code as it was handed in.
+/// A submitted source file.
 ///
-/// @param bytes as read; not yet known to be text
+/// @param bytes raw; not yet validated as text
 public record SourceFile(Path path, ByteBuffer bytes) {
 
     /// @throws BadInput when it is missing, too large or unreadable
@@ -37,10 +37,10 @@ public record SourceFile(Path path, ByteBuffer bytes) {
         }
     }
 
-    /// As the one file of a submission, whose name nothing depends on: one that a submission does
-    /// not take, or that is not of the language, is exchanged for the language's usual one.
+    /// Wraps the file in a submission. A file name that is invalid, or doesn't match the language, is replaced by the
+    /// language's default.
     ///
-    /// @throws BadInput when it is empty, binary or in another encoding than UTF-8
+    /// @throws BadInput if the file is empty, binary or not UTF-8
     public Submission submission(ExerciseId exercise, Language language) {
         String given = String.valueOf(path.getFileName());
         boolean kept = Submission.takesName(given)
@@ -65,7 +65,7 @@ public record SourceFile(Path path, ByteBuffer bytes) {
         }
     }
 
-    /// Whether it holds control characters that no text holds, in whatever encoding.
+    /// Whether the file contains control characters other than whitespace.
     private boolean isBinary() {
         for (int i = 0; i < bytes.limit(); i++) {
             int each = bytes.get(i);
@@ -76,7 +76,7 @@ public record SourceFile(Path path, ByteBuffer bytes) {
         return false;
     }
 
-    /// @param named what `--lang` said, or empty
+    /// @param named the value of `--lang`, or empty
     public Language language(String named) {
         return language(path, named);
     }

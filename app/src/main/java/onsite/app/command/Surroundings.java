@@ -35,11 +35,11 @@ import onsite.workshop.Workshop;
 import onsite.workshop.WorkshopSettings;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// What a command gets from its environment.
+/// The environment and services of a CLI command.
 ///
 /// @param content the folder that holds `problems/` and `cards/`
 /// @param snapshot caches the parsed content, in the build folder; empty to parse it every time
-/// @param features the kinds of exercise that there are
+/// @param features the exercise types
 public record Surroundings(
         Terminal terminal,
         Map<String, String> environment,
@@ -59,7 +59,7 @@ public record Surroundings(
         return Home.open(environment, userHome);
     }
 
-    /// Standard input, if a person types it.
+    /// Standard input, if it's an interactive terminal.
     public Optional<InputStream> keyboard() {
         return Optional.of(System.in).filter(_ -> "terminal".equals(System.getProperty("onsite.in")));
     }
@@ -68,42 +68,42 @@ public record Surroundings(
         return new ServerClient(terminal, environment, userHome, content);
     }
 
-    /// In the data folder, unless `ONSITE_MODELS` names another one.
+    /// The model store: in the data folder, unless `ONSITE_MODELS` names another folder.
     public Models models() {
         String named = environment.getOrDefault("ONSITE_MODELS", "");
         return new Models(named.isBlank() ? home().directory().resolve("models") : Path.of(named));
     }
 
-    /// Runs programs. Opens when somebody needs it.
+    /// A program runner that opens on first use.
     public SharedWorkshop workshop() {
         return asking(this::settings);
     }
 
-    /// Never asks in the terminal.
+    /// A program runner that never prompts in the terminal.
     public SharedWorkshop workshopForServer() {
         Home home = home();
         return new SharedWorkshop(() -> open(settings().forOnePerson()), new Waiver(() -> home, environment));
     }
 
-    /// Times this many programs at once.
+    /// A program runner for `cores` concurrent timed runs.
     public SharedWorkshop workshopForWorker(int cores) {
         WorkshopSettings some = settings().withWorkers(cores);
         return new SharedWorkshop(() -> open(some), new Waiver(this::home, environment, false));
     }
 
-    /// Empty for an exercise that doesn't exist, or that nobody judges.
+    /// Empty if the exercise doesn't exist or has no grader.
     public Optional<Grader> grader(ExerciseId exercise, Content everything, SharedWorkshop shared) {
         return features.stream()
                 .flatMap(feature -> feature.grader(exercise, everything, shared).stream())
                 .findFirst();
     }
 
-    /// Runs nothing without a sandbox, whatever the data folder and the environment say.
+    /// A program runner that always requires a sandbox, even if the data folder or the environment waives it.
     public SharedWorkshop workshopForGroup() {
         return new SharedWorkshop(() -> open(settings()), new Waiver(this::home, environment, false));
     }
 
-    /// A workshop for a single submission: it opens faster and doesn't start other languages.
+    /// A program runner for a single submission: it opens faster and doesn't start other languages.
     public SharedWorkshop workshopForOneIn(Language language) {
         return asking(() -> settings().forOneIn(language));
     }
@@ -155,23 +155,22 @@ public record Surroundings(
                 .map(Path::of);
     }
 
-    /// The problems as their files are now.
+    /// Reads the problems from disk, bypassing the cache.
     ///
-    /// @throws BadInput where there are none
+    /// @throws BadInput if there are none
     public Catalog catalog() {
         requireProblems();
         return Catalog.read(content);
     }
 
-    /// All that is there to practice.
+    /// Loads all content.
     ///
-    /// @throws BadInput where there are no problems
+    /// @throws BadInput if there are no problems
     public Content everything() {
         requireProblems();
         return snapshot.map(file -> Snapshot.read(content, file)).orElseGet(() -> Content.read(content));
     }
 
-    /// What a person practiced.
     public PracticeHistory practice(Content everything, Journal journal) {
         return new PracticeHistory(
                 journal,
@@ -191,12 +190,12 @@ public record Surroundings(
         }
     }
 
-    /// @throws BadInput when there is nothing that could be read as cards
+    /// @throws BadInput if there are no card files
     public Decks decks() {
         return requireCards(Decks.read(content));
     }
 
-    /// @throws BadInput when there is nothing that could be read as cards
+    /// @throws BadInput if there are no card files
     public Decks requireCards(Decks decks) {
         if (decks.decks().isEmpty() && decks.diagnostics().isEmpty()) {
             throw new BadInput("There are no cards at "

@@ -17,15 +17,15 @@ import onsite.design.Shapes;
 import onsite.design.Shapes.Arrow;
 import onsite.design.Shapes.Shape;
 
-/// A design as boxes and lines.
+/// A system design as boxes and lines.
 ///
-/// @param words the same for people who don't see it
+/// @param words the description for screen readers
 public record Canvas(String width, String height, List<Component> components, List<Line> lines, String words) {
     private static final String CLIENTS = " clients";
     private static final Map<String, String> FREE = Map.of("memory", "in each server", "external", "not ours");
     private static final int LETTERS_MAX = 17;
 
-    /// Parts and arrows together. The time for a layout grows much faster than their number.
+    /// Limit on components plus arrows. Layout time grows much faster than linearly.
     public static final int SIZE_MAX = 300;
 
     private static final double WIDTH = 152;
@@ -35,11 +35,11 @@ public record Canvas(String width, String height, List<Component> components, Li
     /// @param name as in the text; empty for clients
     /// @param note such as `4 machines` or `58% busy`
     /// @param state `full` or empty
-    /// @param bar the width of the bar that shows how busy it was; empty without a run
+    /// @param bar the width of the utilization bar; empty without a run
     public record Component(
             String name, String label, String note, String state, String bar, boolean selected, String x, String y) {}
 
-    /// @param waits whether the caller waits for the answer
+    /// @param waits whether the call is synchronous
     public record Line(String path, String label, String x, String y, boolean waits) {}
 
     /// Whether [#of] would leave the picture empty.
@@ -50,7 +50,7 @@ public record Canvas(String width, String height, List<Component> components, Li
     }
 
     /// @param selected the name of a component; may be empty
-    /// @param busy how busy each component was in a run; empty to show their sizes
+    /// @param busy each component's utilization in a run; empty to show their sizes
     public static Canvas of(String text, String selected, Map<String, Double> busy) {
         if (isTooLarge(text)) {
             return new Canvas("0", "0", List.of(), List.of(), "This design is too large to draw.");
@@ -99,7 +99,7 @@ public record Canvas(String width, String height, List<Component> components, Li
         return shapes.stream().collect(Collectors.toMap(Shape::name, each -> each, (a, _) -> a, LinkedHashMap::new));
     }
 
-    /// The label is where the line arrives, because several lines may leave at the same place.
+    /// Puts the label at the arrow's head, because several arrows may share a starting point.
     private static Line line(LayeredDrawing.Line drawn, Arrow arrow) {
         var end = drawn.points().getLast();
         return new Line(

@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 /// One or more pictures, such as an array before and after each step.
 ///
-/// CONTRIBUTING.md describes the syntax. `[3 4]` marks values, and `(3 4)` fades them.
+/// `content/problems/README.md` describes the syntax. `[3 4]` marks values, and `(3 4)` fades them.
 ///
 /// @param steps in order, at least one
 public record Drawing(List<Step> steps) {

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.app.drawing.Picture.Shape;
 
-/// A graph. The first lines place its nodes in rows, with `.` for an empty place. Then come the
-/// edges: `a-b`, or `a>b` if it has a direction, or `a>b:5` with a weight.
+/// Draws a graph. The first lines place its nodes in rows, with `.` for a gap. The edges follow: `a-b`, `a>b` if
+/// directed, or `a>b:5` with a weight.
 final class GraphPicture {
     private static final int RADIUS = 18;
     private static final int ACROSS = 78;
@@ -26,7 +26,7 @@ final class GraphPicture {
         }
     }
 
-    /// @param arrow whether it has a direction
+    /// @param arrow whether it's directed
     private record Edge(String from, String to, boolean arrow, String weight, Cell.Mark mark) {}
 
     private final Map<String, Node> nodes = new LinkedHashMap<>();
@@ -108,7 +108,7 @@ final class GraphPicture {
         double length = Math.hypot(to.x - from.x, to.y - from.y);
         double across = (to.x - from.x) / length;
         double down = (to.y - from.y) / length;
-        // To the right of the direction: away from the opposite edge, or around other nodes.
+        // Curve to the right, to clear the reverse edge or other nodes.
         boolean paired = edges.stream().anyMatch(e -> e.from.equals(edge.to) && e.to.equals(edge.from));
         double aside = isBlocked(from, to) ? BEND : paired ? 10 : 0;
         double middleX = (from.x + to.x) / 2 - down * aside;

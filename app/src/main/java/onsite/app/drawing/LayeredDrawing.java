@@ -18,8 +18,8 @@ import org.eclipse.elk.graph.ElkEdgeSection;
 import org.eclipse.elk.graph.ElkNode;
 import org.eclipse.elk.graph.util.ElkGraphUtil;
 
-/// A directed graph drawn in layers, so that every line leads forward, with few crossings
-/// (Sugiyama's method, by Eclipse ELK). The same graph is always drawn alike.
+/// A layered layout of a directed graph, with every edge pointing forward and few crossings (Sugiyama's method, by
+/// Eclipse ELK). Deterministic.
 ///
 /// Coordinates are in pixels, from the upper left corner.
 ///
@@ -30,7 +30,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
     private static final double BEND = 6;
 
     static {
-        // The library learns here how to copy the values of its options.
+        // ELK needs this metadata to clone its option values.
         LayoutMetaDataService.getInstance().registerLayoutMetaDataProviders(new LayeredMetaDataProvider());
     }
 
@@ -43,14 +43,13 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
 
     public record Point(double x, double y) {}
 
-    /// @param points at least two: where it leaves, where it bends, where it arrives; each piece is
-    ///   horizontal or vertical
+    /// @param points at least two: start, bends, end; each segment is horizontal or vertical
     public record Line(String from, String to, List<Point> points) {
         public Line {
             points = List.copyOf(points);
         }
 
-        /// For the attribute `d` of a path, with rounded bends.
+        /// SVG path data, with rounded corners.
         public String path() {
             var path = new StringBuilder("M" + at(points.getFirst()));
             for (int i = 1; i < points.size() - 1; i++) {
@@ -62,7 +61,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
             return path.append(" L").append(at(points.getLast())).toString();
         }
 
-        /// A place near a bend, on the way to another point.
+        /// The point where a rounded corner starts, on the segment from `bend` to `other`.
         private static Point towards(Point bend, Point other) {
             double length = Math.hypot(other.x() - bend.x(), other.y() - bend.y());
             double part = length == 0 ? 0 : Math.min(BEND, length / 2) / length;
@@ -74,7 +73,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
         }
     }
 
-    /// Which way the layers follow each other.
+    /// The direction in which edges point.
     public enum Direction {
         RIGHT(org.eclipse.elk.core.options.Direction.RIGHT),
         DOWN(org.eclipse.elk.core.options.Direction.DOWN);
@@ -86,7 +85,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
         }
     }
 
-    /// How far things stay apart, in pixels.
+    /// Spacing in pixels.
     ///
     /// @param layers between two layers
     /// @param nodes between two nodes of a layer
@@ -156,7 +155,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
         return new Line(edge.from, edge.to, points);
     }
 
-    /// As SVG wants it, without needless digits.
+    /// Formats a number for SVG, with at most one decimal.
     public static String number(double value) {
         return value == Math.rint(value) ? String.valueOf((long) value) : String.format(Locale.ROOT, "%.1f", value);
     }

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /// Shapes in pixels, from the upper left corner. Later shapes cover earlier ones.
 ///
-/// @param description for people who can't see the picture
+/// @param description for screen readers
 public record Picture(int width, int height, String description, List<Shape> shapes) {
 
     /// The classes are defined in `onsite.css`: `on` for marked and `off` for faded shapes.
@@ -14,11 +14,10 @@ public record Picture(int width, int height, String description, List<Shape> sha
 
         record Circle(double x, double y, double radius, String style) implements Shape {}
 
-        /// @param path as in the attribute `d`
+        /// @param path SVG path data
         record Line(String path, String style) implements Shape {}
 
-        /// @param x its middle
-        /// @param y its middle
+        /// A text label, centered on `x` and `y`.
         record Word(double x, double y, String text, String style) implements Shape {}
     }
 

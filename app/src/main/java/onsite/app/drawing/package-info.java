@@ -1,12 +1,12 @@
-/// Small drawings that are written as text: arrays with pointers, grids, trees and graphs.
-/// `content/problems/README.md` describes the syntax.
+/// Diagrams rendered from text: arrays with pointers, grids, trees and graphs. `content/problems/README.md` describes
+/// the syntax.
 ///
-/// In: a few lines of an editorial. Out: shapes for `drawing.jte`, with a description for screen
-/// readers. Refuses text that it can't draw, and names the part that's wrong.
+/// In: a few lines of an editorial. Out: shapes for `drawing.jte`, with a description for screen readers. Rejects text
+/// that it can't draw, and names the part that's wrong.
 ///
 /// [Canvas] draws the text of a system design.
 ///
-/// Only [LayeredDrawing] uses the layout library. It places the boxes and lines of any graph.
+/// Only [LayeredDrawing] uses the layout library. It lays out any directed graph.
 @NullMarked
 package onsite.app.drawing;
 

@@ -26,8 +26,8 @@ import onsite.exercise.Category;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// When to use which approach: the tables of the editorials, side by side. What a candidate has not
-/// solved is folded, because a table names the solution. The [Handout]s are here, too.
+/// Routes for "When to use which", which collects the editorials' approach tables, and for the [Handout]s. Tables of
+/// unsolved problems are collapsed, because they give away the solution.
 public final class ApproachPages implements Routes {
     private static final String PATH = "/approaches";
 
@@ -162,7 +162,7 @@ public final class ApproachPages implements Routes {
                 visit.journal().interviews().openedEditorials());
     }
 
-    /// What a table would no longer give away.
+    /// The problems that a table can't spoil: solved, or with the editorial already opened.
     private record Opened(Progress progress, Set<Slug> editorials) {
         boolean has(Problem problem) {
             return progress.solved(problem.slug()) || editorials.contains(problem.slug());

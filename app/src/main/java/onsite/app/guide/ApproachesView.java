@@ -6,10 +6,10 @@ import onsite.app.practice.ProblemQuery;
 import onsite.app.web.Html;
 import onsite.exercise.Difficulty;
 
-/// When to use which approach, by problem.
+/// View model of "When to use which" for one category or topic.
 ///
-/// @param about the category or topic whose problems these are
-/// @param listed the same problems in the list
+/// @param about the category or topic
+/// @param listed the URL of the problem list with the same filter
 public record ApproachesView(String about, String listed, List<Entry> entries) {
 
     /// A problem's table.
@@ -25,7 +25,7 @@ public record ApproachesView(String about, String listed, List<Entry> entries) {
             String approaches,
             Html table) {}
 
-    /// All categories and topics there are.
+    /// All categories, topics and handouts.
     public record Index(List<Row> categories, List<Topic> topics, List<Handout> handouts) {
         public Index {
             categories = List.copyOf(categories);

@@ -13,20 +13,19 @@ import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Problem;
 
-/// How much was solved of what there is and of what the guide asks for, by category and by
-/// difficulty.
+/// Progress bars by category and by difficulty: problems solved, available, and recommended by the guide.
 ///
 /// @param total of all categories
-/// @param targeted whether the guide's numbers are known
+/// @param targeted whether the guide has targets
 public record ProblemBars(List<Row> categories, Row total, List<Share> difficulties, boolean targeted) {
 
-    /// @param target 0 if the guide names none
-    /// @param solvedWidth and `thereWidth` in percent of the longer of what is there and the target
+    /// @param target 0 if the guide has none
+    /// @param solvedWidth like `thereWidth`, a percentage of the larger of `there` and `target`
     public record Row(
             String label, String address, int solved, int there, int target, String solvedWidth, String thereWidth) {}
 
-    /// @param solvedShare of everything solved, such as `40%`; empty while nothing is
-    /// @param asked such as `30%`; empty if the guide names none
+    /// @param solvedShare share of all solved problems, such as `40%`; empty if none is solved
+    /// @param asked the guide's target share, such as `30%`; empty if it has none
     public record Share(
             Difficulty difficulty,
             String address,

@@ -73,7 +73,7 @@ final class RoadmapDrawing {
                 LayeredDrawing.number(bar * share));
     }
 
-    /// A name on two lines if it does not fit on one; words stay whole.
+    /// Wraps a long name onto two lines at a space.
     static List<String> lines(String name, int letters) {
         if (name.length() <= letters) {
             return List.of(name);

@@ -15,11 +15,11 @@ import onsite.catalog.guide.GuideFiles;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.ExerciseId;
 
-/// What to learn before what, and how far the candidate is.
+/// Routes for the topic roadmap, with prerequisites and the candidate's progress.
 public final class RoadmapPages implements Routes {
     private final House house;
 
-    /// The layout depends on the catalog alone; the first visit makes it.
+    /// Computed on first use, because the layout depends only on the catalog.
     private volatile Optional<RoadmapDrawing> drawing = Optional.empty();
 
     public RoadmapPages(House house) {

@@ -15,10 +15,10 @@ import onsite.app.web.Icons;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Identified;
 
-/// The roadmap with the candidate's progress on it.
+/// The roadmap with the candidate's progress.
 ///
-/// @param broken whether there is one that could not be read
-/// @param topics each after its prerequisites; none without a roadmap
+/// @param broken whether the roadmap file has errors
+/// @param topics in topological order; none without a roadmap
 /// @param drawn empty without a roadmap
 /// @param next the coding problem to solve next
 /// @param current the id of its topic; empty if it has none
@@ -30,11 +30,11 @@ public record RoadmapView(
         Optional<NextStep> next,
         String current) {
 
-    /// How far a topic is.
+    /// The candidate's progress in a topic.
     public enum Standing implements Identified {
         DONE("Done", "circle-check"),
         BEGUN("Started", "circle-dot"),
-        /// Nothing is solved, but something of each prerequisite is.
+        /// No problem is solved yet, but each prerequisite has a solved one.
         READY("Ready", "arrow-right"),
         LATER("Later", "circle-dashed");
 
@@ -54,7 +54,7 @@ public record RoadmapView(
             return Icons.of(icon);
         }
 
-        /// For the inside of a drawing, where style sheets give no size.
+        /// The icon with an explicit size, for use inside an SVG, where CSS doesn't size it.
         public Html drawn() {
             return new Html(Icons.of(icon).text().replaceFirst("<svg ", "<svg width=\"14\" height=\"14\" "));
         }
@@ -79,18 +79,18 @@ public record RoadmapView(
             return solved == 0 ? Words.count(total, "problem", "problems") : solved + " of " + total;
         }
 
-        /// What a link to it says.
+        /// The link's label for screen readers.
         public String spoken() {
             return name + ": " + solved + " of " + total + " solved, " + standing.label();
         }
 
-        /// What its row says, which also shows its importance.
+        /// The row's label for screen readers, including the topic's importance.
         public String spokenRow() {
             return importance.isEmpty() ? spoken() : spoken() + ". " + importance;
         }
     }
 
-    /// @param lines as the `d` of paths
+    /// @param lines SVG path data
     public record Drawn(String width, String height, List<Node> nodes, List<String> lines) {
         public Drawn {
             nodes = List.copyOf(nodes);
@@ -98,11 +98,11 @@ public record RoadmapView(
         }
     }
 
-    /// A box. Everything inside is placed from its upper left corner.
+    /// A topic's box. Its contents are positioned relative to its upper left corner.
     ///
-    /// @param words of its name, on one line or two
-    /// @param bar how long the whole bar is
-    /// @param filled how much of it is solved
+    /// @param words its name, on one line or two
+    /// @param bar the progress bar's width
+    /// @param filled the width of the solved part
     public record Node(
             Topic topic, String x, String y, String width, String height, List<Word> words, String bar, String filled) {
         public Node {
@@ -125,7 +125,7 @@ public record RoadmapView(
                 .toList();
     }
 
-    /// Whether these topics are ones to work on now. The others are folded.
+    /// Whether this group of topics is expanded: those to work on now are.
     public boolean isOpen(Standing standing) {
         return standing == Standing.BEGUN
                 || standing == Standing.READY
@@ -143,7 +143,7 @@ public record RoadmapView(
         return "You've started " + begun + " of " + topics.size() + " topics" + finished + ".";
     }
 
-    /// How far each topic is, in the roadmap's order.
+    /// Each topic with its progress, in the roadmap's order.
     static List<Topic> topics(Roadmap roadmap, Progress progress) {
         List<Topic> topics = new ArrayList<>();
         for (Roadmap.Topic topic : roadmap.topics()) {

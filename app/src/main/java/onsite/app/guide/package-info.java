@@ -1,7 +1,7 @@
-/// What to learn and when to use it: the map of topics and "When to use which".
+/// The study guide: the topic map and "When to use which".
 ///
-/// In: the guide's texts from `content/`, and which topics the candidate knows. Out: pages, and a
-/// drawing of how topics build on each other.
+/// In: the guide's texts from `content/`, and which topics the candidate knows. Out: pages, and a graph of topic
+/// prerequisites.
 @NullMarked
 package onsite.app.guide;
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
                     + " read the file. docs/histories shows the format, with examples."
         })
 public final class HistoryCheckCommand implements Callable<Integer> {
-    /// What one search may remember: 150 to 300 MB.
+    /// Limit on the states that one search memoizes: 150 to 300 MB.
     private static final int STATES_MAX = 1_000_000;
 
     /// The same code as for bad usage: either way, there's no result.

@@ -8,7 +8,7 @@ import onsite.app.text.Text;
 import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
 
-/// Draws who did what when: one line for each operation, with a bar from its start to its end.
+/// Draws a text timeline: one row per operation, with a bar from invocation to response.
 final class OperationChart {
     private static final int ROWS_MAX = 12;
     private static final int NAME_WIDTH_MAX = 34;

@@ -1,7 +1,7 @@
-/// Checks histories of concurrent operations in the terminal.
+/// The CLI's linearizability checker for histories of concurrent operations.
 ///
-/// In: a file with one JSON object per line. Out: whether the operations are linearizable, and the
-/// ones that show it if they aren't. `onsite.linearizability` does the checking.
+/// In: a file with one JSON object per line. Out: whether the history is linearizable, and the offending operations if
+/// it isn't. `onsite.linearizability` does the checking.
 @NullMarked
 package onsite.app.history;
 

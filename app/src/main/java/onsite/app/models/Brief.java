@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import onsite.app.models.LanguageModel.Message;
 
-/// Everything that the model gets to know for one remark.
+/// The prompt for one interviewer remark.
 ///
 /// @param facts about the exercise and the candidate's work, never its solution
 /// @param transcript each line with its speaker
@@ -20,7 +20,7 @@ public record Brief(Task task, String facts, List<String> transcript) {
             own. Never give away the solution, or name a technique that nobody has mentioned.\
             """;
 
-    /// What the interviewer does next.
+    /// The interviewer's task for this turn.
     public enum Task {
         PROBE("Ask one short question about the weakest point of what the candidate just said."),
         DEBUG("The candidate's code failed. Ask one short question that helps them find the"
@@ -45,7 +45,7 @@ public record Brief(Task task, String facts, List<String> transcript) {
         }
     }
 
-    /// Cuts what wouldn't fit into the context of a small model.
+    /// Truncates the input to fit a small model's context window.
     public Brief {
         facts = cut(facts.strip(), FACTS_MAX);
         transcript = transcript.stream()
@@ -58,7 +58,7 @@ public record Brief(Task task, String facts, List<String> transcript) {
         return (candidate ? "Candidate: " : "Interviewer: ") + text.strip();
     }
 
-    /// The transcript is a single message, because many models insist that speakers take turns.
+    /// Sends the transcript as one message, because many models require alternating roles.
     List<Message> messages() {
         return List.of(
                 new Message("system", ROLE + "\n\n" + facts),

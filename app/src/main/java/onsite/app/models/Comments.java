@@ -9,8 +9,8 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Templates;
 
-/// The model's comments on a spoken or written answer. Any page can offer them with `comment.jte`.
-/// They aren't stored.
+/// Route for the LLM's comments on a spoken or written answer. Any page can offer them with `comment.jte`. They aren't
+/// stored.
 public record Comments(OwnModel own, Templates templates) implements Routes {
     private static final int ANSWER_MAX = 100_000;
 

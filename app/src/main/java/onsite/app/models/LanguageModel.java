@@ -15,10 +15,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A client for the chat completions of the OpenAI protocol. It never follows a redirect, so the
-/// key only goes to the address that the candidate entered. Thread-safe.
+/// A client for OpenAI-compatible chat completions. It never follows a redirect, so the key only goes to the address
+/// that the candidate entered. Thread-safe.
 ///
-/// @param patience for a whole reply
+/// @param patience the timeout for a whole reply
 public record LanguageModel(ModelServer server, Duration patience) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
@@ -40,9 +40,9 @@ public record LanguageModel(ModelServer server, Duration patience) {
         }
     }
 
-    /// Waits for the model's reply, so a page must not call this while it loads.
+    /// Blocks until the model replies, so don't call it while a page loads.
     ///
-    /// @return without what a reasoning model thought first
+    /// @return the reply without `<think>` blocks
     public String reply(List<Message> messages, int tokensMax) throws Unavailable {
         long deadline = System.nanoTime() + patience.toNanos();
         HttpResponse<String> response = post(body(messages).put("max_tokens", tokensMax), deadline);
@@ -99,7 +99,7 @@ public record LanguageModel(ModelServer server, Duration patience) {
                 return message.path("content").asText("");
             }
         } catch (IOException e) {
-            // The sentence below says it.
+            // Reported by the exception below.
         }
         throw new Unavailable(server.address() + " doesn't speak the OpenAI protocol.");
     }

@@ -5,15 +5,15 @@ import java.net.URISyntaxException;
 import java.util.Optional;
 import java.util.Set;
 
-/// Where the candidate's language model runs.
+/// The endpoint and credentials of the candidate's language model.
 ///
-/// @param address what comes before `/chat/completions`
+/// @param address the base URL, before `/chat/completions`
 /// @param model its name on that server
 /// @param key empty if the server needs none
 public record ModelServer(URI address, String model, String key) {
     private static final int PORT_MAX = 65_535;
 
-    /// Reads an address as people copy it. Empty unless it's HTTP, without a password or a query.
+    /// Normalizes a pasted URL. Empty unless it's HTTP or HTTPS, without credentials or a query.
     public static Optional<URI> address(String typed) {
         try {
             var uri = new URI(typed.strip().replaceFirst("(?:/chat/completions)?/*$", ""));

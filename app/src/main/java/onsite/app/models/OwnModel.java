@@ -14,18 +14,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import onsite.app.store.StoreException;
 
-/// Which language model the candidate chose, if any. Thread-safe.
+/// The candidate's language model settings. Thread-safe.
 ///
-/// The choice is in a file of its own that only its owner can read. It's not in the database, so no
-/// export can contain the key, and no import can turn a model on.
+/// They're in a separate file that only its owner can read. It's not in the database, so no export can contain the key,
+/// and no import can turn a model on.
 public final class OwnModel {
     private static final int SECONDS = 45;
     private static final int SECONDS_MAX = 600;
 
     private final Path file;
 
-    /// The turns that the model was asked about without a reply so far. Each ends with why it
-    /// failed.
+    /// Pending and failed requests, by turn. Each future completes with its error message.
     final Map<String, CompletableFuture<String>> asked = new ConcurrentHashMap<>();
 
     /// @param home the data folder
@@ -33,7 +32,7 @@ public final class OwnModel {
         file = home.resolve("language-model.properties");
     }
 
-    /// Empty while it's off, as it is at first, or if the file is damaged.
+    /// Empty if no model is configured (the default), or if the file is damaged.
     public Optional<LanguageModel> get() {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -67,7 +66,7 @@ public final class OwnModel {
         long seconds = get().map(old -> old.patience().toSeconds()).orElse((long) SECONDS);
         saved.setProperty("seconds", String.valueOf(seconds));
         try {
-            // Only its owner can read a temporary file.
+            // Temporary files are readable only by their owner.
             Path part = Files.createTempFile(file.getParent(), "language-model", ".part");
             try {
                 try (Writer out = Files.newBufferedWriter(part)) {

@@ -9,12 +9,12 @@ import onsite.app.store.Entries;
 import onsite.app.store.Journal;
 import onsite.app.store.Kind;
 
-/// What the candidate's language model says in one conversation.
+/// Requests and stores the LLM interviewer's remarks for one conversation.
 public final class Remarks {
     /// Enough for a reasoning model to think briefly first.
     static final int TOKENS_MAX = 600;
 
-    /// So that the candidate has time to work.
+    /// Limit per conversation, so that the candidate has time to work.
     private static final int REMARKS_MAX = 20;
 
     private final OwnModel own;
@@ -22,19 +22,19 @@ public final class Remarks {
     private final String conversation;
     private final Clock clock;
 
-    /// @param turn the place in the conversation that it's about
-    /// @param text empty if [Restraint] left nothing
+    /// @param turn the turn that it responds to
+    /// @param text empty if [Restraint] dropped every sentence
     public record Remark(int turn, String model, String text) {
-        /// Tells its words apart from those that an author wrote.
+        /// Labels the remark as AI-generated, unlike scripted lines.
         public String speaker() {
             return "Interviewer (AI: " + model + ")";
         }
     }
 
-    /// A turn without a remark, for `remark.jte`.
+    /// A turn that has no remark yet, for `remark.jte`.
     ///
-    /// @param action where to post to get one
-    /// @param button its label; empty if the page asks for the remark by itself
+    /// @param action the URL to post to for one
+    /// @param button its label; empty if the page requests the remark automatically
     /// @param failure why the model didn't reply; empty if it hasn't failed
     public record Awaited(String action, String model, String button, String failure) {}
 
@@ -74,8 +74,8 @@ public final class Remarks {
         return all.size() < REMARKS_MAX && all.stream().noneMatch(each -> each.turn() == turn);
     }
 
-    /// Asks the model about a turn, and waits until it has replied or failed. Whoever asks about
-    /// the same turn meanwhile waits for the same reply.
+    /// Requests a remark for a turn, and blocks until the model replies or fails. Concurrent callers for the same turn
+    /// share one request.
     @SuppressWarnings("UndefinedEquals") // a future only equals itself
     public void make(int turn, Brief brief) {
         Optional<LanguageModel> model = own.get();

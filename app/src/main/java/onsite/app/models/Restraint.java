@@ -6,11 +6,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Keeps only those sentences of a reply that an interviewer may say. Models don't always follow
-/// their instructions.
+/// Filters an LLM reply down to the sentences that an interviewer may say. Models don't always follow their
+/// instructions.
 ///
-/// It drops verdicts, praise and grades, numbers and complexities that the model made up, code, and
-/// techniques that nobody has mentioned: those would be hints that don't count.
+/// It drops verdicts, praise, grades, made-up numbers and complexities, code, and techniques that nobody has mentioned,
+/// which would be unrecorded hints.
 final class Restraint {
     private static final int QUESTIONS_MAX = 2;
     private static final int SENTENCES_MAX = 3;
@@ -31,7 +31,7 @@ final class Restraint {
                     + " (?:correct|right|wrong|incorrect|good|great|fine|optimal)(?=[,.!;]| but| and))"
                     + "|^(?:great|good|nice|perfect|excellent|exactly|correct|right|wrong)\\b");
 
-    /// Fine in a question, such as "Why is that correct?"
+    /// Evaluative words, allowed only in a question such as "Why is that correct?"
     private static final Pattern JUDGING =
             Pattern.compile("\\b(?:(?:in)?correct(?:ly)?|wrong|accepted|optimal|perfect|excellent|great|good|solid"
                     + "|impressive|strong|weak|poor|(?:will|would|should|won't|doesn't|does not) (?:work|pass|fail)"

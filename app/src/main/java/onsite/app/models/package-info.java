@@ -1,10 +1,10 @@
-/// The candidate's own language model, on any server that speaks the OpenAI protocol.
+/// The optional LLM interviewer, on any OpenAI-compatible server.
 ///
-/// [OwnModel] keeps its address and key, and [LanguageModel] is the client. A feature describes a
-/// moment of an interview in a [Brief]; [Remarks] asks the model, and stores what [Restraint] lets
-/// through. Remarks are stored apart from what the candidate did, so no grade can depend on them.
+/// [OwnModel] stores its address and key, and [LanguageModel] is the client. A feature describes the state of an
+/// interview in a [Brief]; [Remarks] calls the model, and stores the sentences that pass [Restraint]. Remarks are
+/// stored apart from the candidate's work, so no grade can depend on them.
 ///
-/// No page waits for the model: a page that's already there posts the form in `remark.jte`.
+/// No page load waits for the model: a loaded page posts the form in `remark.jte`.
 @NullMarked
 package onsite.app.models;
 

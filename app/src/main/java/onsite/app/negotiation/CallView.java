@@ -6,16 +6,16 @@ import onsite.career.negotiation.Line;
 import onsite.career.negotiation.Move;
 import onsite.career.negotiation.Saying;
 
-/// A call with a recruiter.
+/// View model of a call with a recruiter.
 ///
 /// @param seq the number of the next move
 /// @param left until the deadline, such as `1` and `day left`
-/// @param rows the offer part by part, first and now
-/// @param others what others pay a year on average
-/// @param told by the recruiter
-/// @param open what the candidate doesn't know yet
-/// @param complaint what's wrong with what was sent; usually empty
-/// @param sent the amounts that were typed, and any question about them
+/// @param rows each pay component, as first offered and now
+/// @param others other yearly averages to compare with
+/// @param told facts that the recruiter has revealed
+/// @param open facts that the candidate doesn't know yet
+/// @param complaint the validation error; usually empty
+/// @param sent the submitted amounts, and any question about them
 public record CallView(
         String id,
         int seq,
@@ -40,17 +40,17 @@ public record CallView(
 
     public record Left(String number, String unit) {}
 
-    /// What was said on one day.
+    /// One day's dialogue.
     public record Talk(String day, List<Line> lines) {}
 
-    /// @param amount to start from, or what was typed; empty if the sentence has none
+    /// @param amount the default or submitted amount; empty if the sentence has none
     public record Option(Saying saying, String amount, boolean chosen, String note) {
-        /// These are folded away, so that the call fits on a laptop.
+        /// Rare options are collapsed, so that the page fits on a laptop screen.
         boolean isRare() {
             return saying.kind().perk().isPresent() || saying.kind() == Move.Kind.WALK;
         }
 
-        /// The rest of the sentence, with a space unless it's only a mark.
+        /// The rest of the sentence, with a leading space unless it's only punctuation.
         public String after() {
             return (saying.after().length() > 1 ? " " : "") + saying.after() + "”";
         }

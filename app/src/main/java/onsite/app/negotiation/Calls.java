@@ -19,9 +19,9 @@ import onsite.career.negotiation.Terms;
 import onsite.career.offer.Amounts;
 import onsite.career.offer.Money;
 
-/// Turns a practice that isn't over into what the page of its call shows.
+/// Builds the call page's view of a negotiation in progress, and validates moves.
 final class Calls {
-    /// The amounts of all sentences.
+    /// The amount fields of all moves.
     static final List<String> FIELDS = Stream.of(Kind.values())
             .filter(Kind::hasAmount)
             .map(kind -> field(kind.id()))
@@ -33,7 +33,7 @@ final class Calls {
         return "amount-" + kind;
     }
 
-    /// @param sent what to show again if something was wrong with it
+    /// @param sent the submitted form, shown again if it has errors
     static CallView view(String id, int seq, Negotiation practice, String kind, Form sent) {
         Setup setup = practice.setup();
         State state = practice.state();
@@ -57,7 +57,7 @@ final class Calls {
                 sent);
     }
 
-    /// Whether the candidate can say this. If not, the form has a complaint about its [#field].
+    /// Validates a move. If it's invalid, adds an error for its [#field] to the form.
     static boolean check(Negotiation practice, String kind, Form form) {
         String field = field(kind);
         Optional<Kind> chosen = practice.sayings().stream()

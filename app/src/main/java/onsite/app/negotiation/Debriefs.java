@@ -18,7 +18,7 @@ import onsite.career.negotiation.State;
 import onsite.career.negotiation.Terms;
 import onsite.career.offer.Money;
 
-/// Turns a practice that is over into what the page of its debrief shows.
+/// Builds the debrief of a finished negotiation.
 final class Debriefs {
     private static final int BOXES = 4;
 
@@ -125,7 +125,7 @@ final class Debriefs {
                         : "You left " + setup.words(debrief.missed()) + " on the table.");
     }
 
-    /// One for each part that the company would have raised, and one for the whole offer.
+    /// One row per pay component that the company would have raised, and one for the whole offer.
     private static List<DebriefView.Row> rows(Negotiation practice) {
         return Stream.concat(
                         Stream.of(Part.values())
@@ -185,7 +185,7 @@ final class Debriefs {
                 row.note(),
                 (gained < 0 ? "Lost " : "Gained ") + setup.words(new Money(Math.abs(gained))) + ".",
                 Long.signum(gained),
-                // Whoever lost the offer doesn't care what else there was.
+                // Missed gains don't matter once the offer is lost.
                 gained < 0 || row.missed().cents() <= 0 ? "" : "Missed " + setup.words(row.missed()) + ".");
     }
 

@@ -16,7 +16,7 @@ import onsite.career.offer.Raise;
 import onsite.career.typed.Reading;
 import onsite.career.typed.Typed;
 
-/// Reads what a counteroffer asks for, on top of the [TypedOffer].
+/// Parses the counteroffer's asks, in addition to the [TypedOffer] fields.
 final class LetterForm {
     static final List<String> FIELDS = List.of(
             "to",
@@ -44,7 +44,7 @@ final class LetterForm {
         this.form = form;
     }
 
-    /// Empty if there is a mistake.
+    /// Empty if any field is invalid.
     Optional<CounterOffer> read() {
         Optional<Money> fixedBonus = form.fixedBonus();
         Optional<Setup> setup = form.setup(0);

@@ -46,7 +46,7 @@ public final class NegotiationPages implements Routes {
         this.house = house;
     }
 
-    /// A practice as it was stored, and what came of it.
+    /// A stored session, and the negotiation replayed from it.
     private record Stored(TalkLog.Talk row, Negotiation practice) {
         String id() {
             return row.id().text();
@@ -161,7 +161,7 @@ public final class NegotiationPages implements Routes {
         }
     }
 
-    /// @param kind of what was said, if something was wrong with it
+    /// @param kind the submitted move, if it was invalid
     private void call(Context context, Stored stored, String kind, Form sent) {
         CallView view = Calls.view(stored.id(), stored.row().said().size(), stored.practice(), kind, sent);
         house.show(context, "negotiation/call", view.company() + " offer", Chrome.Section.MOCK, view);

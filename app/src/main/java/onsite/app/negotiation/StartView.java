@@ -7,10 +7,10 @@ import onsite.career.negotiation.Outcomes;
 import onsite.career.negotiation.Recruiter;
 import onsite.career.negotiation.Setup;
 
-/// How to begin: the next practice, other recruiters, the candidate's own numbers, and what came of
-/// earlier practices.
+/// View model of the negotiation start page: suggested practice, other recruiters, the candidate's own offer, and past
+/// results.
 ///
-/// @param open the newest practice that isn't over
+/// @param open the newest unfinished practice
 /// @param own the form for the candidate's own offer
 /// @param prepared the offer in that form, if another page linked to it and it's complete
 public record StartView(

@@ -25,8 +25,8 @@ import onsite.career.typed.Reading;
 import onsite.career.typed.Typed;
 import onsite.exercise.Identified;
 
-/// An offer as typed into a form, with what's wrong with it. The same fields are stored, and other
-/// pages may link to the form with some of them filled in.
+/// The offer form for negotiations, with its validation errors. The same fields are stored, and other pages may link to
+/// the form with some of them filled in.
 public final class TypedOffer extends Form {
     private static final Currency DOLLARS = Currency.getInstance("USD");
     private static final List<String> CURRENCIES = List.of("USD", "EUR", "GBP", "CAD", "AUD", "CHF", "INR", "SGD");
@@ -46,7 +46,7 @@ public final class TypedOffer extends Form {
     private static final int CHARACTERS_MAX = 200;
     private static final BigDecimal AMOUNT_MAX = BigDecimal.TEN.pow(9);
 
-    /// A method of [Typed].
+    /// An amount parser from [Typed].
     interface Reader extends BiFunction<String, Optional<Currency>, Reading<Amount>> {}
 
     private final boolean isStored;
@@ -62,7 +62,7 @@ public final class TypedOffer extends Form {
         return new TypedOffer(Forms.typed(context, names, CHARACTERS_MAX), false);
     }
 
-    /// Asks nothing: what an older version accepted keeps its meaning.
+    /// Parses leniently, so that values stored by an older version keep their meaning.
     static TypedOffer stored(Map<String, String> fields) {
         return new TypedOffer(fields, true);
     }
@@ -89,7 +89,7 @@ public final class TypedOffer extends Form {
         return Amounts.plain(money.amount());
     }
 
-    /// Empty if there is a mistake. A bonus that is an amount becomes a percentage of the base.
+    /// Empty if any field is invalid. A fixed bonus is converted to a percentage of the base.
     Optional<Setup> setup(long seed) {
         require("company", "Enter the name of the company.");
         require("base", "Enter the base salary per year, such as 180K.");
@@ -113,14 +113,14 @@ public final class TypedOffer extends Form {
         return Identified.of(Recruiter.class, value("recruiter")).orElse(Recruiter.PATIENT);
     }
 
-    /// To choose from. A link may bring one that isn't in the usual list.
+    /// The currency options, including one from a link that isn't in the default list.
     public List<String> currencies() {
         return Stream.concat(CURRENCIES.stream(), Stream.of(currency().getCurrencyCode()))
                 .distinct()
                 .toList();
     }
 
-    /// The list starts at dollars, so a base in another currency counts for more than that choice.
+    /// USD is only the default selection, so a currency typed in the base salary overrides it.
     public Currency currency() {
         return Typed.currency(value("currency"))
                 .found()
@@ -163,7 +163,7 @@ public final class TypedOffer extends Form {
                 .orElse(BigDecimal.ZERO);
     }
 
-    /// Empty if the field is, or if it has a mistake.
+    /// Empty if the field is blank or invalid.
     Optional<Money> amount(String field, Reader reader) {
         return read(
                 field,

@@ -9,7 +9,7 @@ import onsite.career.typed.Reading;
 import onsite.career.typed.Reading.Choice;
 import onsite.career.typed.Typed;
 
-/// What a candidate asks for: an amount, or a range such as `195K-210K`.
+/// A requested amount, or a range such as `195K-210K`.
 ///
 /// @param top the same as `low` unless it's a range
 record Wanted(Money low, Money top) {
@@ -29,7 +29,7 @@ record Wanted(Money low, Money top) {
                                 : Reading.refuse("Start the range with the lower amount.")));
     }
 
-    /// An answer about one end keeps the other.
+    /// Extends the suggested corrections for one end of the range to include the other end.
     private static Reading<Money> within(Reading<Money> end, String before, String after) {
         return end instanceof Reading.Question<Money>(String sentence, List<Choice> choices)
                 ? new Reading.Question<>(

@@ -1,8 +1,7 @@
 /// Practice negotiations with a simulated recruiter, and the counteroffer letter.
 ///
-/// In: an offer, and what the candidate says. Out: the call, a guess, the debrief that
-/// `onsite.app.rounds` shows after every interview, and a letter to copy.
-/// `onsite.career.negotiation` decides what the recruiter says.
+/// In: an offer, and the candidate's moves. Out: the call, a self-assessment, the standard debrief of
+/// `onsite.app.rounds`, and a letter to copy. `onsite.career.negotiation` decides the recruiter's replies.
 @NullMarked
 package onsite.app.negotiation;
 

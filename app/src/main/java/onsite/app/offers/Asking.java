@@ -18,7 +18,7 @@ import onsite.career.offer.Pay;
 import onsite.career.offer.Raise;
 import onsite.career.offer.YearOfPay;
 
-/// What to ask one company for, so that it matches the best offer.
+/// Builds the panel that advises what to ask one company for to match the best offer.
 final class Asking {
     private final Comparison comparison;
     private final Findings findings;
@@ -38,7 +38,7 @@ final class Asking {
     }
 
     /// @param ids of the offers, in the order of the comparison
-    /// @param asked the id of the offer to improve; the second-best one if this is none
+    /// @param asked the id of the offer to improve; defaults to the second-best one
     Optional<Panel> panel(List<String> ids, String asked) {
         if (comparison.pays().size() == 1) {
             return Optional.of(alone(today.best()));
@@ -89,7 +89,7 @@ final class Asking {
                         : " Later raises build on your base.");
     }
 
-    /// The form of the negotiation practice, filled in. It only knows four years of stock.
+    /// The URL of the prefilled negotiation form, which assumes four years of stock.
     private String practice(Pay pay) {
         Offer offer = pay.offer();
         Map<String, String> fields = terms(pay);
@@ -102,7 +102,7 @@ final class Asking {
         return Forms.address("/negotiation", fields);
     }
 
-    /// A counteroffer adds up the first year, so it only has the sign-on of that year.
+    /// The URL of the prefilled counteroffer. It totals the first year, so it gets only that year's sign-on.
     private String letter(Pay pay) {
         Offer offer = pay.offer();
         Map<String, String> fields = terms(pay);
@@ -157,7 +157,7 @@ final class Asking {
         return fields;
     }
 
-    /// Small amounts get their cents, so that the next form doesn't ask about them.
+    /// Small amounts keep their cents, so that the next form doesn't ask whether they mean thousands.
     private static String text(Money money) {
         boolean isWhole = money.cents() == 0 || (money.cents() % 100 == 0 && money.cents() >= 100_000);
         return isWhole ? String.valueOf(money.cents() / 100) : money.amount().toPlainString();

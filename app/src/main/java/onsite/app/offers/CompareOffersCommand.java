@@ -127,7 +127,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
     }
 
     private Reading<BigDecimal> sharePrice() {
-        // A share may gain more than any other percentage could.
+        // A share price may exceed the usual limit on percentages.
         return price.matches("[0-9]{4}|10000") ? Reading.of(new BigDecimal(price)) : Typed.percent(price);
     }
 

@@ -16,11 +16,11 @@ import onsite.career.offer.Offer;
 import onsite.career.offer.Pay;
 import onsite.career.offer.Rates;
 
-/// Turns the candidate's saved offers and wishes into what the page Offers shows.
+/// Builds the Offers page's view from the candidate's saved offers and preferences.
 final class ComparisonPage {
     private static final Map<Integer, String> PRICES = Map.of(100, "Stays flat", 70, "Drops 30%", 130, "Rises 30%");
 
-    /// @param doubt what the form would ask if the offer were entered today
+    /// @param doubt the validation error that the form would show if the offer were entered today
     private record Own(String id, Offer offer, Optional<String> doubt) {}
 
     private final List<Own> own = new ArrayList<>();

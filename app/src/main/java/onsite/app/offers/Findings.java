@@ -20,9 +20,9 @@ import onsite.career.offer.Raise;
 import onsite.career.offer.Sale;
 import onsite.career.offer.StockOptions;
 
-/// What a comparison shows, in sentences for the page and the terminal.
+/// Summarizes a comparison of offers in sentences, for the page and the terminal.
 final class Findings {
-    /// A first year that is this much below the average deserves a warning.
+    /// Warn if the first year pays less than this fraction of the average.
     private static final double WEAK = 0.9;
 
     private static final List<String> NUMBERS =
@@ -51,12 +51,12 @@ final class Findings {
         return names.getOrDefault(pay, pay.offer().company());
     }
 
-    /// Among the offers as they were entered.
+    /// The offer's index in input order.
     int index(Pay pay) {
         return indexes.getOrDefault(pay, 0);
     }
 
-    /// What the numbers rest on.
+    /// States the assumptions: years, taxes and exchange rates.
     ///
     /// @param currencies whose rates matter
     String basis(Stream<Currency> currencies) {
@@ -107,7 +107,7 @@ final class Findings {
         return pay.first().total().cents() < WEAK * pay.average().cents();
     }
 
-    /// What to know about one offer; the first sentence matters most.
+    /// Notes on one offer, most important first.
     List<String> notes(Pay pay) {
         List<String> notes = new ArrayList<>();
         if (isWeakStart(pay)) {
@@ -193,14 +193,13 @@ final class Findings {
         return asks;
     }
 
-    /// What to ask for.
+    /// Negotiation advice for one offer.
     ///
     /// @param goal such as `To match Amazon`
     /// @param how such as `for any one of these`
     record Advice(String goal, String how, List<Ask> asks, String why) {}
 
-    /// Each way to close the gap if a candidate could ask for it on its own, or else a mix that
-    /// they could ask for.
+    /// Lists the alternative asks that each close the gap, if each is realistic alone; otherwise a realistic mix.
     Advice advice(Pay less) {
         Gap gap = comparison.gap(less);
         Offer offer = less.offer();

@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How well an offer fits apart from money: the candidate's ratings, weighted by what matters to
-/// them.
+/// Scores an offer on non-monetary criteria: the weighted average of the candidate's ratings.
 final class Fit {
-    /// What people rate from 1 to 5, and weigh from 0 to 5.
+    /// A criterion, rated from 1 to 5 and weighted from 0 to 5.
     ///
     /// @param id of the fields `weight-ID` and `rate-ID-OFFER`
     public record Criterion(String id, String name) {}

@@ -24,7 +24,7 @@ import onsite.catalog.yaml.Lines;
 import onsite.catalog.yaml.Mistakes;
 import onsite.catalog.yaml.YamlValue;
 
-/// The keys of an offer's file. `docs/offers.md` describes them.
+/// The schema of an offer's YAML file. `docs/offers.md` describes the keys.
 record OfferFile(
         String company,
         String level,
@@ -139,7 +139,7 @@ record OfferFile(
                     cliffMonths.map(Months::count).orElse(12));
         }
 
-        /// As if investors get back what they paid, and all of them paid the latest price.
+        /// Estimates investors' shares, assuming a 1x liquidation preference and the latest price for all.
         private long investorsShares() {
             return preferredPrice.number().signum() == 0
                     ? 0
@@ -151,8 +151,8 @@ record OfferFile(
         }
     }
 
-    /// @param values made for the same text
-    /// @return empty if there is any mistake; all of them are reported
+    /// @param values created for the same text
+    /// @return empty if there is any error; all errors are reported
     static Optional<Offer> read(String text, OfferValues values, Mistakes mistakes) {
         // In {value: 280,000}, YAML sees the key 000.
         Mistakes explained = (line, sentence) ->

@@ -18,10 +18,10 @@ import onsite.career.offer.Offer;
 import onsite.career.typed.Reading;
 import onsite.career.typed.Reading.Choice;
 
-/// The form for an offer. It becomes the file that people can download, with one line for each
-/// field, so the line of a mistake tells which field it's about.
+/// The offer form. It's validated by converting it to the downloadable YAML file, one line per field, so an error's
+/// line number identifies its field.
 public final class OfferForm extends Form {
-    /// What [Form#complaint] calls a mistake that isn't about a single field.
+    /// The field name that [Form#complaint] uses for form-level errors.
     public static final String WHOLE = "";
 
     static final int CHARACTERS_MAX = 200;
@@ -128,14 +128,14 @@ public final class OfferForm extends Form {
         return fields(OPTIONS).stream().anyMatch(this::has);
     }
 
-    /// The offer that was saved with these fields. An older version may have saved what this one
-    /// would ask about; the offer then keeps its meaning, and the form has complaints.
+    /// Parses a saved offer. If an older version accepted input that's now considered ambiguous, the offer keeps its
+    /// meaning, and the form has errors.
     Optional<Offer> saved() {
         return offer.or(
                 () -> OfferFile.read(yaml(), new OfferValues(yaml(), OfferValues.Source.OLD_FORM), (_, _) -> {}));
     }
 
-    /// The first complaint, if any.
+    /// The first validation error, if any.
     Optional<String> doubt() {
         return FIELDS.stream()
                 .map(this::complaint)
@@ -161,7 +161,7 @@ public final class OfferForm extends Form {
         return String.join("\n", lines) + "\n";
     }
 
-    /// Leaves out what's missing in the file, because the form has other words for it.
+    /// Skips the file parser's "is missing" errors, because the form has its own messages for them.
     private void complain(int line, String sentence, OfferValues values) {
         String field = line == 0 ? WHOLE : fieldOfLine.get(line - 1);
         values.asked(sentence).ifPresent(asked -> ask(field, asked));
@@ -170,7 +170,7 @@ public final class OfferForm extends Form {
         }
     }
 
-    /// In a list, an answer replaces only the number that it's about.
+    /// In a list, a suggested correction replaces only the ambiguous number.
     private void ask(String field, OfferValues.Asked asked) {
         Matcher number = Pattern.compile("(?<![0-9.])" + Pattern.quote(asked.about()) + "(?![0-9.%A-Za-z])")
                 .matcher(value(field));

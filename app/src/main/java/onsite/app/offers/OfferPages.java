@@ -20,7 +20,7 @@ import onsite.app.web.Forms;
 import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 
-/// The candidate's offers: compared, and one at a time in a form.
+/// Routes to compare, add, edit and delete the candidate's offers.
 public final class OfferPages implements Routes {
     private final House house;
 
@@ -78,7 +78,7 @@ public final class OfferPages implements Routes {
                         entry.id(), new OfferForm(entry.body().fields()).value("company")));
     }
 
-    /// Other pages may name the company.
+    /// Other pages may prefill the company.
     private void add(Context context) {
         Visit visit = house.visit(context);
         String company = context.queryParam("company");
@@ -92,7 +92,7 @@ public final class OfferPages implements Routes {
         form(visit, context, entry.id(), new OfferForm(entry.body().fields()), true, false);
     }
 
-    /// @param complains whether to show what's wrong
+    /// @param complains whether to show validation errors
     /// @param outdated whether another version was saved in the meantime
     private void form(Visit visit, Context context, String id, OfferForm form, boolean complains, boolean outdated) {
         String company = form.value("company");
@@ -180,7 +180,7 @@ public final class OfferPages implements Routes {
             String value = Forms.field(context, name);
             if (name.matches("(weight|rate)-[a-z]+(-[0-9a-z]{16,40})?")
                     && value.matches("[0-5]")
-                    // What wasn't touched doesn't undo what another tab saved.
+                    // An unchanged field must not overwrite what another tab saved.
                     && !value.equals(context.formParam(name + "-was"))) {
                 wishes.put(name, value);
             }

@@ -18,14 +18,14 @@ import onsite.catalog.yaml.Binder;
 import onsite.catalog.yaml.YamlFile;
 import onsite.catalog.yaml.YamlValue;
 
-/// Reads the numbers of one offer with [Typed], in that offer's currency. A [Binder] picks the
-/// reader by type, so each kind of number has its own.
+/// Parses the numbers of one offer with [Typed], in that offer's currency. A [Binder] picks the parser by type, so each
+/// kind of number has its own type.
 final class OfferValues {
     enum Source {
         FILE,
         /// Also asks whether a grant of `280` means 280,000, since answering takes only a click.
         FORM,
-        /// A form that an older version saved. Nothing is asked, and it keeps its meaning.
+        /// A form that an older version saved: parsed leniently, so that it keeps its meaning.
         OLD_FORM
     }
 
@@ -44,7 +44,7 @@ final class OfferValues {
     /// One of the two is zero.
     record Target(BigDecimal percent, Money fixed) {}
 
-    /// @param about the text that is unclear
+    /// @param about the ambiguous text
     record Asked(String about, Reading.Question<?> question) {}
 
     private final Source source;
@@ -69,7 +69,7 @@ final class OfferValues {
         return known.orElse(Currency.getInstance("USD"));
     }
 
-    /// The question that a mistake stands for, if any.
+    /// The clarifying question behind an error message, if any.
     Optional<Asked> asked(String sentence) {
         return Optional.ofNullable(questions.get(sentence));
     }

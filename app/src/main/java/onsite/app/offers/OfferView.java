@@ -20,7 +20,7 @@ public record OfferView(
         String seen,
         boolean outdated) {
 
-    /// Whether one of these fields has a value or a mistake, so that its fold has to be open.
+    /// Whether any of these fields has a value or an error, so that their section must be expanded.
     public boolean uses(String... fields) {
         return Stream.of(fields)
                 .anyMatch(each -> form.has(each) || !form.complaint(each).isEmpty());

@@ -3,15 +3,15 @@ package onsite.app.offers;
 import java.util.List;
 import java.util.Optional;
 
-/// Offers side by side.
+/// View model of the offer comparison.
 ///
 /// @param headline one or two lines
 /// @param basis the years, taxes and exchange rates behind the numbers
-/// @param doubts about offers that an older version saved without asking
-/// @param prices what the share price may do
-/// @param ranked the same offers, those that pay more first
+/// @param doubts ambiguous values in offers that an older version saved
+/// @param prices share price scenarios
+/// @param ranked the same offers, highest pay first
 /// @param rates empty if everything is in one currency
-/// @param fits how well each offer fits apart from money, such as `4.2`; empty without ratings
+/// @param fits each offer's non-monetary score, such as `4.2`; empty without ratings
 /// @param removed the offer that was just deleted
 public record OffersView(
         List<String> headline,
@@ -67,11 +67,11 @@ public record OffersView(
             boolean belowLimit,
             List<Fact> facts) {}
 
-    /// One year.
+    /// One year's bar.
     ///
-    /// @param missing the height of what the year lacks to the average; 0 unless that's much
+    /// @param missing the height of its shortfall from the average; 0 unless that's large
     public record Bar(int x, int cash, int stock, int missing, String amount, String year) {
-        /// The height of all bars together with the space above them.
+        /// The y coordinate of the chart's baseline.
         static final int GROUND = 184;
 
         public int cashY() {
@@ -95,13 +95,13 @@ public record OffersView(
     /// @param where such as `in stock`
     public record Ask(String amount, String where) {}
 
-    /// What to ask for.
+    /// The negotiation advice panel.
     ///
     /// @param asks empty if there is no other offer to match
-    /// @param hint what these amounts do
-    /// @param practice where to practice that, with the offer already filled in
-    /// @param letter the address of a counteroffer
-    /// @param others the other offers that pay less, with links to the same for them
+    /// @param hint explains the amounts
+    /// @param practice the URL of the prefilled negotiation practice
+    /// @param letter the URL of a counteroffer
+    /// @param others the other lower-paying offers, with links to their panels
     public record Panel(
             String eyebrow,
             String title,

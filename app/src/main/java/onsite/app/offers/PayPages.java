@@ -29,7 +29,7 @@ import onsite.career.typed.Reading;
 import onsite.career.typed.Typed;
 import onsite.exercise.interview.Span;
 
-/// What companies pay, the candidate's own data points, and their private numbers.
+/// Routes for the pay page: market data, the candidate's own data points, and their private goal and minimum.
 public final class PayPages implements Routes {
     private static final Currency DOLLARS = Currency.getInstance("USD");
     private static final List<String> POINT = List.of("company", "level", "place", "total", "source");
@@ -54,7 +54,7 @@ public final class PayPages implements Routes {
         show(visit, context, new Form(wishes(visit)));
     }
 
-    /// With the currency that the private numbers are in, even if none was saved.
+    /// The saved preferences, with a default currency filled in.
     private static Map<String, String> wishes(Visit visit) {
         Map<String, String> wishes = new HashMap<>(Wishes.of(visit.journal()));
         wishes.putIfAbsent(
@@ -167,7 +167,7 @@ public final class PayPages implements Routes {
         }
     }
 
-    /// Whoever names a currency in one number may well mean it for both.
+    /// A currency typed in one field may well be meant for both.
     private static void askForCurrency(Form form, String field, Amount amount, Amount other, Currency usual) {
         Currency named = other.currency().orElse(usual);
         if (amount.currency().isEmpty() && !named.equals(usual)) {
@@ -181,7 +181,7 @@ public final class PayPages implements Routes {
         }
     }
 
-    /// Shows the form again if it has a mistake.
+    /// Shows the form again if it has errors.
     private boolean isRight(Visit visit, Context context, Form form) {
         if (form.hasComplaints()) {
             context.status(Wishes.status(form));

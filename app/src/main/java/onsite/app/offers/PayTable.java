@@ -7,7 +7,7 @@ import onsite.app.practice.ContentFile;
 import onsite.catalog.yaml.Lines;
 import onsite.exercise.interview.Span;
 
-/// What companies pay, from `content/compensation.yaml`.
+/// Market pay by company and level, from `content/compensation.yaml`.
 ///
 /// @param year when the numbers were collected
 public record PayTable(

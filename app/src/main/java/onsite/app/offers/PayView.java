@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.web.Form;
 
-/// What companies pay, and what the candidate knows and wants.
+/// View model of the pay page.
 ///
-/// @param place the index of the chosen place
+/// @param place the index of the chosen location
 /// @param rows one for each company
 /// @param points the candidate's own data points
-/// @param form the candidate's private numbers, and what they typed if it has a mistake
+/// @param form the candidate's private numbers, or their input if it has errors
 /// @param saved the private numbers as they were last saved
 public record PayView(
         String headline,

@@ -12,8 +12,7 @@ import onsite.career.offer.Outlook;
 import onsite.career.offer.Sale;
 import onsite.career.offer.StockOptions;
 
-/// What startup options pay in a sale, depending on how many have vested. For the page and the
-/// terminal.
+/// Builds the table of startup option payouts, by exit price and years vested. For the page and the terminal.
 final class Payouts {
     private final Offer offer;
     private final StockOptions options;

@@ -17,11 +17,11 @@ import onsite.career.offer.Rates;
 import onsite.career.typed.Reading;
 import onsite.career.typed.Typed;
 
-/// The exchange rates that the candidate sets. They're saved with the [Wishes]: `fx-EUR` is the
-/// price of a euro in the currency `fx-base`, and `fx-EUR-on` its date.
+/// The form for exchange rates. They're saved with the [Wishes]: `fx-EUR` is the price of a euro in the currency
+/// `fx-base`, and `fx-EUR-on` its date.
 ///
 /// @param others the currencies that need a rate
-/// @param saved all wishes, as they were last saved
+/// @param saved all preferences, as they were last saved
 public record RateForm(Currency base, List<Currency> others, Form form, Map<String, String> saved) {
     private static final String BASE = "fx-base";
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
@@ -113,7 +113,7 @@ public record RateForm(Currency base, List<Currency> others, Form form, Map<Stri
         return new RateForm(base, others, sent, saved);
     }
 
-    /// All wishes with the new rates; empty if the form has a complaint.
+    /// All preferences with the new rates; empty if the form has errors.
     Optional<Map<String, String>> read(LocalDate today) {
         Map<String, String> wishes = new HashMap<>(form.values());
         wishes.put(BASE, base.getCurrencyCode());
@@ -121,7 +121,7 @@ public record RateForm(Currency base, List<Currency> others, Form form, Map<Stri
             String price = field(currency);
             String on = price + "-on";
             form.read(price, text -> price(text, base));
-            // A new rate beside the old date is today's.
+            // If the rate changed but its date didn't, use today's date.
             boolean isNew = !form.value(price).equals(saved.get(price))
                     && form.value(on).equals(saved.get(on));
             LocalDate day =

@@ -18,9 +18,9 @@ import onsite.career.offer.Offer;
 import onsite.career.typed.OldNumbers;
 import onsite.career.typed.Typed;
 
-/// What the candidate wants: weights, exchange rates, and the numbers that they keep to themselves.
+/// The candidate's offer preferences: criterion weights, exchange rates, and their private goal and minimum.
 final class Wishes {
-    /// Has a complaint if another tab changed one of the same fields.
+    /// Pseudo-field that gets an error if another tab changed one of the same fields.
     private static final String CONFLICT = "conflict";
 
     private Wishes() {}
@@ -50,8 +50,7 @@ final class Wishes {
         return Sum.saved(wishes.getOrDefault("limit", ""), currency(wishes, offers));
     }
 
-    /// Of the private numbers. Until the candidate has saved one, it's that of all their offers, or
-    /// else dollars.
+    /// The currency of the goal and minimum. Defaults to the one that all offers share, or else USD.
     static Currency currency(Map<String, String> wishes, List<Offer> offers) {
         List<Currency> all = offers.stream().map(Offer::currency).distinct().toList();
         return Typed.currency(wishes.getOrDefault("currency", ""))
@@ -59,9 +58,8 @@ final class Wishes {
                 .orElse(all.size() == 1 ? all.getFirst() : Currency.getInstance("USD"));
     }
 
-    /// All wishes, with what a form changed. `offers/was.jte` sends what each field was when the
-    /// form was opened, so a field that wasn't touched doesn't undo what another tab saved. If both
-    /// changed it, the form has a complaint.
+    /// Three-way merges a form into the saved preferences. `offers/was.jte` sends each field's original value, so an
+    /// unchanged field doesn't overwrite what another tab saved. If both changed it, the form gets an error.
     static Form changed(Map<String, String> saved, Context context, List<String> names) {
         Map<String, String> typed = Forms.typed(context, names, OfferForm.CHARACTERS_MAX);
         Map<String, String> merged = new HashMap<>(saved);
@@ -86,7 +84,7 @@ final class Wishes {
         return form;
     }
 
-    /// Of a form with complaints.
+    /// The HTTP status for a form with errors.
     static int status(Form form) {
         return form.complaint(CONFLICT).isEmpty() ? 422 : 409;
     }

@@ -24,7 +24,7 @@ public final class AccountPages implements Routes {
     private final House house;
     private final Credentials credentials;
 
-    /// @param token one that was just made; it's never shown again
+    /// @param token a newly created one, shown only once
     /// @param changed whether the password was just changed
     public record View(Member member, Form form, List<TicketRow> tokens, String token, boolean changed) {}
 
@@ -148,7 +148,7 @@ public final class AccountPages implements Routes {
         leave(context, "/sign-in?left");
     }
 
-    /// The next person at this computer shouldn't find pages or unsaved text.
+    /// Clears cached pages and unsaved text, which the next user of this computer shouldn't see.
     private static void leave(Context context, String next) {
         Cookies.SIGN_IN.clear(context);
         context.header("Clear-Site-Data", "\"cache\", \"storage\"");

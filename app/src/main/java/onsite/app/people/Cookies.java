@@ -7,11 +7,10 @@ import onsite.app.store.Ticket;
 import onsite.app.web.Group;
 import onsite.app.web.Visitor;
 
-/// The cookies of a group's server. Scripts can't read them, and under HTTPS no other host can set
-/// them.
+/// The auth cookies of a group's server: `HttpOnly`, and with the `__Host-` prefix under HTTPS.
 enum Cookies {
     SIGN_IN("onsite", Ticket.Kind.BROWSER.life()),
-    /// Remembers a sign-in while the browser is at the group's provider.
+    /// Holds the state of an OpenID Connect sign-in while the browser is at the provider.
     PROVIDER("onsite-provider", Duration.ofMinutes(15));
 
     private final String name;

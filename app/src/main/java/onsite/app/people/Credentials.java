@@ -10,9 +10,9 @@ import onsite.app.store.Ticket;
 import onsite.app.web.Form;
 import onsite.app.web.Refusal;
 
-/// Decides who gets in. Each way in returns the secret for the browser's cookie.
+/// Authenticates members and manages their passwords. Each sign-in method returns the secret for the session cookie.
 ///
-/// Passwords are hashed outside of transactions, because those make every other writer wait.
+/// Passwords are hashed outside of transactions, because those block every other writer.
 final class Credentials {
     private final Store store;
     private final Clock clock;
@@ -25,7 +25,7 @@ final class Credentials {
         this.invitations = new Invitations(store, clock);
     }
 
-    /// Empty if another account has this email. The invitation is still open then.
+    /// Empty if another account has this email; the invitation then stays valid.
     Optional<String> join(String invitation, String name, String email, String password) {
         String hash = passwords.hash(password);
         return store.atOnce(() -> {
@@ -64,9 +64,9 @@ final class Credentials {
         });
     }
 
-    /// Somebody who has an account keeps it, and leaves the invitation unused.
+    /// Signs in an existing member, leaving any invitation unused, or else accepts the invitation.
     ///
-    /// @throws Refusal if they have neither
+    /// @throws Refusal if there's neither an account nor an invitation
     String signIn(Provider.Identity identity, Optional<String> invitation) {
         return store.atOnce(() -> admit(store.members()
                 .knownTo(identity.issuer(), identity.subject())
@@ -97,7 +97,7 @@ final class Credentials {
         return cookie.isPresent();
     }
 
-    /// Takes the field `email`; the form gets a complaint if another account has it.
+    /// Reads the field `email`; adds a form error if another account has it.
     void changeEmail(Member member, Form form) {
         var _ = email(member);
         String email = form.value("email");
@@ -113,7 +113,7 @@ final class Credentials {
         });
     }
 
-    /// Only the newest link works.
+    /// Issues a password reset link, and revokes older ones.
     ///
     /// @return its secret
     String offerReset(Member member) {
@@ -170,7 +170,7 @@ final class Credentials {
         store.tickets().find(Ticket.Kind.BROWSER, cookie, clock.instant()).ifPresent(store.tickets()::withdraw);
     }
 
-    /// Tokens end, too: whoever had the account for a moment may have made one.
+    /// Also revokes API tokens: an intruder may have created one.
     void signOutEverywhere(Person person) {
         store.together(() -> {
             store.tickets().withdrawAll(person, Ticket.Kind.BROWSER);

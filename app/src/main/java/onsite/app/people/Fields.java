@@ -11,7 +11,7 @@ import onsite.app.web.Form;
 import onsite.app.web.Forms;
 import onsite.app.web.Refusal;
 
-/// Reads what people type about themselves.
+/// Parses and sanitizes the fields of account forms.
 final class Fields {
     static final int NAME_MAX = 80;
     private static final int EMAIL_MAX = 200;
@@ -19,22 +19,21 @@ final class Fields {
 
     private Fields() {}
 
-    /// Without passwords, so that no page shows one again.
+    /// Omits passwords, so that no page echoes one.
     static Form form(Context context) {
         return new Form(Map.of(
                 "name", line(Forms.field(context, "name"), NAME_MAX),
                 "email", line(Forms.field(context, "email"), EMAIL_MAX).toLowerCase(Locale.ROOT)));
     }
 
-    /// What an invitation's sender typed, such as `Ines <ines@example.org>`, as a name and an
-    /// email.
+    /// Splits an invitee such as `Ines <ines@example.org>` into a name and an email.
     static Form invited(String line) {
         Matcher email = EMAIL_IN_LINE.matcher(line);
         String found = email.find() ? email.group(1).toLowerCase(Locale.ROOT) : "";
         return new Form(Map.of("name", email.replaceFirst(" ").strip(), "email", found));
     }
 
-    /// The field `email`; the form gets a complaint if it isn't one.
+    /// Reads the field `email`; adds a form error if it's invalid.
     static String email(Form form) {
         if (!form.value("email").matches("[^@ ]+@[^@ ]+")) {
             form.complain("email", "Enter an email, such as ines@example.org.");
@@ -42,19 +41,19 @@ final class Fields {
         return form.value("email");
     }
 
-    /// As it was typed, with any spaces around it.
+    /// Not trimmed.
     static String password(Context context, String field) {
         return Objects.requireNonNullElse(context.formParam(field), "");
     }
 
-    /// The field `password`; the form gets a complaint if it isn't good enough.
+    /// Reads the field `password`; adds a form error if it's too weak.
     static String newPassword(Context context, Form form, String email) {
         String password = password(context, "password");
         Passwords.objection(password, email).ifPresent(why -> form.complain("password", why));
         return password;
     }
 
-    /// One line without control characters, or those that turn the text around.
+    /// Reduces text to one line, without control characters or bidi overrides.
     static String line(String text, int lengthMax) {
         String plain = text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Z}\\u202a-\\u202e\\u2066-\\u2069]+", " ")
                 .strip();
@@ -62,9 +61,9 @@ final class Fields {
         return plain.substring(0, plain.offsetByCodePoints(0, length));
     }
 
-    /// The secret at the end of a link.
+    /// Validates the secret at the end of a link.
     ///
-    /// @throws Refusal if it can't be one
+    /// @throws Refusal if it's malformed
     static String whole(String secret) {
         if (!Tickets.isWhole(secret)) {
             throw new Refusal(
@@ -75,7 +74,7 @@ final class Fields {
         return secret;
     }
 
-    /// Where to go after signing in: always a page of this server.
+    /// The redirect target after signing in: always a local path, to prevent open redirects.
     static String next(String wanted) {
         return wanted.matches("/(?![/\\\\])[!-~]{0,1000}") ? wanted : "/";
     }

@@ -23,10 +23,9 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 
-/// Stands in front of every route and WebSocket of a group's server: finds out who asks, and
-/// refuses whoever may not.
+/// Authenticates and authorizes every request and WebSocket on a group's server.
 final class Gate implements Routes {
-    /// A token that gets out shouldn't be enough to take over an account, or to make new ones.
+    /// Paths closed to API tokens: a leaked one must not be enough to take over or create accounts.
     private static final String ACCOUNTS = "(" + AccountPages.PATH + "|" + MemberPages.PATH + ")(/.*)?";
 
     private static final String PROOF = "onsite.proof";
@@ -94,7 +93,7 @@ final class Gate implements Routes {
     }
 
     private void recognize(Context context) {
-        // First, so that an error page knows where it is, even if the database is gone.
+        // Attach the group first, so that an error page has it even if the database is down.
         new Visitor(Optional.of(group), Optional.empty()).attachTo(context);
         if (!context.path().startsWith("/assets/")) {
             context.header("Cache-Control", "private, no-cache");
@@ -112,7 +111,7 @@ final class Gate implements Routes {
                 .or(() -> Cookies.SIGN_IN.read(context).map(cookie -> new Proof(Ticket.Kind.BROWSER, cookie)));
     }
 
-    /// The personal token that a script has sent.
+    /// The bearer token in the `Authorization` header.
     private static Optional<String> token(Context context) {
         return Optional.ofNullable(context.header("Authorization"))
                 .filter(header -> header.regionMatches(true, 0, "Bearer ", 0, 7))

@@ -9,13 +9,13 @@ import onsite.app.store.Store;
 import onsite.app.store.Ticket;
 import onsite.app.web.Refusal;
 
-/// The only way to an account. An invitation works once, and looking at it changes nothing.
+/// Issues and accepts invitations, the only way to an account. Each is single-use; viewing it doesn't consume it.
 public record Invitations(Store store, Clock clock) {
     public static final int AT_ONCE_MAX = 500;
     static final String PATH = "/join/";
     private static final String FIRST = "The first administrator";
 
-    /// The path of a new invitation, as long as the group has no administrator.
+    /// The path of a new administrator invitation; empty once the group has an administrator.
     public Optional<String> first() {
         return store.members().all().stream().anyMatch(each -> each.role() == Role.ADMINISTRATOR)
                 ? Optional.empty()
@@ -33,7 +33,7 @@ public record Invitations(Store store, Clock clock) {
         return PATH + store.tickets().invite(sender.map(Member::person), role, note, clock.instant());
     }
 
-    /// The open ones that somebody may see and withdraw: a teacher's own, or all.
+    /// The pending invitations that a member may see and revoke: a teacher's own, or all for an administrator.
     List<Ticket> managedBy(Member member) {
         return member.role() == Role.ADMINISTRATOR
                 ? store.tickets().invitations(clock.instant())
@@ -44,7 +44,7 @@ public record Invitations(Store store, Clock clock) {
         return store.tickets().find(Ticket.Kind.INVITATION, secret, clock.instant());
     }
 
-    /// @throws Refusal if it doesn't work
+    /// @throws Refusal if it's malformed, used, revoked or expired
     Ticket open(String secret) {
         return find(Fields.whole(secret))
                 .orElseThrow(() -> new Refusal(
@@ -54,12 +54,12 @@ public record Invitations(Store store, Clock clock) {
                                 .formatted(Ticket.Kind.INVITATION.life().toDays())));
     }
 
-    /// Uses it up. Call this inside a transaction that also gives the member a way to sign in.
+    /// Consumes the invitation. Call this inside a transaction that also stores the member's credentials.
     Member accept(String secret, String name) {
         Ticket invitation = open(secret);
         store.tickets().withdraw(invitation);
         if (invitation.role() == Role.ADMINISTRATOR) {
-            // Every start printed another one, and logs are kept for a long time.
+            // Revoke the other bootstrap invitations: every start logged one, and logs are kept for a long time.
             store.tickets().invitations(clock.instant()).stream()
                     .filter(other -> other.person().isEmpty() && other.note().equals(FIRST))
                     .forEach(store.tickets()::withdraw);

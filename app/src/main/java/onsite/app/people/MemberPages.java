@@ -18,7 +18,7 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 
-/// Where teachers invite people, and administrators look after accounts.
+/// Routes for teachers to invite people, and for administrators to manage accounts.
 public final class MemberPages implements Routes {
     static final String PATH = "/people";
     private static final String ONE = PATH + "/{n}";
@@ -28,8 +28,7 @@ public final class MemberPages implements Routes {
     private final Invitations invitations;
     private final Roster roster;
 
-    /// @param links those that were just made, several each after its name; they're never shown
-    ///   again
+    /// @param links newly created invitations, each after its name if there are several; shown only once
     public record Everybody(List<Member> members, List<TicketRow> invitations, List<String> links) {}
 
     /// @param link to reset the password, if one was just made
@@ -144,7 +143,7 @@ public final class MemberPages implements Routes {
         back(context);
     }
 
-    /// Whoever has changed their own account may no longer see the list.
+    /// After changing their own account, a member may no longer have access to the list.
     private static void back(Context context) {
         String own = String.valueOf(Visitor.of(context).signedIn().person().n());
         context.redirect(own.equals(context.pathParam("n")) ? AccountPages.PATH : PATH, HttpStatus.SEE_OTHER);

@@ -10,16 +10,15 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 
-/// Limits the requests that one member, or one round's guest, has open on this server, so that
-/// nobody takes all its threads, or fills the sandbox's queue. Add it after the [Gate].
-/// Thread-safe.
+/// Limits the concurrent requests of each member or round guest, so that nobody exhausts the server's threads or fills
+/// the sandbox's queue. Add it after the [Gate]. Thread-safe.
 final class OpenRequests implements Routes {
     private static final String ATTRIBUTE = "onsite.open";
 
     private final Map<Key, Integer> open = new ConcurrentHashMap<>();
 
     private enum Sort {
-        /// Some run code or a simulation here, and not on a worker.
+        /// Form posts get a low limit, because some run code or a simulation on this server, not on a worker.
         FORM(8),
         /// A script may wait for the verdict on every submission that it can have in the queue.
         OTHER(128);
@@ -39,7 +38,7 @@ final class OpenRequests implements Routes {
         routes.after(this::leave);
     }
 
-    /// Only a guest reaches a route with an id without signing in.
+    /// The rate-limiting key: the member, or for a guest the id in the path.
     private static Optional<Object> who(Context context) {
         return Visitor.of(context)
                 .member()

@@ -25,10 +25,10 @@ final class Passwords {
             "(?i)[\\d\\p{Punct} ]*(p[a@]ssw[o0]rd|qwert[yz](uiop)?|admin(istrator)?|onsite|123456)+[\\d\\p{Punct} ]*");
     private static final int PATIENCE_SECONDS = 20;
 
-    /// One at a time, so that a flood of attempts takes neither all memory nor all cores.
+    /// Allows one hash at a time, so that a flood of attempts can't exhaust memory or CPU.
     private final Semaphore turn = new Semaphore(1, true);
 
-    /// Why this can't be a new password.
+    /// Returns why a new password is unacceptable, if it is.
     static Optional<String> objection(String password, String email) {
         int length = password.codePointCount(0, password.length());
         if (length < LENGTH_MIN || length > LENGTH_MAX) {
@@ -49,7 +49,7 @@ final class Passwords {
                 .getResult());
     }
 
-    /// Takes as long without a hash, so that the time doesn't tell who has an account.
+    /// Takes just as long without a hash, so that timing doesn't reveal who has an account.
     boolean matches(String password, Optional<String> hash) {
         if (hash.isEmpty()) {
             var _ = hash(password);

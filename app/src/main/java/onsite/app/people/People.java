@@ -7,7 +7,7 @@ import onsite.app.desk.House;
 import onsite.app.web.Group;
 import onsite.app.web.Routes;
 
-/// The gate, and every page about accounts. Add it before all other routes.
+/// Registers the auth filter and all account routes. Add it before all other routes.
 public record People(House house, Group group, Optional<Provider> provider) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The group's own sign-in: OpenID Connect's authorization code flow, with PKCE. Thread-safe.
+/// Single sign-on client: OpenID Connect's authorization code flow, with PKCE. Thread-safe.
 public final class Provider {
     private static final Logger log = LoggerFactory.getLogger(Provider.class);
     private static final String ISSUER = "ONSITE_OIDC_ISSUER";
@@ -64,11 +64,11 @@ public final class Provider {
 
     private record Discovered(OIDCProviderMetadata metadata, IDTokenValidator validator) {}
 
-    /// Issuer and subject say who it is. An email wouldn't, because addresses get reassigned.
+    /// Issuer and subject identify a user. An email wouldn't, because addresses get reassigned.
     record Identity(String issuer, String subject, String name) {}
 
-    /// What ties the provider's answer to the browser that asked. The browser keeps it in a cookie,
-    /// so the answer may reach any server.
+    /// Binds the provider's callback to the browser that started the sign-in. It's stored in a cookie, so any server
+    /// can handle the callback.
     record Attempt(State state, Nonce nonce, CodeVerifier verifier, String invitation, String next) {
         Attempt(String invitation, String next) {
             this(new State(), new Nonce(), new CodeVerifier(), invitation, next);
@@ -100,7 +100,7 @@ public final class Provider {
         this.name = name;
     }
 
-    /// Doesn't ask the provider yet, so that a server starts while it's down.
+    /// Defers discovery, so that the server starts even if the provider is down.
     ///
     /// @throws BadInput if only some of the variables are set
     public static Optional<Provider> of(Map<String, String> environment) {
@@ -123,12 +123,12 @@ public final class Provider {
                 new Provider(issuer, values.get(1), values.get(2), name.isEmpty() ? "single sign-on" : name));
     }
 
-    /// Completes "Continue with".
+    /// The provider's name on the "Continue with" button.
     String name() {
         return name;
     }
 
-    /// Where to send the browser.
+    /// The authorization URL to redirect the browser to.
     URI address(Attempt attempt, URI callback) {
         try {
             return new AuthenticationRequest.Builder(
@@ -199,7 +199,7 @@ public final class Provider {
                             metadata.getJWKSetURI().toURL(),
                             new DefaultResourceRetriever(PATIENCE_MILLIS, PATIENCE_MILLIS))
                     .build();
-            // Only signatures with a public key: neither "none" nor a shared secret.
+            // Accept only public-key signatures: neither "none" nor a shared secret.
             var selector = new JWSVerificationKeySelector<>(Set.copyOf(JWSAlgorithm.Family.SIGNATURE), keys);
             known = new Discovered(metadata, new IDTokenValidator(issuer, client, selector, null));
             discovered = known;

@@ -11,14 +11,14 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 
-/// Sends a browser to the group's provider, and takes it back.
+/// Routes for the redirect to the OpenID Connect provider, and for its callback.
 record ProviderPages(Optional<Provider> configured, Credentials credentials) implements Routes {
     static final String PATH = "/sign-in/provider";
     private static final String CALLBACK = "/sign-in/callback";
 
     @Override
     public void addTo(RoutesConfig routes) {
-        // A link, because our forms may not lead to other sites. It only sets a cookie.
+        // A GET, because our forms may not redirect to other sites. It only sets a cookie.
         routes.get(PATH, this::leave, Access.ANYONE);
         routes.get(CALLBACK, this::comeBack, Access.ANYONE);
     }

@@ -8,13 +8,13 @@ import onsite.app.store.Store;
 import onsite.app.store.Ticket;
 import onsite.app.web.Refusal;
 
-/// Changes who belongs to the group, and keeps at least one administrator.
+/// Changes roles and removes members, ensuring that at least one administrator remains.
 record Roster(Store store) {
     void setRole(Member member, Role role) {
         store.together(() -> {
             store.members().setRole(member.person(), role);
             if (!role.includes(member.role())) {
-                // Or they could get their old role back through one of them.
+                // Otherwise they could regain their old role through one of their invitations.
                 store.tickets().withdrawAll(member.person(), Ticket.Kind.INVITATION);
                 withdrawResetLinks(member);
             }
@@ -22,7 +22,7 @@ record Roster(Store store) {
         });
     }
 
-    /// @param confirmation what somebody typed to show that they mean it
+    /// @param confirmation the member's name, typed to confirm
     void remove(Member member, String confirmation) {
         Collator letters = Collator.getInstance(Locale.US);
         letters.setStrength(Collator.PRIMARY); // not every keyboard has an í
@@ -37,8 +37,8 @@ record Roster(Store store) {
         });
     }
 
-    /// A former administrator may have kept a link that opens another one's account. Links don't
-    /// say who made them, so all of them end.
+    /// A former administrator may have kept a reset link to someone else's account. Links don't record who issued them,
+    /// so this revokes all of them.
     private void withdrawResetLinks(Member former) {
         if (former.role() == Role.ADMINISTRATOR) {
             store.tickets().withdrawAll(Ticket.Kind.RESET);

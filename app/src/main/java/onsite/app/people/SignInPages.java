@@ -30,7 +30,7 @@ public final class SignInPages implements Routes {
     private final Invitations invitations;
     private final Optional<Provider> provider;
 
-    /// The link to the group's own sign-in.
+    /// The single sign-on link.
     public record SingleSignOn(String name, String address) {}
 
     /// @param left whether somebody has just deleted their account

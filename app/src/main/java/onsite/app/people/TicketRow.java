@@ -7,7 +7,7 @@ import onsite.app.store.Ticket;
 import onsite.app.web.Moment;
 import onsite.app.web.Refusal;
 
-/// A token or an invitation in a list, from which it can be withdrawn.
+/// A row in a list of revocable tokens or invitations.
 public record TicketRow(long n, String note, String role, String until) {
     static List<TicketRow> of(List<Ticket> tickets, House house) {
         return tickets.stream()
@@ -19,7 +19,7 @@ public record TicketRow(long n, String note, String role, String until) {
                 .toList();
     }
 
-    /// The one whose number is in the address.
+    /// Finds the one whose number is in the path.
     static Ticket named(Context context, List<Ticket> among) {
         return among.stream()
                 .filter(ticket -> String.valueOf(ticket.n()).equals(context.pathParam("n")))

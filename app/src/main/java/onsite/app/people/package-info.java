@@ -1,13 +1,12 @@
-/// The people of a group's server: invitations, accounts, and signing in. One person's Onsite loads
-/// none of this.
+/// Authentication and accounts on a group's server: invitations, members, and signing in. Single-user mode loads none
+/// of this.
 ///
-/// In: every request. Out: its [onsite.app.web.Visitor]. [Gate] refuses whoever lacks the
-/// [onsite.app.web.Access] that a route declares, so a route that declares nothing is for members
-/// only. [Credentials] decides who gets a cookie: by a password ([Passwords]), or by the word of
-/// the group's [Provider]. [Invitations] are the only way to an account, and [Roster] keeps an
-/// administrator. Everything is in the database, so any server can take any request.
+/// In: every request. Out: its [onsite.app.web.Visitor]. [Gate] enforces the [onsite.app.web.Access] that a route
+/// declares; a route that declares nothing is for members only. [Credentials] issues session cookies, after a password
+/// check ([Passwords]) or an OpenID Connect sign-in ([Provider]). [Invitations] are the only way to an account, and
+/// [Roster] ensures that an administrator remains. All state is in the database, so any server can handle any request.
 ///
-/// `PermissionsTest` tries every route as everyone.
+/// `PermissionsTest` tries every route in every role.
 @NullMarked
 package onsite.app.people;
 

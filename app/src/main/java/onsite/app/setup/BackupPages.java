@@ -8,7 +8,7 @@ import onsite.app.store.Backups;
 import onsite.app.web.Access;
 import onsite.app.web.Routes;
 
-/// Makes a backup from the Setup page, and tells visitors as soon as their data can't be saved.
+/// Makes a backup from the Setup page, and checks before each page load that data can still be saved.
 public final class BackupPages implements Routes {
     private final House house;
 

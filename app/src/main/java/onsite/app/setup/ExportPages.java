@@ -30,8 +30,8 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 
-/// Everything that is kept, as one file: the same that `onsite export` writes, and `onsite import`
-/// reads. The page for imports also takes cards from Anki.
+/// Routes to export and import all of a person's data, in the format of `onsite export` and `onsite import`. The import
+/// page also accepts Anki files.
 public final class ExportPages implements Routes {
     static final String PATH = "/export.json";
     private static final String IMPORT = "/import";
@@ -43,7 +43,7 @@ public final class ExportPages implements Routes {
     /// An export reads the whole journal, so each person gets one at a time.
     private final PerPerson<Semaphore> exporting = new PerPerson<>(_ -> new Semaphore(1));
 
-    /// An upload waits in a temporary file, so each person gets one at a time.
+    /// Uploads are buffered in a temporary file, so each person gets one at a time.
     private final PerPerson<Object> importing = new PerPerson<>(_ -> new Object());
 
     public ExportPages(House house) {
@@ -84,7 +84,7 @@ public final class ExportPages implements Routes {
         }
     }
 
-    /// A slow download would otherwise hold one of the connections that the group shares.
+    /// A slow download would otherwise hold a pooled database connection.
     private void sendThroughFile(Archive archive, Context context) throws IOException {
         Path file = Files.createTempFile("onsite-export", ".json");
         try {
@@ -117,7 +117,7 @@ public final class ExportPages implements Routes {
                 new ImportView(report, cards, complaint, limit(context)));
     }
 
-    /// The body is the file. To choose, the page sends it again with the keys of differences.
+    /// The body is the file. To resolve conflicts, the page resends it with the keys of the differences to replace.
     private void read(Context context) throws IOException {
         long bytes = context.req().getContentLengthLong();
         if (Visitor.of(context).inGroup() && (bytes < 0 || bytes > GROUP_SIZE.bytes())) {

@@ -9,9 +9,9 @@ import onsite.listening.models.Model;
 import onsite.listening.models.ModelException;
 import onsite.listening.models.Models;
 
-/// The server that has the models. It gets the name of a file, and nothing about the candidate.
+/// Downloads model files from Hugging Face or a mirror. Requests contain nothing about the candidate.
 ///
-/// @param address without a slash at the end
+/// @param address without a trailing slash
 public record Hub(String address) implements Models.Source {
     private static final int SILENCE_MILLIS_MAX = 60_000;
 
@@ -21,7 +21,7 @@ public record Hub(String address) implements Models.Source {
         return new Hub(named.isEmpty() ? "https://huggingface.co" : named.replaceFirst("/+$", ""));
     }
 
-    /// The address as people would say it, without a password that it may contain.
+    /// The address for display, without its scheme or credentials.
     public String name() {
         return address.replaceFirst("^\\w+://(?:[^/]*@)?", "");
     }

@@ -12,12 +12,12 @@ import onsite.app.text.Text;
 import onsite.app.text.Words;
 import onsite.catalog.text.Wording;
 
-/// What an import did, in words for the terminal and the page.
+/// Describes an import's result, for the terminal and the page.
 public record ImportReport(Imported imported) {
     private static final int EXCERPT = 66;
     private static final int CONTEXT = 20;
 
-    /// What people look for in an export. The rest only adds to these.
+    /// A record type that the report counts. Supporting types aren't listed.
     private record Kind(String word, String one, String many) {}
 
     private static final List<Kind> KINDS = List.of(
@@ -35,7 +35,7 @@ public record ImportReport(Imported imported) {
             new Kind("own-card", "card edit", "card edits"),
             new Kind("win", "win", "wins"));
 
-    /// What can differ.
+    /// The record types that can conflict.
     private static final List<Kind> THINGS = List.of(
             new Kind("story", "story", "stories"),
             new Kind("application", "application", "applications"),

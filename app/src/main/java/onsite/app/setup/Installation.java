@@ -18,7 +18,7 @@ final class Installation {
         this.models = models;
     }
 
-    /// Does nothing if it's running already.
+    /// Does nothing if an installation is already running.
     void start(Models.Source source) {
         if (running.compareAndSet(false, true)) {
             bytes.set(0);
@@ -27,7 +27,7 @@ final class Installation {
         }
     }
 
-    /// Installs them right away.
+    /// Installs the models synchronously.
     void copy(Models.Source source) throws ModelException {
         if (!running.compareAndSet(false, true)) {
             throw new ModelException("Onsite is already installing the models.");
@@ -57,7 +57,7 @@ final class Installation {
     }
 
     ModelsView view(Hub hub) {
-        // In this order, so that an installation that has ended shows everything it did.
+        // Read the flag first, so that a finished installation shows its complete result.
         boolean stillRunning = running.get();
         return new ModelsView(
                 Stream.of(Model.values())

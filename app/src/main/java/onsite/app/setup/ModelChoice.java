@@ -9,10 +9,10 @@ import onsite.app.models.ModelServer;
 import onsite.app.web.Form;
 import onsite.app.web.Forms;
 
-/// The candidate's language model in Setup. The form never shows the key.
+/// The language model form in Setup. It never shows the key.
 ///
-/// @param server empty while it's off
-/// @param tested what happened when the candidate tried it; may be empty
+/// @param server empty if no model is configured
+/// @param tested the result of the connection test; may be empty
 public record ModelChoice(Optional<ModelServer> server, Form form, String tested) {
     private static final int LENGTH_MAX = 2_000;
 
@@ -23,9 +23,9 @@ public record ModelChoice(Optional<ModelServer> server, Form form, String tested
         return new ModelChoice(server, new Form(values), tested);
     }
 
-    /// What the candidate sent; the server is empty if the form has complaints.
+    /// Parses the submitted form; the server is empty if it has errors.
     ///
-    /// @param before its key stays if the field is empty, but never goes to another address
+    /// @param before its key is kept if the field is empty, but never sent to another address
     static ModelChoice read(Context context, Optional<ModelServer> before) {
         var form = new Form(Forms.typed(context, List.of("address", "model"), LENGTH_MAX));
         form.require("address", "Enter your server's address, such as http://localhost:11434/v1.");
@@ -52,7 +52,7 @@ public record ModelChoice(Optional<ModelServer> server, Form form, String tested
         return server.map(it -> it.model() + " at " + it.host()).orElse("Off");
     }
 
-    /// What leaves this machine, in a few words.
+    /// A short privacy note on where the data goes.
     public String leaves() {
         return server.filter(it -> !it.isOnThisMachine())
                 .map(it -> "Interviews go to " + it.host())

@@ -4,9 +4,9 @@ import java.util.List;
 import onsite.listening.models.Model;
 import onsite.listening.models.Models;
 
-/// The models that run inside Onsite, and how their installation goes.
+/// The local models, and their installation progress.
 ///
-/// @param hub the name of the server that has them
+/// @param hub the name of the download server
 /// @param bytesDone while it's running
 /// @param failure why the last installation failed, or why a model doesn't run; may be empty
 public record ModelsView(List<Row> rows, String hub, boolean running, long bytesDone, String failure) {

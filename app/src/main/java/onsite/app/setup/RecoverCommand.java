@@ -41,7 +41,7 @@ public final class RecoverCommand implements Callable<Integer> {
         return Exit.DONE;
     }
 
-    /// Prints what it did, if the database is damaged.
+    /// Recovers the database if it's damaged, and prints the result.
     static Optional<Recovery> recover(Surroundings surroundings) {
         Path database = surroundings.home().database();
         PrintStream out = surroundings.terminal().out();

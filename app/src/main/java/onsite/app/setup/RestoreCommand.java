@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /// A restore is an import, so it only adds rows, and a running server sees them at once.
 @Command(name = "restore", description = "Brings back what's missing from a backup. Keeps what you've done since.")
 public final class RestoreCommand implements Callable<Integer> {
-    /// What people write themselves and can delete. Transcripts stay erased.
+    /// The kinds of entries that a restore undeletes. Transcripts stay erased.
     private static final List<Kind<?>> DELETABLE =
             List.of(Kind.STORY, Kind.OFFER, Kind.DATA_POINT, Kind.OWN_EXERCISE, Kind.WIN);
 

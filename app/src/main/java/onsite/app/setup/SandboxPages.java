@@ -9,7 +9,7 @@ import onsite.app.web.Access;
 import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 
-/// Takes the answer to whether code may run without a sandbox. Every page asks, in `layout.jte`.
+/// Routes to allow or forbid running code without a sandbox. Every page shows the prompt, in `layout.jte`.
 public record SandboxPages(Waiver waiver) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {

@@ -22,7 +22,7 @@ import onsite.listening.models.ModelException;
 import onsite.listening.models.Models;
 import onsite.workshop.Environment;
 
-/// What this machine brings for judging and what it lacks, and the models that Onsite can use.
+/// Routes for the Setup page: installed toolchains, the sandbox, and models.
 public final class SetupPages implements Routes {
     private static final int TOKENS_MAX = 600;
     private static final Form EMPTY = new Form(Map.of());

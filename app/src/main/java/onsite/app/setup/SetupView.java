@@ -9,8 +9,8 @@ import onsite.catalog.Diagnostic;
 import onsite.workshop.Environment;
 import onsite.workshop.language.Toolchain;
 
-/// @param broken what is wrong with the content folder
-/// @param home where Onsite stores everything that the candidate does
+/// @param broken errors in the content folder
+/// @param home the data folder
 public record SetupView(Environment here, int problems, List<Diagnostic> broken, Path home) {
     /// Everything on the page.
     ///

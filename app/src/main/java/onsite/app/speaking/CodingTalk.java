@@ -8,12 +8,12 @@ import onsite.app.speaking.Occasion.Part;
 import onsite.listening.hearing.Said;
 import onsite.listening.hearing.Span;
 
-/// Whether the approach and its complexity came before the code.
+/// Checks whether the candidate stated an approach and its complexity before writing code.
 record CodingTalk(Heard heard, Part part) {
-    /// People begin to type while they finish their thought, and times are a second off.
+    /// Tolerance in milliseconds: people start typing while they finish a thought, and timestamps are a second off.
     private static final long TOGETHER = 5_000;
 
-    /// Without code, it takes this long until something is missing.
+    /// Without any code, report nothing as missing before this many milliseconds.
     private static final long THINKING = 180_000;
 
     List<Finding> findings() {
@@ -50,7 +50,7 @@ record CodingTalk(Heard heard, Part part) {
                 : Optional.empty();
     }
 
-    /// The first line of code, if it was written while the microphone was on.
+    /// The time of the first line of code, if the microphone was on.
     Optional<Long> code() {
         return heard.firstCode().stream().filter(part::contains).findFirst();
     }

@@ -4,10 +4,11 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// What the words of one spoken sentence give away. They can't tell whether it's right.
+/// Classifies a spoken sentence by keywords: question, approach, complexity, and so on. It can't tell whether the
+/// sentence is correct.
 ///
-/// Talk is looser than a typed approach: people repeat the problem, ask, and think aloud. So it
-/// takes more than a word such as "array" or "sorted".
+/// Speech is looser than a typed approach: people repeat the problem, ask, and think aloud. So a single word such as
+/// "array" or "sorted" isn't enough.
 final class Cues {
     private static final Pattern QUESTION = Pattern.compile(
             "\\?$|^(?:(?:so|and|okay|ok|also|well|um|uh),? )*(?:(?:can|could|should|do|does|is|are|will|may)"
@@ -142,7 +143,7 @@ final class Cues {
         return has(QUESTION, sentence);
     }
 
-    /// @param problem its name: a technique in there is no news
+    /// @param problem its name; a technique that appears in it doesn't count
     static boolean isApproach(String sentence, String problem) {
         if (has(PUT_OFF, sentence) || (isQuestion(sentence) && !has(PROPOSAL, sentence))) {
             return false;

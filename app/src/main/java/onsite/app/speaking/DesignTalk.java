@@ -8,9 +8,9 @@ import onsite.app.speaking.Finding.Tone;
 import onsite.app.speaking.Occasion.Part;
 import onsite.listening.hearing.Span;
 
-/// What a drawing can't show: questions, trade-offs, and what happens when something fails.
+/// Checks whether the candidate asked questions, and discussed trade-offs and failures, in a design interview.
 record DesignTalk(Heard heard, Part part) {
-    /// Nobody gets to all of this any sooner.
+    /// Report nothing as missing in a part shorter than this many milliseconds.
     private static final long SHORT = 180_000;
 
     List<Finding> findings() {

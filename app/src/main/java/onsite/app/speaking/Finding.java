@@ -6,17 +6,17 @@ import onsite.app.text.Words;
 import onsite.exercise.Identified;
 import onsite.listening.hearing.Said;
 
-/// Something that an interviewer would have noticed.
+/// One piece of feedback on a transcript.
 ///
-/// @param at milliseconds on the occasion's clock; empty for something that didn't happen
+/// @param at milliseconds on the session's timeline; empty for something that didn't happen
 /// @param title works as a headline, too
 /// @param result a word or two beside it
-/// @param mark its name in the picture; empty if it has none
+/// @param mark its label in the chart; empty if it has none
 public record Finding(Optional<Long> at, String title, String detail, String result, Tone tone, String mark) {
     private static final long SECONDS_MAX = 119;
     private static final int QUOTE_MAX = 220;
 
-    /// The first one that occurs makes the headline.
+    /// In order of priority for the headline.
     public enum Tone implements Identified {
         BAD,
         LATE,
@@ -28,7 +28,7 @@ public record Finding(Optional<Long> at, String title, String detail, String res
         this(at, title, detail, result, tone, "");
     }
 
-    /// Rests on a sentence, and begins with it.
+    /// A finding whose detail starts by quoting a sentence.
     static Finding quoting(Said said, String title, String detail, String result, Tone tone) {
         return new Finding(
                 Optional.of(said.time().from()), title, (quote(said.text()) + " " + detail).strip(), result, tone);

@@ -12,9 +12,9 @@ import onsite.listening.hearing.Said;
 import onsite.listening.hearing.Span;
 import onsite.listening.models.Embedder;
 
-/// The transcripts of an occasion, on its clock.
+/// A session's transcripts, aligned with its timeline.
 ///
-/// @param recorded includes the moments that it takes to load a page
+/// @param recorded with short gaps from page loads filled in
 record Heard(
         Occasion occasion,
         List<Span> recorded,
@@ -24,7 +24,7 @@ record Heard(
         List<Long> firstCode) {
     private static final long PAGE_LOAD = 3_000;
 
-    /// It takes a moment to find the button, and to allow the microphone.
+    /// Tolerated unrecorded milliseconds: it takes a moment to find the button and allow the microphone.
     private static final long UNRECORDED_MAX = 20_000;
 
     static Heard of(Occasion occasion, List<Transcript> transcripts) {
@@ -60,8 +60,8 @@ record Heard(
                 gap);
     }
 
-    /// In order, and those without a time last. None if no word was understood: then the microphone
-    /// is more likely to blame than the candidate.
+    /// In time order, with untimed ones last. Empty if no word was recognized, which usually means a microphone
+    /// problem.
     List<Finding> findings(Optional<Embedder> embedder) {
         if (sentences.isEmpty()) {
             return List.of();
@@ -99,7 +99,7 @@ record Heard(
                 .toList();
     }
 
-    /// @param test gets a sentence as it was written down
+    /// @param test receives a sentence's transcribed text
     Optional<Said> first(Part part, Predicate<String> test) {
         return sentences(part).stream().filter(said -> test.test(said.text())).findFirst();
     }
@@ -114,7 +114,7 @@ record Heard(
         return Span.total(unrecorded(times)) <= Math.min(total / 2, Math.max(UNRECORDED_MAX, total / 20));
     }
 
-    /// For something that the transcript of a part doesn't have.
+    /// A finding for something that the candidate didn't say, hedged if the recording has gaps.
     Finding missing(Part part, String title, String advice) {
         return covers(part.times())
                 ? new Finding(Optional.empty(), title, advice, "missing", Finding.Tone.BAD)

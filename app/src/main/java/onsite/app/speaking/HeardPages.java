@@ -21,8 +21,8 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.listening.models.Embedder;
 
-/// What an interviewer heard: as a page, and as a part of a debrief. All recordings of a round
-/// belong together. Each rehearsal stands alone, and `?at=` chooses one.
+/// Routes for transcripts and their feedback, as a page and as part of a debrief. All recordings of a round belong
+/// together. Each rehearsal is separate, and `?at=` selects one.
 record HeardPages(House house, Recordings recordings) implements Routes {
     private static final String PATH = "/transcripts";
 
@@ -121,7 +121,7 @@ record HeardPages(House house, Recordings recordings) implements Routes {
         if (round.filter(RoundState::ended).isPresent()) {
             recordings.complete(visit.person(), subject); // no need to wait for more sound
         }
-        // In this order, a transcript that is stored meanwhile doesn't look lost.
+        // Read the progress first, so that a transcript that is stored meanwhile doesn't look lost.
         Optional<Integer> running = recordings.progress(visit.person(), subject);
         List<Transcript> all = stored(visit, subject);
         List<Transcript> chosen = chosen(context, all);

@@ -10,14 +10,14 @@ import onsite.listening.hearing.Said;
 import onsite.listening.hearing.Span;
 import onsite.listening.models.Embedder;
 
-/// What an interviewer heard.
+/// View model of a transcript and its feedback.
 ///
-/// @param name of the occasion
+/// @param name of the session
 /// @param back address of the round's debrief, or of the page to rehearse on
 /// @param delete where to post to delete the transcript
 /// @param progress percent transcribed; empty once that's over
 /// @param trouble why something is missing; empty if nothing is
-/// @param report empty while it's being transcribed, and if no word was understood
+/// @param report empty while it's being transcribed, and if no word was recognized
 /// @param others rehearsals of the same story
 public record HeardView(
         String name,
@@ -54,8 +54,8 @@ public record HeardView(
         }
     }
 
-    /// @param main what mattered most, if anything stands out
-    /// @param spoken for how long, such as `1:22`
+    /// @param main the most important finding, if one stands out
+    /// @param spoken total speaking time, such as `1:22`
     public record Report(
             Optional<Finding> main, List<Finding> findings, SoundChart chart, List<Line> lines, String spoken) {
 
@@ -80,7 +80,7 @@ public record HeardView(
                         .orElse("There's no transcript");
     }
 
-    /// When the microphone was off for long enough to mention.
+    /// The unrecorded intervals that are long enough to mention.
     static List<Span> gaps(Heard heard) {
         return heard.unrecorded(List.of(new Span(0, heard.occasion().length()))).stream()
                 .filter(gap -> gap.length() >= GAP_MIN)

@@ -6,17 +6,17 @@ import java.util.Optional;
 import onsite.career.story.Story;
 import onsite.listening.hearing.Span;
 
-/// What somebody spoke about: a mock round, or one answer to a question. Times are milliseconds on
-/// its own clock, which stops during a pause.
+/// A recorded session: a mock round, or one answer to a question. Times are milliseconds on its own clock, which stops
+/// during a pause.
 ///
 /// @param name such as `Coding round: Coin Change`
 /// @param address of its debrief, or of the page where people rehearse it
 /// @param isRehearsal whether it's one answer, outside of a round
-/// @param legs when its clock ran
+/// @param legs the intervals between pauses
 record Occasion(
         String name, String address, boolean isRehearsal, List<Leg> legs, List<Part> parts, List<Event> events) {
 
-    /// @param time on the occasion's clock
+    /// @param time on the session's clock
     record Leg(Instant began, Span time) {}
 
     enum Type {
@@ -33,8 +33,8 @@ record Occasion(
 
     /// One question.
     ///
-    /// @param times people may come back to it
-    /// @param story as the candidate wrote it down, if Onsite knows which one they told
+    /// @param times several if the candidate came back to it
+    /// @param story the written version, if Onsite knows which one they told
     record Part(Type type, String name, List<Span> times, Optional<Story> story) {
         boolean contains(long at) {
             return times.stream().anyMatch(time -> time.contains(at));
@@ -52,7 +52,7 @@ record Occasion(
         return legs.isEmpty() ? 0 : legs.getLast().time().to();
     }
 
-    /// The parts of a stretch of a recording during which the clock ran.
+    /// Maps an interval of a recording onto the session's clock, dropping pauses.
     List<Span> onClock(Instant recordingBegan, Span time) {
         return legs.stream()
                 .flatMap(leg -> {

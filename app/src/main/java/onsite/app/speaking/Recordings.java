@@ -22,8 +22,8 @@ import onsite.listening.hearing.Speech;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The sound that this server holds. A recording is complete when somebody says so, or when no more
-/// sound arrives. Then it's transcribed, one at a time, and deleted. Thread-safe.
+/// Buffers audio until a recording is stopped or goes idle. Then transcribes it, one recording at a time, and deletes
+/// the audio. Thread-safe.
 public final class Recordings implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Recordings.class);
 
@@ -40,7 +40,7 @@ public final class Recordings implements AutoCloseable {
     private final ScheduledExecutorService watching = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("recordings").factory());
 
-    /// A moment of sound, and what the candidate did meanwhile.
+    /// A chunk of audio, with flags for what the candidate did meanwhile.
     static final class Piece {
         private final Instant at;
         private final byte[] samples;
@@ -88,14 +88,14 @@ public final class Recordings implements AutoCloseable {
         }
     }
 
-    /// @param folder on the disk that holds the sound
+    /// @param folder for temporary audio files
     public Recordings(Path folder, Clock clock) {
         this.folder = folder;
         this.clock = clock;
         var _ = watching.scheduleWithFixedDelay(this::completeIdle, 5, 5, TimeUnit.SECONDS);
     }
 
-    /// Adds sound to the recording that is running.
+    /// Appends audio to the running recording.
     ///
     /// @return false if there is none, or if it's full
     synchronized boolean add(Person person, String subject, Piece piece) throws IOException {
@@ -154,7 +154,7 @@ public final class Recordings implements AutoCloseable {
         transcribing.execute(() -> transcribe(take));
     }
 
-    /// The percentage that is transcribed; empty if this server holds no sound about a subject.
+    /// The percentage that is transcribed; empty if this server has no audio for the subject.
     synchronized Optional<Integer> progress(Person person, String subject) {
         return takes.stream()
                 .filter(take -> take.isOf(person, subject))

@@ -9,7 +9,7 @@ import onsite.app.speaking.Occasion.Event;
 import onsite.app.speaking.Occasion.Part;
 import onsite.listening.hearing.Span;
 
-/// When an interviewer would have heard nothing. Only time that was recorded counts.
+/// Finds long silences. Only recorded time counts.
 record Silences(Heard heard) {
     private static final long IDLE = 30_000;
     private static final long IDLE_IN_STORY = 10_000;
@@ -19,8 +19,8 @@ record Silences(Heard heard) {
     private static final long JUST = 20_000;
     private static final int SHOWN = 3;
 
-    /// When the candidate neither spoke nor typed. They may read a question first, and take notes
-    /// after they've answered it.
+    /// Intervals in which the candidate neither spoke nor typed. Allows for reading a question first, and for taking
+    /// notes after the answer.
     List<Span> idle() {
         long least = heard.occasion().isRehearsal() ? IDLE_IN_STORY : IDLE;
         return heard.occasion().parts().stream()
@@ -58,7 +58,7 @@ record Silences(Heard heard) {
                 .flatMap(time -> time.without(heard.voice()).stream());
     }
 
-    /// The longest ones.
+    /// Reports the longest silences.
     List<Finding> findings() {
         List<Span> idle = idle();
         Stream<Span> wordless = heard.occasion().parts().stream()

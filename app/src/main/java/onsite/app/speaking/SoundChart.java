@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import onsite.listening.hearing.Span;
 
-/// When somebody spoke and typed. Places are percentages of the width, so it fits every screen.
+/// A timeline of speaking and typing. Positions are percentages of the width, so it fits every screen.
 ///
-/// @param top where the bars begin, in pixels: the names of the marks are above
+/// @param top where the bars begin, in pixels: the labels are above
 public record SoundChart(
         List<Bar> voice,
         List<Bar> typed,
@@ -21,7 +21,7 @@ public record SoundChart(
         String end) {
     private static final int ROW = 18;
 
-    /// How much of a phone's width a name takes.
+    /// A label's width, as a fraction of a phone screen.
     private static final double NAME = 0.24;
 
     public record Bar(String x, String width) {}

@@ -21,12 +21,12 @@ import onsite.listening.hearing.Hearing;
 import onsite.listening.hearing.Recording;
 import onsite.listening.models.Model;
 
-/// Takes the sound from the browser, and adds the pages that show what became of it.
+/// Receives audio from the browser, and registers the transcript pages.
 public final class SpeakingPages implements Routes {
-    /// A page holds its sound for a minute while Onsite doesn't respond.
+    /// A page buffers its audio for up to a minute while the server is unreachable.
     private static final Duration AGE_MAX = Duration.ofMinutes(2);
 
-    /// After that, somebody has forgotten the tab.
+    /// Beyond this, assume that the tab was left open by accident.
     private static final Duration OVERTIME_MAX = Duration.ofHours(1);
 
     private final House house;
@@ -99,7 +99,7 @@ public final class SpeakingPages implements Routes {
                         "This sound isn't from the last two minutes, so the recording has stopped."));
     }
 
-    /// @throws Refusal unless a recording about the subject may begin
+    /// @throws Refusal if the subject can't be recorded now
     private Hearing hearing(Visit visit, String subject) {
         Optional<RoundState> round = new Occasions(house, visit).round(subject);
         if (round.isEmpty()

@@ -15,9 +15,9 @@ import onsite.career.story.Story;
 import onsite.listening.hearing.Said;
 import onsite.listening.models.Embedder;
 
-/// How long an answer took, and whether a story got to its result.
+/// Checks an answer's length, and whether a story reached its result.
 ///
-/// @param embedder without it, only the same words count as the written result
+/// @param embedder without it, matching the written result relies on shared words
 record StoryTalk(Heard heard, Occasion.Part part, Optional<Embedder> embedder) {
     private static final long SHORTEST = 45_000;
     private static final long LONGEST = 210_000;
@@ -90,7 +90,7 @@ record StoryTalk(Heard heard, Occasion.Part part, Optional<Embedder> embedder) {
                                         : yours)));
     }
 
-    /// Whether a sentence is like the written result, and less like the rest of the story.
+    /// Whether a sentence is more similar to the written result than to the rest of the story.
     private boolean isResult(String sentence, Story story) {
         List<String> result = sentences(story.part(Part.RESULT)).toList();
         List<String> rest = Stream.of(Part.SITUATION, Part.TASK, Part.ACTION)

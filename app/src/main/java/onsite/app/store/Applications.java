@@ -24,8 +24,8 @@ import onsite.career.application.Stage;
 import onsite.career.application.Tracked;
 import onsite.career.application.Tracked.Change;
 
-/// A person's applications, each with its changes. An entry is one change: a corrected date
-/// replaces it, and undoing removes it.
+/// Stores a person's job applications. Each entry is one change: correcting its date replaces it, and undoing removes
+/// it.
 public final class Applications {
     public static final int LINE_MAX = 100;
     public static final int NOTES_MAX = 100_000;
@@ -40,7 +40,7 @@ public final class Applications {
         this.changes = journal.entries(Kind.APPLICATION);
     }
 
-    /// @param after what was known after the change
+    /// @param after the application's state after the change
     /// @param sent the email that the person sent
     /// @param at identifies the change within its application
     /// @param on the day on which it happened, if they corrected it
@@ -88,14 +88,14 @@ public final class Applications {
         return entered;
     }
 
-    /// In the order in which the person added them.
+    /// In insertion order.
     ///
-    /// @param zone in which days begin
+    /// @param zone for converting timestamps to dates
     public List<Tracked> all(ZoneId zone) {
         return changes.kept(zone, () -> tracked(zone));
     }
 
-    /// The same board until something changes, so that pages share its follow-ups.
+    /// Cached until something changes, so that pages share its follow-ups.
     public Board board(ZoneId zone, LocalDate today) {
         return changes.kept(List.of(zone, "board"), Memo<Board>::new).get(today, () -> new Board(all(zone), today));
     }
@@ -111,8 +111,7 @@ public final class Applications {
                 .toList();
     }
 
-    /// Uses the days that the person entered. What came before such a change can't have happened
-    /// after it.
+    /// Applies the dates that the person entered, and clamps earlier changes so that none comes after them.
     private static List<Change> dated(List<Entered> entered, ZoneId zone) {
         List<Change> changes = new ArrayList<>();
         LocalDate latest = LocalDate.MAX;
@@ -149,18 +148,18 @@ public final class Applications {
         changes.put(id(id, now), new Entered(application, Optional.empty(), now, on), now);
     }
 
-    /// An application from a list.
+    /// An imported application.
     ///
     /// @param on the day on which the person sent it, or saved it
-    /// @param since the day on which it reached its stage or ended, if the list says so
+    /// @param since the day on which it reached its stage or ended, if known
     public record Listed(Application application, LocalDate on, Optional<LocalDate> since) {
-        /// As it was on that day.
+        /// Its state on the day it was sent.
         private Application sent() {
             Stage first = application.stage() == Stage.SAVED ? Stage.SAVED : Stage.APPLIED;
             return application.at(first).with(application.dates());
         }
 
-        /// Whether something has happened since.
+        /// Whether its stage or outcome has changed since it was sent.
         public boolean hasMoved() {
             return !sent().equals(application);
         }
@@ -193,9 +192,8 @@ public final class Applications {
         return added;
     }
 
-    /// People apply for the same job again, so each stored application accounts for only one in the
-    /// list: the one with its date, or else the first that's left. Repeating an interrupted import
-    /// therefore adds exactly the rest.
+    /// People apply for the same job again, so each stored application matches only one imported one: the one with its
+    /// date, or else the first that's left. Repeating an interrupted import therefore adds exactly the rest.
     private List<Listed> missing(List<Listed> all, Function<Application, String> key, ZoneId zone) {
         Map<String, List<LocalDate>> stored = new HashMap<>();
         Function<Application, List<LocalDate>> dates =
@@ -252,7 +250,7 @@ public final class Applications {
                         now));
     }
 
-    /// Takes a change back. Nothing happens if it was already undone.
+    /// Undoes a change. Idempotent.
     ///
     /// @param change its time
     public void undo(SubmissionId id, Instant change, Instant now) {

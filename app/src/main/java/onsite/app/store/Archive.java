@@ -32,13 +32,13 @@ import org.jdbi.v3.core.result.RowView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Everything that one person did as one JSON document, and back:
+/// Exports and imports all of one person's data as a JSON document:
 ///
 ///     {"format": "onsite-export", "version": 213, "at": "2026-11-24T12:00:00Z",
 ///      "entries": [{"kind": "win", "id": "01m6…", "body": {"text": "I slept well"}, "at": …}, …],
 ///      "submissions": […], "judgements": […], "drafts": […]}
 ///
-/// `version` is the version of the tables.
+/// `version` is the schema version.
 public final class Archive {
     public static final SizeLimit SIZE =
             new SizeLimit(2000, "an export", "To move this much, use ./onsite backup and ./onsite restore.");
@@ -70,8 +70,7 @@ public final class Archive {
     private final Function<SessionLog.Event, Optional<String>> complaint;
 
     /// @param journal of the person whose data it is
-    /// @param complaint returns what is wrong with an event of a session, because the store doesn't
-    ///   know what events mean
+    /// @param complaint validates a session event, because the store doesn't know what events mean
     public Archive(Store store, Journal journal, Function<SessionLog.Event, Optional<String>> complaint) {
         this.store = store;
         this.journal = journal;
@@ -161,9 +160,9 @@ public final class Archive {
         return read(in, name, _ -> false, Instant.EPOCH, Optional.empty());
     }
 
-    /// The same, after the person has seen the differences.
+    /// Imports a document, resolving conflicts as the person chose.
     ///
-    /// @param replace where they chose the document's version
+    /// @param replace selects the conflicts in which the document's version wins
     /// @throws StoreException also if it's larger than [#SIZE]
     public Imported read(InputStream in, String name, Predicate<Difference> replace, Instant now) throws IOException {
         return read(in, name, replace, now, Optional.of(SIZE));
@@ -182,7 +181,7 @@ public final class Archive {
                     throw new StoreException(limit.get().refusal(name));
                 }
             }
-            // Only now, so that a slow upload holds up nobody.
+            // Take the import lock only now, so that a slow upload blocks nobody.
             return store.imports().inTurn(() -> readCopy(copy, file, name, replace, now));
         } catch (JdbiException | FlywayException e) {
             throw store.explained(e);

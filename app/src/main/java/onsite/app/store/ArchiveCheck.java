@@ -10,21 +10,21 @@ import java.util.function.Function;
 import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.result.RowView;
 
-/// Decides which rows an import accepts, and which damaged rows an export leaves out so that it can
-/// be imported again. A row is fine if the record that it becomes accepts it.
+/// Validates rows: an import rejects invalid ones, and an export skips them so that it can be imported again. A row is
+/// valid if its record's constructor accepts it.
 final class ArchiveCheck {
     private final Function<SessionLog.Event, Optional<String>> complaint;
 
     /// The number of events of each session.
     private final Map<SessionId, Integer> events = new HashMap<>();
 
-    /// @param complaint returns what is wrong with an event of a session
+    /// @param complaint validates a session event
     ArchiveCheck(Function<SessionLog.Event, Optional<String>> complaint) {
         this.complaint = complaint;
     }
 
-    /// @param row the next one of its list
-    /// @return what is wrong with it
+    /// @param row must come in list order
+    /// @return the validation error, if any
     Optional<String> damage(ArchivePart part, RowView row) {
         try {
             row.getColumn("at", Instant.class);

@@ -15,7 +15,7 @@ import onsite.exercise.ExerciseId;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/// Adds what somebody did according to another database to a person's journal, in [Batches].
+/// Merges another database's rows into a person's journal, in [Batches].
 final class ArchiveCopy {
     private final Store from;
     private final Store store;
@@ -30,10 +30,10 @@ final class ArchiveCopy {
     private final List<Difference> overtaken = new ArrayList<>();
     private final List<Difference> differences = new ArrayList<>();
 
-    /// What others have added since the journal was compared, such as a second import of this file.
+    /// Rows added concurrently since the comparison, such as by a second import of this file.
     private final Set<Row> meanwhile = new HashSet<>();
 
-    /// @param replace where the other database's version should count
+    /// @param replace selects the conflicts in which the other database's version wins
     ArchiveCopy(Store from, Store store, Journal to, Predicate<Difference> replace, Instant now) {
         this.replace = replace;
         this.now = now;
@@ -43,15 +43,15 @@ final class ArchiveCopy {
         this.batches = new Batches(store, to.person(), meanwhile::add);
     }
 
-    /// Ratings go in before their submissions, or a running server would rate those itself.
+    /// Inserts ratings before their submissions, or a running server would rate those itself.
     ///
-    /// @param judgement returns the text for what the other database has in that column
+    /// @param judgement resolves the other database's `judgement` column to its text
     Imported copy(UnaryOperator<String> judgement) {
         ForeignIds.refuse(from, store, to.person());
         compareSubmissions();
         copyEntries();
         long person = to.person().n();
-        // Nobody here has asked for a verdict or an explanation.
+        // Mark imported submissions as needing neither a verdict nor an explanation.
         copy(
                 "submissions",
                 "select id, exercise, language, files, stated_time, scope, inputs, at" + " from submissions order by n",
@@ -176,7 +176,7 @@ final class ArchiveCopy {
         }
     }
 
-    /// Cards and exercises that the person rated are counted by themselves.
+    /// The category to count a row under. Card reviews and rated exercises have their own.
     private static String word(Row row) {
         return row.body() == null
                 ? "removed"

@@ -9,11 +9,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.RowView;
 import org.jdbi.v3.core.statement.Query;
 
-/// One list of an export.
+/// One table of an export.
 ///
-/// @param columns that the list has
-/// @param rows where they come from
-/// @param record turns a row into its record, which throws an exception if it's damaged
+/// @param columns the exported columns
+/// @param rows the SQL after `from`
+/// @param record validates a row by building its record, which throws if it's damaged
 record ArchivePart(String name, List<String> columns, String rows, Consumer<RowView> record) {
     /// Columns whose text is JSON. An export contains it as it is.
     static final Set<String> JSON = Set.of("body", "files", "inputs", "judgement");
@@ -48,7 +48,7 @@ record ArchivePart(String name, List<String> columns, String rows, Consumer<RowV
                     "drafts where person = :person order by n",
                     Drafts::check));
 
-    /// SQLite keeps any value in any column.
+    /// Checks column types too, because SQLite doesn't enforce them.
     ///
     /// @throws RuntimeException if the row is damaged
     void check(RowView row) {
@@ -70,7 +70,7 @@ record ArchivePart(String name, List<String> columns, String rows, Consumer<RowV
         return new ArchivePart(name, columns, rows, _ -> {});
     }
 
-    /// The records parse the long ones anyway.
+    /// Only checks the first character of long values, which the records parse anyway.
     private static boolean isContainer(String column, String json) {
         return (json.startsWith("{") && !column.equals("inputs"))
                 || Columns.json(json).isContainerNode();

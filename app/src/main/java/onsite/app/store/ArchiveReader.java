@@ -28,7 +28,7 @@ import org.jdbi.v3.core.result.RowView;
 /// Loads an export into an empty SQLite database that has the tables of the export's version, and
 /// migrates that database. So only migrations need to know what older tables looked like.
 final class ArchiveReader implements AutoCloseable {
-    /// Before, exports had JSON as text.
+    /// Older exports embedded JSON as strings.
     private static final int JSON_SINCE = 211;
 
     private static final int SENTENCE_MAX = 160;
@@ -58,9 +58,9 @@ final class ArchiveReader implements AutoCloseable {
         source.close();
     }
 
-    /// Reads and checks the document, after [#readHead].
+    /// Reads and validates the document, after [#readHead].
     ///
-    /// @return what it contains, as [Store#journal()]; closed with this
+    /// @return a temporary store with the contents in [Store#journal()]; closed with this reader
     Store load(JsonParser parser) throws IOException {
         int tables = version == FirstFormat.VERSION ? FirstFormat.TABLES : version;
         if (tables > Integer.parseInt(Migrations.NEWEST)) {
@@ -89,7 +89,7 @@ final class ArchiveReader implements AutoCloseable {
         return store;
     }
 
-    /// The judgement that a row of [#load]'s result stands for.
+    /// Resolves the `judgement` column of [#load]'s result to its text.
     String judgement(String column) {
         return spans.map(each -> each.text(column)).orElse(column);
     }

@@ -18,37 +18,37 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Verdict;
 import org.jdbi.v3.core.statement.Query;
 
-/// All that a teacher's page can read of people's work, and the only way to it besides a person's
-/// own [Journal]. It never reads code. Each method is one query, however many people there are.
+/// Read-only queries on members' progress, for teachers' pages: the only access besides a person's own [Journal]. Never
+/// reads code. Each method is one query, however many people there are.
 public final class AssignedWork {
     private static final String JUDGED = " from submissions s join judgements j on j.submission = s.id where ";
 
     private final Store store;
     private final String whose;
 
-    /// @param whose SQL that follows the column `person`
+    /// @param whose a SQL predicate on the column `person`, such as `= 7`
     AssignedWork(Store store, String whose) {
         this.store = store;
         this.whose = whose;
     }
 
-    /// One person at one exercise, or at one of its stages.
+    /// Key for one person and one exercise or stage.
     public record Work(Person person, ExerciseId exercise) {}
 
-    /// A submission, or a run on the samples or on the person's own input.
+    /// A submission, or a run on the samples or on custom input.
     ///
-    /// @param verdict empty while it waits, and for the person's own input
+    /// @param verdict empty while it's queued, and for custom input
     /// @param submitted whether it ran on all tests
     public record Run(SubmissionId id, Work work, Optional<Verdict> verdict, boolean submitted, Instant at) {}
 
-    /// One of Onsite's own tests. It has nothing that a program returned or printed.
+    /// A built-in test that a run failed, without the program's output.
     public record FailedTest(String name, Optional<String> input, Optional<String> expected) {}
 
     public List<Person> people() {
         return list("select n from people where n " + whose, query -> query, row -> new Person(row.getLong(1)));
     }
 
-    /// When a submission was first accepted.
+    /// The time of the first accepted submission, per person and exercise.
     public Map<Work, Instant> accepted(Set<ExerciseId> exercises) {
         if (exercises.isEmpty()) {
             return Map.of();
@@ -67,7 +67,7 @@ public final class AssignedWork {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// The runs of what a person has no accepted submission for, oldest first.
+    /// The runs on exercises that the person hasn't solved yet, oldest first.
     public List<Run> unsolved(Set<ExerciseId> exercises, Instant since) {
         if (exercises.isEmpty()) {
             return List.of();
@@ -123,14 +123,14 @@ public final class AssignedWork {
                 .map(failure -> new FailedTest(failure.test(), failure.input(), failure.expected()));
     }
 
-    /// Who finished exercises that have no submissions, such as a drill, with whatever grade.
+    /// Finds finished exercises that have no submissions, such as drills, with any grade.
     public Set<Work> finished(Set<ExerciseId> exercises) {
         if (exercises.isEmpty()) {
             return Set.of();
         }
         record Cause(Person person, String id) {}
         Map<Cause, Optional<Done>> latest = new HashMap<>();
-        // Their causes begin with the exercise's id, and a kind is only letters.
+        // Entry ids begin with the exercise's id. A kind is only letters, so it's safe in SQL.
         String kinds = exercises.stream()
                 .map(id -> "id like '" + id.kind() + ":%'")
                 .distinct()
@@ -146,15 +146,14 @@ public final class AssignedWork {
                 .collect(Collectors.toSet());
     }
 
-    /// What each person prepares for now.
+    /// Each person's current interview target.
     public Map<Person, StoredTarget> targets() {
         Map<Person, StoredTarget> targets = new HashMap<>();
         entries(Kind.TARGET, "id = ''", (person, row) -> row.body().ifPresent(target -> targets.put(person, target)));
         return targets;
     }
 
-    /// The events that say how far mock loops are, by person and session: that a loop was drawn,
-    /// and that a round began, ended or was resumed.
+    /// Mock loop progress events by person and session: a loop was generated, or a round began, ended or was resumed.
     public Map<Person, Map<SessionId, List<SessionLog.Event>>> loopEvents(Instant since) {
         Set<SessionLog.Kind> wanted =
                 Set.of(SessionLog.Kind.LOOP, SessionLog.Kind.BEGUN, SessionLog.Kind.ENDED, SessionLog.Kind.RESUMED);
@@ -179,7 +178,7 @@ public final class AssignedWork {
         return events;
     }
 
-    /// Passes on the oldest first.
+    /// Streams matching entries, oldest first.
     private <T> void entries(Kind<T> kind, String condition, BiConsumer<Person, Entries.Row<T>> taker) {
         list(
                         "select person, id, body, at from entries where person "

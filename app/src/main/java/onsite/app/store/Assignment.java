@@ -8,13 +8,13 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 
-/// What a teacher asked the whole group to do.
+/// A task that a teacher assigned to the whole group.
 ///
-/// @param n its number in the database
+/// @param n its database id
 /// @param at when it was assigned
 public record Assignment(long n, String title, Task task, LocalDate due, Instant at) {
     public sealed interface Task {
-        /// The only exercises that teachers learn anything about.
+        /// The only exercises whose progress teachers can see.
         List<ExerciseId> exercises();
     }
 
@@ -24,10 +24,10 @@ public record Assignment(long n, String title, Task task, LocalDate due, Instant
         }
     }
 
-    /// A target, from which everybody gets a plan of their own until the due date.
+    /// An interview target, from which each member gets a personal plan until the due date.
     ///
     /// @param company empty for a typical one
-    /// @param minutesADay for people who haven't said how much time they have
+    /// @param minutesADay the default for people who haven't set their own
     /// @param list the id of a known list to work through
     /// @param exercises of that list, when it was assigned
     public record Plan(

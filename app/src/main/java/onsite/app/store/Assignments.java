@@ -9,8 +9,8 @@ import onsite.app.store.Assignment.Task;
 import onsite.app.text.RecordJson;
 import org.jdbi.v3.core.result.RowView;
 
-/// What a group was assigned, and who lets teachers see how it goes. Nothing here is cached, so a
-/// change counts on every server at once.
+/// Stores a group's assignments, and members' consent to share their progress with teachers. Uncached, so a change
+/// applies on every server at once.
 public final class Assignments {
     private static final Map<String, Class<? extends Task>> KINDS = Map.of(
             "list", Assignment.ExerciseList.class,
@@ -23,7 +23,7 @@ public final class Assignments {
         this.store = store;
     }
 
-    /// Does nothing if the same is assigned already, as when a form is sent twice.
+    /// Idempotent, so a form that is sent twice adds one assignment.
     public void add(String title, Task task, LocalDate due, Instant at) {
         store.write(handle -> handle.createUpdate("insert into assignments (title, kind, body, due, at)"
                         + " select :title, :kind, :body, :due, :at where not exists"
@@ -45,7 +45,7 @@ public final class Assignments {
         };
     }
 
-    /// Those that weren't withdrawn and are due on this day or later, the earliest first.
+    /// The active assignments due on or after this day, earliest first.
     public List<Assignment> dueSince(LocalDate day) {
         return store.read(handle -> Rows.list(
                 handle.createQuery("select n, title, kind, body, due, at from assignments"
@@ -65,7 +65,7 @@ public final class Assignments {
                 row.getColumn("at", Instant.class));
     }
 
-    /// @param withdrawn false brings it back
+    /// @param withdrawn false restores it
     /// @return whether there is such an assignment
     public boolean setWithdrawn(long n, boolean withdrawn) {
         return store.write(handle ->
@@ -76,7 +76,7 @@ public final class Assignments {
         store.write(handle -> handle.execute("update assignments set due = ? where n = ?", due.toString(), n));
     }
 
-    /// Whether a person agreed; empty if they haven't answered.
+    /// Whether a person agreed to share their progress; empty if they haven't answered.
     public Optional<Boolean> consent(Person person) {
         return store.read(handle -> handle.select("select shares from consents where person = ?", person.n())
                 .mapTo(Integer.class)
@@ -95,12 +95,12 @@ public final class Assignments {
                         .execute());
     }
 
-    /// For teachers. It has only the people who agree at the moment of each query.
+    /// The teachers' view. Each query includes only the people who consent at that moment.
     public AssignedWork shared() {
         return new AssignedWork(store, "in (select person from consents where shares = 1)");
     }
 
-    /// What [#shared] has of a person who agrees.
+    /// One person's view of what [#shared] would show about them.
     public AssignedWork own(Person person) {
         return new AssignedWork(store, "= " + person.n());
     }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/// Copies of a database, in the folder `backups` beside it. Each is a single SQLite file that has
-/// every commit from before it began. Making one keeps nobody from saving.
+/// Creates and prunes online backups, in the folder `backups` beside the database. Each is a single SQLite file with
+/// every commit from before it began. Making one doesn't block writers.
 public final class Backups {
     private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("uuuu-MM-dd-HHmmss", Locale.ROOT);
 
@@ -85,7 +85,7 @@ public final class Backups {
                 .map(reason -> new Backup(file, reason, Instant.ofEpochMilli(there.lastModified()), there.length()));
     }
 
-    /// A name for a copy that somebody asked for.
+    /// The file name for a manual backup.
     public static String manualName(ZonedDateTime now) {
         return Reason.MANUAL.prefix + SECOND.format(now) + ".db";
     }
@@ -103,10 +103,10 @@ public final class Backups {
         copy(store.source(), target, now, _ -> true);
     }
 
-    /// Makes today's copy, unless there is one or nothing to copy. It has no transcripts, so that
-    /// deleting one really erases it.
+    /// Makes today's backup, unless it exists or the database is empty. It omits transcripts, so that deleting one
+    /// really erases it.
     ///
-    /// @throws StoreException if that fails, which leaves the older copies alone
+    /// @throws StoreException if that fails, which leaves the older backups alone
     public void daily(Store store, ZonedDateTime now) {
         try {
             copyOnce(store, now);
@@ -144,7 +144,7 @@ public final class Backups {
         prune(Reason.DAILY, target);
     }
 
-    /// Keeps the database as it is before a migration.
+    /// Backs up the database before a migration.
     void beforeUpdate(DataSource source, String version) {
         Path target = folder().resolve(Reason.UPDATE.prefix + version + ".db");
         // Another process may have migrated the database in the meantime, and kept a copy.
@@ -195,7 +195,7 @@ public final class Backups {
                 .forEach(each -> {
                     var _ = each.file().toFile().delete();
                 });
-        // What a killed process left unfinished.
+        // Delete partial files left by killed processes.
         File[] parts = folder().toFile().listFiles((_, name) -> name.matches(".*\\.db\\.\\d{1,9}\\.part"));
         for (File part : parts == null ? new File[0] : parts) {
             long pid = Long.parseLong(part.getName().replaceFirst(".*\\.(\\d+)\\.part", "$1"));

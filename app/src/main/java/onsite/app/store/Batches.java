@@ -12,8 +12,8 @@ import onsite.app.store.EntryMerge.Row;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/// Collects changes to a person's journal, and writes them in transactions that are short enough
-/// for others to save in between. A few changes make a single transaction.
+/// Writes changes to a person's journal in batches: transactions short enough for other writers to get in between. A
+/// few changes make a single transaction.
 final class Batches {
     /// Takes about a tenth of a second to write.
     static final int CHARACTERS_MAX = 4 << 20;
@@ -21,13 +21,13 @@ final class Batches {
     /// Each row is a round trip to PostgreSQL, and the whole group waits meanwhile.
     private static final int SHARED_CHARACTERS_MAX = CHARACTERS_MAX / 8;
 
-    /// The size of a transaction once somebody in this program has had to wait: a few dozen rows.
+    /// The transaction size once another thread has had to wait: a few dozen rows.
     static final int CROWDED_CHARACTERS_MAX = 32 << 10;
 
-    /// What a row costs beside its text.
+    /// The fixed overhead of a row, in characters.
     private static final int ROW_CHARACTERS = 500;
 
-    /// SQLite has no queue: whoever waits to write tries again every few dozen milliseconds.
+    /// SQLite has no wait queue: a blocked writer retries every few dozen milliseconds.
     private static final Duration PAUSE = Duration.ofMillis(40);
 
     private record Pending(int characters, BiConsumer<Handle, Statements> change) {}
@@ -45,8 +45,8 @@ final class Batches {
 
     /// Create it before you read the journal, so that you miss no entry.
     ///
-    /// @param meanwhile gets the entries that others add for this person from now on, such as a
-    ///   second import of the same file, before the next change is written
+    /// @param meanwhile receives the entries that others add concurrently for this person, such as a second import of
+    ///     the same file, before the next change is written
     Batches(Store store, Person person, Consumer<Row> meanwhile) {
         this.store = store;
         this.person = person;
@@ -55,7 +55,7 @@ final class Batches {
     }
 
     /// @param size the characters that it writes
-    /// @param change is written whole, or not at all
+    /// @param change is written atomically
     void add(int size, BiConsumer<Handle, Statements> change) {
         if (characters >= (store.isShared() ? SHARED_CHARACTERS_MAX : CHARACTERS_MAX)) {
             write();
@@ -72,9 +72,9 @@ final class Batches {
                 Arrays.<@Nullable Object>asList(person.n(), row.kind(), row.id(), row.body(), row.at()));
     }
 
-    /// Writes what has been added.
+    /// Flushes the pending changes.
     ///
-    /// @throws StoreException that says so if earlier batches were written
+    /// @throws StoreException that reports a partial import if earlier batches were written
     void write() {
         try {
             while (!pending.isEmpty()) {

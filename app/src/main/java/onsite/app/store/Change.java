@@ -17,7 +17,7 @@ public final class Change {
     /// Twice what an editor accepts, because two people can each fill theirs while offline.
     public static final int LENGTH_MAX = 100_000;
 
-    /// Half an emoji can be left when two edits meet. It has no UTF-8, but it has an escape.
+    /// Concurrent edits can leave a lone surrogate, which UTF-8 can't encode but a JSON escape can.
     private static final JsonMapper ASCII =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
@@ -40,7 +40,7 @@ public final class Change {
         }
     }
 
-    /// @throws IllegalArgumentException with a sentence if it's no change, or too long
+    /// @throws IllegalArgumentException with a user-facing message if it's malformed or too long
     public static Change of(JsonNode json) {
         require(json.isArray());
         List<Part> parts = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class Change {
         return new Change(parts);
     }
 
-    /// Writes the first text.
+    /// The change that inserts the initial text.
     public static Change inserting(String text) {
         return new Change(List.of(new Part(0, false, text.replaceAll("\r\n?", "\n"))));
     }
@@ -78,7 +78,7 @@ public final class Change {
         }
     }
 
-    /// The length of the text that it was made in.
+    /// The length of the text that it applies to.
     public int before() {
         return parts.stream().mapToInt(Part::old).sum();
     }

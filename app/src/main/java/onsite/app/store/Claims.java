@@ -14,11 +14,11 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The submissions that a server is working on. Several servers can share a data folder, and one
-/// that starts must only take over what no living server works on.
+/// Locks on the submissions that a server is judging. Several servers can share a data folder, and one that starts must
+/// only take over submissions that no live server holds.
 ///
-/// Each claim locks one byte of a file. The operating system releases the locks of a process when
-/// it ends, even if it is killed. Thread-safe.
+/// Each claim locks one byte of a file. The operating system releases the locks of a process when it ends, even if it
+/// is killed. Thread-safe.
 public final class Claims implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Claims.class);
 

@@ -29,7 +29,7 @@ import org.jdbi.v3.core.argument.ArgumentFactory;
 import org.jdbi.v3.core.config.ConfigRegistry;
 import org.jspecify.annotations.Nullable;
 
-/// How columns store structured values: as JSON, or as a word.
+/// Converts structured values to and from columns: JSON, or a keyword.
 final class Columns {
     static final ObjectMapper JSON = new ObjectMapper();
 
@@ -71,8 +71,8 @@ final class Columns {
         return jdbi;
     }
 
-    /// For PostgreSQL, whose texts can't contain this character. JSON escapes it, so this only
-    /// changes drafts, and what people search for.
+    /// Replaces NUL, which PostgreSQL text can't contain. JSON escapes it, so this only affects drafts and search
+    /// terms.
     static void replaceNul(Jdbi jdbi) {
         jdbi.registerArgument(new AbstractArgumentFactory<String>(Types.VARCHAR) {
             @Override

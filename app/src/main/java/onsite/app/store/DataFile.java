@@ -39,10 +39,10 @@ final class DataFile implements AutoCloseable {
     private Mark known;
     private @Nullable StoreUnusable lost;
 
-    /// Tells one database from another, and an earlier state from a later one.
+    /// A fingerprint that distinguishes databases, and earlier states from later ones.
     ///
-    /// @param created when its first table was
-    /// @param rows that it has ever had
+    /// @param created when its first table was created
+    /// @param rows how many were ever inserted
     private record Mark(String created, long rows) {}
 
     private DataFile(Path file, Connection watching) throws SQLException, IOException {
@@ -69,7 +69,7 @@ final class DataFile implements AutoCloseable {
         return List.of(key(file), key(wal));
     }
 
-    /// Windows has no keys, but doesn't let anybody delete an open file either.
+    /// Windows has no file keys, but doesn't allow deleting an open file either.
     private static Object key(Path path) throws IOException {
         return Objects.requireNonNullElse(
                 Files.readAttributes(path, BasicFileAttributes.class).fileKey(), path);
@@ -85,7 +85,7 @@ final class DataFile implements AutoCloseable {
         }
     }
 
-    /// Changes with every commit, whichever program made it. Empty if SQLite can't tell right now.
+    /// SQLite's `data_version`, which changes with every commit by any process. Empty if it's unavailable.
     synchronized OptionalLong commits() {
         try (ResultSet row = dataVersion.executeQuery()) {
             row.next();
@@ -129,8 +129,8 @@ final class DataFile implements AutoCloseable {
         }
     }
 
-    /// `cp` keeps the file and changes its bytes. Open connections go on using the pages that they
-    /// have cached, so a new connection sees something else than they do.
+    /// Detects an in-place overwrite, as by `cp`. Open connections keep using their cached pages, so a new connection
+    /// sees different data.
     private boolean isOverwritten() throws IOException, SQLException {
         FileTime now = Files.getLastModifiedTime(file);
         if (now.equals(modified)) {
@@ -148,8 +148,7 @@ final class DataFile implements AutoCloseable {
         return !continues || (nobodyWrote && !fresh.equals(cached));
     }
 
-    /// Moves the latest commits from the log into the file itself, unless somebody is using the
-    /// log.
+    /// Checkpoints the WAL into the database file, unless the WAL is in use.
     synchronized void settle() {
         check();
         try (Statement statement = watching.createStatement()) {

@@ -6,8 +6,8 @@ import onsite.exercise.ExerciseId;
 
 /// A to-do list for one day.
 ///
-/// @param targetAt when the candidate set the target that the list follows; without one, the day of
-///   the interview that it follows, or else the epoch
+/// @param targetAt when the candidate set the target that the list is based on; without one, the day of the interview
+///     that it's based on, or else the epoch
 public record DayList(List<Step> steps, Instant targetAt) {
     public DayList {
         steps = List.copyOf(steps);

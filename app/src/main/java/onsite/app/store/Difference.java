@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Something that a file and the journal both have, in different versions.
+/// A record whose version in an imported file conflicts with the journal's.
 ///
-/// @param number its place among the differences that the import found, from 1
+/// @param number its position among the import's conflicts, from 1
 /// @param kind of entry, or `submission`
-/// @param name by which the person knows it, or else its id
-/// @param replaceable false for a record of what happened, which nothing changes
+/// @param name its display name, or else its id
+/// @param replaceable false for an immutable record of what happened
 /// @param fields those that differ
 public record Difference(int number, String kind, String id, String name, boolean replaceable, List<Field> fields) {
-    /// Where records have their names, the best first.
+    /// The fields to take a display name from, best first.
     private static final List<String> NAMES = List.of("title", "company", "name", "question", "text", "exercise");
 
     /// @param here its text in the journal; may be empty, as may `there`, its text in the file
@@ -47,7 +47,7 @@ public record Difference(int number, String kind, String id, String name, boolea
         return new Difference(number, kind, id, name, replaceable, fields);
     }
 
-    /// Identifies it in any import.
+    /// An identifier that is stable across imports.
     public String key() {
         return kind + "/" + id;
     }

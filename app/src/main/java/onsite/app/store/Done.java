@@ -6,15 +6,14 @@ import java.util.Optional;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 
-/// Something that the candidate practiced.
+/// One practice attempt at an exercise.
 ///
-/// @param cause identifies what they did: a submission, a question of a round, or an exercise that
-///   they rated themselves
+/// @param cause identifies the attempt: a submission, a question of a round, or a self-rated exercise
 /// @param rating empty if they spent time on the exercise, but didn't finish it
-/// @param reason for the rating; empty if the candidate chose it. For a submission that has no
-///   rating, the code of its verdict
+/// @param reason for the rating; empty if the candidate chose it. For a submission that has no rating, the code of its
+///     verdict
 /// @param spent at most a day
-/// @param at when they handed it in
+/// @param at when they submitted it
 public record Done(
         String cause, ExerciseId exercise, Optional<Rating> rating, String reason, Duration spent, Instant at) {
     private static final Duration SPENT_MAX = Duration.ofDays(1);
@@ -26,12 +25,12 @@ public record Done(
         }
     }
 
-    /// What the candidate rated themselves, which they do at most once at a time.
+    /// A self-rated attempt, identified by its exercise and timestamp.
     public static Done rated(ExerciseId exercise, Rating rating, Duration spent, Instant at) {
         return new Done(ownCauses(exercise) + at.toEpochMilli(), exercise, Optional.of(rating), "", spent, at);
     }
 
-    /// How the causes of what they rated themselves begin.
+    /// The `cause` prefix of an exercise's self-rated attempts.
     static String ownCauses(ExerciseId exercise) {
         return exercise.text() + "@";
     }
@@ -45,7 +44,7 @@ public record Done(
         return reason.endsWith(CHANGED);
     }
 
-    /// With the rating that the candidate chose instead.
+    /// A copy with the candidate's own rating.
     Done changed(Rating other) {
         return rating.isEmpty() || rating.get() == other
                 ? this

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 
-/// Everything that a person practiced. The newest entry for a cause counts.
+/// A person's practice attempts. The newest entry for a cause wins.
 public final class DoneLog {
     private final Store store;
     private final Entries<Done> done;
@@ -25,7 +25,7 @@ public final class DoneLog {
     /// The rating that the person chose for a submission.
     record Correction(Rating rating) {}
 
-    /// Adds what isn't there yet. A submission keeps the rating that the person chose for it.
+    /// Adds the missing attempts. A submission keeps the rating that the person chose for it.
     public void add(List<Done> all) {
         // Callers pass years of history, and others shouldn't wait while we compare it.
         List<Done> rest = all.stream().dropWhile(this::has).toList();
@@ -51,7 +51,7 @@ public final class DoneLog {
         return judged(one.cause()).filter(one::equals).isPresent();
     }
 
-    /// Gives a submission the rating that the person chooses for it.
+    /// Overrides a submission's rating with the person's own.
     public void correct(SubmissionId submission, Rating rating, Instant at) {
         store.write(handle -> {
             corrections.put(submission.text(), new Correction(rating), at);
@@ -67,7 +67,7 @@ public final class DoneLog {
                 .ifPresent(rating -> judged(cause).ifPresent(each -> done.put(cause, each.changed(rating), at)));
     }
 
-    /// What Onsite made of it last, before the person changed the rating.
+    /// The latest automatic rating, ignoring the person's overrides.
     private Optional<Done> judged(String cause) {
         return done.all(cause).reversed().stream()
                 .map(Entry::body)
@@ -75,22 +75,22 @@ public final class DoneLog {
                 .findFirst();
     }
 
-    /// The last time that the person rated an exercise, unless they took that back.
+    /// The person's latest self-rating of an exercise that wasn't undone.
     public Optional<Done> lastRated(ExerciseId exercise) {
         return last(Done.ownCauses(exercise), Instant.MAX);
     }
 
-    /// The same, but a rating from a clock that ran ahead isn't the last if others followed it.
+    /// The latest self-rating; if its timestamp is in the future, the one inserted last instead.
     public Optional<Done> lastRated(ExerciseId exercise, Instant now) {
         return last(Done.ownCauses(exercise), now);
     }
 
-    /// The last card that they answered.
+    /// The latest card review.
     public Optional<Done> lastCard() {
         return lastCard(Instant.MAX);
     }
 
-    /// The same, but an answer from a clock that ran ahead isn't the last if others followed it.
+    /// The latest card review; if its timestamp is in the future, the one inserted last instead.
     public Optional<Done> lastCard(Instant now) {
         return last(ExerciseId.CARD + ":", now);
     }
@@ -116,18 +116,18 @@ public final class DoneLog {
         done.remove(one.cause(), at);
     }
 
-    /// Grows with every entry.
+    /// The newest entry's sequence number.
     public long newest() {
         return done.newest();
     }
 
-    /// Something that was added.
+    /// A log entry.
     ///
-    /// @param done empty if the person took it back
-    /// @param at the latest one for a cause counts
+    /// @param done empty if the person undid it
+    /// @param at the latest one for a cause wins
     public record Added(String cause, Optional<Done> done, Instant at) {}
 
-    /// Passes on what was added after an entry.
+    /// Streams the entries after a sequence number.
     public void after(long newest, Consumer<Added> taker) {
         done.each(
                 "and n > :newest order by n",

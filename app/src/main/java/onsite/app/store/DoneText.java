@@ -8,18 +8,18 @@ import onsite.app.text.RecordJson;
 import onsite.coach.memory.Rating;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a [Done] exactly as Onsite writes it, and leaves any other text to [RecordJson]. A start
-/// reads all of them before the first page, and in a cold JVM, Jackson takes several times as long.
+/// A fast-path parser for [Done] JSON exactly as Onsite writes it; [RecordJson] handles anything else. Startup reads
+/// all of these entries, and in a cold JVM, Jackson takes several times as long.
 final class DoneText {
     private record Rated(String json, Optional<Rating> rating) {}
 
-    /// Years of practice share these.
+    /// Shared instances, to save memory over years of entries.
     private static final List<Rated> RATINGS = Stream.concat(
                     Stream.of(Rating.values()).map(each -> new Rated('"' + each.id() + '"', Optional.of(each))),
                     Stream.of(new Rated("null", Optional.empty())))
             .toList();
 
-    /// Fewer than a long can hold.
+    /// Any number with this many digits fits in a `long`.
     private static final int DIGITS_MAX = 18;
 
     private final String json;
@@ -30,7 +30,7 @@ final class DoneText {
         this.json = json;
     }
 
-    /// @return empty unless it's valid, compact, in the record's order, and without escapes
+    /// @return empty unless it's valid, compact, in the record's field order, and without escapes
     static Optional<Done> read(String json) {
         try {
             return Optional.ofNullable(new DoneText(json).done());

@@ -27,7 +27,7 @@ public record Draft(Editor editor, long version, Text text, Origin origin, Insta
 
     /// An earlier version of a draft.
     ///
-    /// @param aside whether an import put it there, although the draft doesn't continue it
+    /// @param aside whether it came from an import, and isn't an ancestor of the draft
     public record Earlier(Text text, Instant at, boolean aside) {
         Earlier(Text text, Instant at) {
             this(text, at, false);

@@ -14,10 +14,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.RowView;
 import org.jdbi.v3.core.statement.SqlStatement;
 
-/// The text of every editor of one person, and its earlier versions.
+/// Stores one person's editor drafts and their earlier versions.
 ///
-/// The last text to arrive wins. The text that it replaces becomes an earlier version if somebody
-/// may want it back: after a pause, after a block was deleted, or if the writer hadn't seen it.
+/// The last write wins. The text that it replaces is kept as an earlier version if the user may want it back: after a
+/// pause, after a block was deleted, or if the writer hadn't seen it.
 public final class Drafts {
     /// How many earlier versions of a draft are kept.
     public static final int EARLIER_MAX = 20;
@@ -140,7 +140,7 @@ public final class Drafts {
                 row.getColumn("at", Instant.class));
     }
 
-    /// @throws RuntimeException if no page saves such a draft
+    /// @throws RuntimeException if the row isn't a valid draft
     static void check(RowView row) {
         editor(row);
         String source = text(row).source();
@@ -230,10 +230,9 @@ public final class Drafts {
                 .execute();
     }
 
-    /// Copies the drafts of somebody in another database, the one that was edited first before the
-    /// others.
+    /// Imports the drafts from another database, oldest edit first.
     ///
-    /// @return how many have a text that is new here
+    /// @return how many added a new text
     int copy(Drafts from) {
         List<Draft> drafts = from.store.read(handle -> Rows.list(
                 handle.createQuery(DRAFTS + "order by version").bind("person", from.person.n()), Drafts::draft));
@@ -242,8 +241,8 @@ public final class Drafts {
                 .count();
     }
 
-    /// A draft replaces the one here only if it continues it, and nobody has changed that one
-    /// since. Otherwise its text becomes an earlier version.
+    /// An imported draft replaces the local one only if it descends from it and is newer. Otherwise its text becomes an
+    /// earlier version.
     private boolean copy(Draft draft, List<Earlier> before) {
         return store.writeDrafts(person, to -> {
             Editor editor = draft.editor();

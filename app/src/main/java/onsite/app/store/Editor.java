@@ -4,8 +4,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// An editor whose text is saved: one for each language of an exercise, and of each exercise in an
-/// interview round.
+/// The key of a saved draft: one for each language of an exercise, and of each exercise in an interview round.
 public sealed interface Editor {
     Language language();
 
@@ -19,7 +18,7 @@ public sealed interface Editor {
         }
     }
 
-    /// @param exercise of another kind. Its text may contain several files
+    /// @param exercise anything but a coding problem. Its text may contain several files
     record OfExercise(ExerciseId exercise, Language language) implements Editor {
         @Override
         public String place() {

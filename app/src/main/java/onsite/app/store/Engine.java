@@ -7,7 +7,7 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/// What SQLite and PostgreSQL do differently. All other SQL is the same for both.
+/// The differences between SQLite and PostgreSQL. All other SQL is the same for both.
 sealed interface Engine permits Sqlite, PostgreSql {
     /// Where the data is, for messages.
     Path place();
@@ -17,10 +17,10 @@ sealed interface Engine permits Sqlite, PostgreSql {
     /// Creates or updates the tables.
     void migrate(DataSource source);
 
-    /// Runs queries that all see the database as it is now, and keep nobody from writing.
+    /// Runs queries on one consistent snapshot, without blocking writers.
     <T> T snapshot(Jdbi jdbi, Function<Handle, T> queries);
 
-    /// Lets no other program write until the end of the transaction.
+    /// Blocks other processes' writes until the transaction ends.
     void lock(Handle handle);
 
     /// Whether another program kept the database locked for too long.

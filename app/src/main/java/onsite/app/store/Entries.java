@@ -19,14 +19,13 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
-/// What one person wrote of one kind. Rows are only added.
+/// One person's append-only journal entries of one kind.
 ///
-/// Of most kinds, the newest row for an id counts: use [#put], [#remove] and [#current]. Of others,
-/// an id names something that goes on, such as an interview, and every row counts: use [#append]
-/// and [#all].
+/// For most kinds, the newest row for an id wins: use [#put], [#remove] and [#current]. For others, an id names an
+/// event stream, such as an interview, and every row counts: use [#append] and [#all].
 ///
-/// Each row for an id is later than the one before, even if the clock was set back. So two
-/// computers that exchange their rows agree on what counts.
+/// Timestamps for an id always increase, even if the clock was set back. So two computers that exchange their rows
+/// converge.
 public final class Entries<T> {
     private static final String OF = " from entries where person = :person and kind = :kind ";
     private static final String IN_ORDER = "order by at, n";
@@ -41,11 +40,10 @@ public final class Entries<T> {
         this.kind = kind;
     }
 
-    /// @param body empty if the row removes what was there
+    /// @param body empty for a tombstone
     record Row<T>(String id, Optional<T> body, Instant at) {}
 
-    /// Those that weren't removed, in the order in which they were first added. Returns the same
-    /// list until somebody adds a row.
+    /// The entries that weren't removed, in the order in which they were first added. Cached until a row is added.
     public List<Entry<T>> current() {
         return kept(
                 "current",
@@ -54,7 +52,7 @@ public final class Entries<T> {
                         .toList());
     }
 
-    /// The same, of the ids that begin with a prefix. Parses no other rows.
+    /// The current entries whose ids begin with a prefix. Parses no other rows.
     ///
     /// @param prefix without `%` and `_`
     List<Entry<T>> current(String prefix) {
@@ -62,19 +60,19 @@ public final class Entries<T> {
         return newest(rows).values().stream().filter(entry -> !entry.removed()).toList();
     }
 
-    /// Keeps what is computed from these rows alone, until somebody adds one.
+    /// Caches a value derived from these rows alone, until a row is added.
     ///
-    /// @param name of the result, among others for this kind
+    /// @param name the cache key within this kind
     <R> R kept(Object name, Supplier<R> compute) {
         return store.cache().get(List.of(person, kind, name), this::newest, compute);
     }
 
-    /// Also finds what was removed.
+    /// Also finds removed entries.
     public Optional<Entry<T>> find(String id) {
         return Optional.ofNullable(newest(rows(id)).get(id));
     }
 
-    /// What counts, of a kind that a person has only one of.
+    /// The current value of a kind that has one entry per person.
     public Optional<T> only() {
         return kept("only", () -> find("").map(Entry::body));
     }
@@ -114,7 +112,7 @@ public final class Entries<T> {
         return rows;
     }
 
-    /// Passes on one row at a time, however many there are.
+    /// Streams the matching rows one at a time.
     void each(String condition, Map<String, ?> values, Consumer<Row<T>> taker) {
         store.read(handle -> {
             Rows.each(query(handle, condition, values), this::row, taker);
@@ -122,7 +120,7 @@ public final class Entries<T> {
         });
     }
 
-    /// Reads no further than the first row that suits.
+    /// Stops at the first row that matches.
     Optional<Row<T>> first(String condition, Map<String, ?> values, Predicate<Row<T>> suits) {
         return store.read(handle -> {
             try (Stream<Row<T>> rows = Rows.stream(query(handle, condition, values), this::row)) {
@@ -147,7 +145,7 @@ public final class Entries<T> {
                 RecordJson.time(row.getLong(3)));
     }
 
-    /// Grows with every row.
+    /// The newest row's sequence number.
     public long newest() {
         return store.cache().get(List.of(person, kind), this::readNewest);
     }
@@ -169,7 +167,7 @@ public final class Entries<T> {
                 .one());
     }
 
-    /// Adds something, or replaces it. Does nothing if that's what counts already.
+    /// Inserts or replaces an entry. Does nothing if the value is unchanged.
     public void put(String id, T body, Instant at) {
         store.together(() -> {
             if (find(id).filter(old -> !old.removed() && old.body().equals(body))
@@ -201,7 +199,7 @@ public final class Entries<T> {
         return added;
     }
 
-    /// Replaces what counts, of a kind that a person has only one of.
+    /// Sets the value of a kind that has one entry per person.
     public void put(T body, Instant at) {
         put("", body, at);
     }
@@ -215,12 +213,12 @@ public final class Entries<T> {
         });
     }
 
-    /// Takes [#remove] back.
+    /// Undoes [#remove].
     public void restore(String id, Instant at) {
         find(id).ifPresent(entry -> put(id, entry.body(), at));
     }
 
-    /// Adds something that happened, without replacing what happened before.
+    /// Appends an event, without replacing earlier ones.
     ///
     /// @return the time that was stored
     public Instant append(String id, T body, Instant at) {

@@ -2,10 +2,10 @@ package onsite.app.store;
 
 import java.time.Instant;
 
-/// What is known about something that a person wrote.
+/// The current state of a journal entry.
 ///
-/// @param body what they wrote last
-/// @param removed whether they removed it since
-/// @param addedAt when they wrote about it first
-/// @param at when they changed it last
+/// @param body the latest value
+/// @param removed whether it was removed since
+/// @param addedAt when it was first written
+/// @param at when it last changed
 public record Entry<T>(String id, T body, boolean removed, Instant addedAt, Instant at) {}

@@ -14,11 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides which entries of a file an import adds.
 ///
-/// It adds what's missing, except an entry that somebody edited in the file. That becomes a
-/// [Difference], and so does something that the person wrote and then changed on both sides. There,
-/// the later version counts, so that two computers agree.
+/// It adds what's missing, except an entry that was edited by hand in the file. That becomes a [Difference], and so
+/// does user-written content that changed on both sides. There, the later version wins, so that two computers converge.
 final class EntryMerge {
-    /// What people write themselves, and would miss.
+    /// User-written kinds, whose conflicts are reported.
     private static final Set<Kind<?>> WRITTEN = Set.of(
             Kind.STORY,
             Kind.APPLICATION,
@@ -30,14 +29,14 @@ final class EntryMerge {
             Kind.WIN,
             Kind.SIGNATURE);
 
-    /// @param body JSON; null if the row removes something
+    /// @param body JSON; null for a tombstone
     /// @param at in milliseconds since 1970
     record Row(String kind, String id, @Nullable String body, long at) {
         private List<String> key() {
             return List.of(kind, id);
         }
 
-        /// Whether both say the same, in whatever order their JSON has its keys.
+        /// Whether both bodies are equal, ignoring the order of JSON keys.
         private boolean says(Row other) {
             if (body == null || other.body == null || body.equals(other.body)) {
                 return Objects.equals(body, other.body);
@@ -61,7 +60,7 @@ final class EntryMerge {
         }
     }
 
-    /// @param here what counts in the journal, or for a record of what happened, the same record
+    /// @param here the journal's current row, or for an immutable record, the same record
     /// @param overtaken whether the file's row is later, and among the missing ones
     /// @param steps for [ForkedApplications], the file's steps that the journal lacks; else empty
     record Conflict(Row here, Row there, boolean overtaken, List<Row> steps) {
@@ -69,7 +68,7 @@ final class EntryMerge {
             this(here, there, overtaken, List.of());
         }
 
-        /// The rows that make the file's version count.
+        /// The rows to add so that the file's version wins.
         List<Row> replacing(Instant now) {
             long at = Math.max(now.toEpochMilli(), Math.max(here.at(), there.at()) + 1);
             return steps.isEmpty()
@@ -137,7 +136,7 @@ final class EntryMerge {
                 || newest(rows).says(row);
     }
 
-    /// Whether it's among the rows, or was taken over later.
+    /// Whether a row with the same body exists at the same time or later.
     private static boolean hasSince(List<Row> rows, Row row) {
         return rows.stream().anyMatch(each -> each.at() >= row.at() && each.says(row));
     }
@@ -151,7 +150,7 @@ final class EntryMerge {
         if (erased || same.stream().anyMatch(row::says)) {
             return;
         }
-        // An earlier version of something written changes nothing here.
+        // Ignore an older version of user-written content.
         boolean outdated =
                 WRITTEN.contains(Kind.of(row.kind())) && ours.stream().anyMatch(each -> each.at() > row.at());
         if (same.isEmpty() && outdated) {

@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Gatherers;
 
-/// Keeps an import from claiming what is somebody else's. The ids of submissions and interviews are
-/// unique in a database, because workers and interviewers find them without a person.
+/// Rejects an import whose ids belong to another person. The ids of submissions and interviews are unique in a
+/// database, because workers and interviewers look them up without a person.
 final class ForeignIds {
     private static final int AT_ONCE = 500;
 

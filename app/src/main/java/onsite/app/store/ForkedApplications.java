@@ -16,10 +16,10 @@ import onsite.app.store.EntryMerge.Row;
 import onsite.app.text.RecordJson;
 import onsite.career.application.Application;
 
-/// Finds the applications that changed both in a journal and in a file.
+/// Finds the applications that changed both in a journal and in an imported file.
 ///
-/// Each change is an entry of its own with the whole application in it, so no two entries clash,
-/// and the latest one would hide the other side's edits without a word.
+/// Each change is a separate entry that holds the whole application, so no two entries clash, and the latest one would
+/// silently hide the other side's edits.
 final class ForkedApplications {
     private static final String KIND = Kind.APPLICATION.word();
 
@@ -27,7 +27,7 @@ final class ForkedApplications {
 
     private ForkedApplications() {}
 
-    /// The rows of each conflict have the application's id, and what's known about it on each side.
+    /// Each conflict's rows hold the application's id, and its state on each side.
     static List<Conflict> between(List<Row> journal, List<Row> file) {
         Map<String, List<Row>> here = byApplication(journal);
         List<Conflict> conflicts = new ArrayList<>();
@@ -102,7 +102,7 @@ final class ForkedApplications {
         return new Row(KIND, id, RecordJson.write(step.after()), step.at().toEpochMilli());
     }
 
-    /// A new step that makes one side of a conflict count.
+    /// A new step that makes one side of a conflict win.
     static Row stepTo(Row state, long millis) {
         Instant at = Instant.ofEpochMilli(millis);
         Application after = RecordJson.read(String.valueOf(state.body()), Application.class);

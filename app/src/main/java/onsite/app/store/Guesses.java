@@ -3,7 +3,7 @@ package onsite.app.store;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Limits how often somebody can try a password, on all servers together.
+/// Limits password attempts per email, across all servers.
 public final class Guesses {
     public static final int ALLOWED = 10;
     public static final Duration WINDOW = Duration.ofMinutes(15);
@@ -14,7 +14,7 @@ public final class Guesses {
         this.store = store;
     }
 
-    /// Counts an attempt. Ask before telling anybody whether it was right.
+    /// Counts an attempt. Call it before revealing whether the password was right.
     ///
     /// @param email is stored as a hash, because people sometimes type their password there
     /// @return false if there have been too many

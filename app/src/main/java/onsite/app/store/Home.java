@@ -13,30 +13,28 @@ import java.util.Map;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 
-/// The folder that holds everything a candidate keeps: `ONSITE_HOME`, or `.onsite` in their home.
-/// Other users of the machine can't open it.
+/// The data folder: `ONSITE_HOME`, or `~/.onsite`. Other users of the machine can't open it.
 ///
-/// @param directory after [#open], it exists, and files can be written in it
+/// @param directory exists and is writable after [#open]
 public record Home(Path directory) {
     private static final Set<PosixFilePermission> FOLDER = PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
 
-    /// Only names the folder, which may not exist. Loads no library, so this class has no static
-    /// logger.
+    /// Only resolves the path, which may not exist. Loads no library, so this class has no static logger.
     public static Home at(Map<String, String> environment, Path userHome) {
         String named = environment.getOrDefault("ONSITE_HOME", "");
         return new Home(
                 named.isBlank() ? userHome.resolve(".onsite") : Path.of(named).toAbsolutePath());
     }
 
-    /// Creates the folder where it is missing.
+    /// Creates the folder if it's missing.
     ///
-    /// @throws StoreException when it can't be read or written
+    /// @throws StoreException if it can't be read or written
     public static Home open(Map<String, String> environment, Path userHome) {
         Path directory = at(environment, userHome).directory();
         try {
             Files.createDirectories(directory);
-            // isWritable answers for the mode bits only; a read-only disk shows when one writes.
+            // isWritable only checks the mode bits; only a write reveals a read-only disk.
             Files.delete(Files.createTempFile(directory, "writable", ".probe"));
             keepPrivate(directory);
         } catch (IOException e) {
@@ -104,12 +102,12 @@ public record Home(Path directory) {
         return directory.resolve("onsite.db");
     }
 
-    /// Where servers mark what they are working on.
+    /// The lock file for [Claims].
     public Path claims() {
         return directory.resolve("judging.lock");
     }
 
-    /// What can be computed again: test sets, measured limits, build caches.
+    /// The folder for derived data: test sets, measured limits, build caches.
     public Path cache() {
         return directory.resolve("cache");
     }

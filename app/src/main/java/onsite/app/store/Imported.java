@@ -5,13 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What an import did.
+/// The result of an import.
 ///
-/// @param added the number of new submissions, drafts and entries, the latter by their kind,
-///   without zeros
-/// @param replaced where the file's version counts now, because the person chose it
-/// @param overtaken where it counts because both sides changed, and the file's change was later
-/// @param differences where the file has another version, which wasn't imported
+/// @param added the number of new submissions, drafts and entries, the latter by their kind, without zeros
+/// @param replaced conflicts in which the person chose the file's version
+/// @param overtaken conflicts that the file's version won because its change was later
+/// @param differences conflicts in which the file's version wasn't imported
 public record Imported(
         Map<String, Integer> added,
         List<Difference> replaced,

@@ -11,7 +11,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Identified;
 import onsite.exercise.Slug;
 
-/// What a person asked, revealed and opened beside an exercise. Doing it twice counts once.
+/// Records the clarifying questions, hints and editorials that a person used for an exercise. Repeats count once.
 public final class InterviewLog {
     private final Store store;
     private final Entries<Step> steps;
@@ -26,11 +26,11 @@ public final class InterviewLog {
         return exercise.is(ExerciseId.PROBLEM) ? exercise.slug() : new Slug(exercise.kind() + "-" + exercise.slug());
     }
 
-    /// What was done.
+    /// The kind of help.
     public enum Help implements Identified {
-        /// A clarifying question was asked; the item is its place in the interview, from 0.
+        /// A clarifying question; the item is its zero-based index.
         ASKED,
-        /// A hint was revealed; the item is its place, from 0.
+        /// A hint; the item is its zero-based index.
         HINT,
         /// The editorial was opened; the item is 0.
         EDITORIAL
@@ -45,8 +45,8 @@ public final class InterviewLog {
         }
     }
 
-    /// @param asked places of the clarifying questions that were asked
-    /// @param hints places of the hints that were revealed
+    /// @param asked indexes of the clarifying questions that were asked
+    /// @param hints indexes of the hints that were revealed
     public record Revealed(SortedSet<Integer> asked, SortedSet<Integer> hints, boolean editorial) {}
 
     /// @param exercise as [#name] calls it

@@ -14,13 +14,13 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import org.jdbi.v3.core.Handle;
 
-/// A group's submissions that need a verdict. Only for PostgreSQL.
+/// A group's queue of submissions to judge. Only for PostgreSQL.
 ///
-/// db-scheduler hands the rows to workers, and takes them back from dead ones. This class adds and
-/// removes them, because that has to happen in the transaction of the submission or its judgement.
+/// db-scheduler hands the rows to workers, and reclaims them from dead ones. This class adds and removes them, because
+/// that has to happen in the transaction of the submission or its judgement.
 ///
-/// People take turns: a person's first job has priority 0, the second -1, and so on. When one is
-/// done, the others move up, each to the end of its new line.
+/// Scheduling is round-robin by person: a person's first job has priority 0, the second -1, and so on. When one is
+/// done, the others move up, each to the back of its new priority level.
 public final class Jobs {
     public static final String TABLE = "jobs";
     public static final String TASK = "judge";
@@ -47,7 +47,7 @@ public final class Jobs {
     }
 
     /// @param ahead how many jobs go first
-    /// @param stranded whether no living worker has its edition and its language
+    /// @param stranded whether no live worker has its edition and its language
     public record Job(SubmissionId id, boolean taken, int ahead, Duration age, boolean stranded) {}
 
     /// For db-scheduler.

@@ -3,9 +3,9 @@ package onsite.app.store;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Everything that one person did. There is no other way to it.
+/// The single entry point to all of one person's stored data.
 public final class Journal {
-    /// Asks for each kind, because that's what the index knows without reading every entry.
+    /// Queries each kind separately, so that the index can answer without a scan.
     private static final String NEWEST = Kind.all().stream()
             .map(kind -> "('" + kind.word() + "')")
             .collect(Collectors.joining(
@@ -71,7 +71,7 @@ public final class Journal {
         return new Drafts(store, person);
     }
 
-    /// Grows with every entry of this person, whichever program adds it. A key for a [Memo].
+    /// The sequence number of this person's newest entry, from any process. A key for a [Memo].
     public long newest() {
         return store.cache().get(List.of(person, "entries"), this::readNewest);
     }
@@ -83,7 +83,7 @@ public final class Journal {
                 .one());
     }
 
-    /// Stores everything that `changes` adds, or nothing.
+    /// Runs `changes` in one transaction.
     public void together(Runnable changes) {
         store.together(changes);
     }

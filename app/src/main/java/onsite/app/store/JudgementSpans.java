@@ -11,9 +11,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import onsite.app.text.JudgementJson;
 
-/// Judgements are nearly all of a large export. So an import checks each one while the parser
-/// passes it, and notes only its span, `[first byte, length]`. Later, it copies those bytes from
-/// the file. That works for judgements as Onsite writes them: valid, in UTF-8, and on one line.
+/// Byte offsets of the judgements in an export, which make up nearly all of a large one. An import validates each while
+/// parsing, and records only its span, `[first byte, length]`. Later, it copies those bytes from the file. That works
+/// for judgements as Onsite writes them: valid, in UTF-8, and on one line.
 final class JudgementSpans {
     /// The last migration that touches judgements. It would find spans in their place.
     static final int SINCE = 212;
@@ -24,21 +24,20 @@ final class JudgementSpans {
 
     private final RandomAccessFile file;
 
-    /// @param file that the parser reads, and that nobody changes
+    /// @param file the file that the parser reads; it must not change
     JudgementSpans(RandomAccessFile file) {
         this.file = file;
     }
 
-    /// A judgement can't be copied as it is. Reading the file without spans repairs it, or names
-    /// what is wrong.
+    /// A judgement can't be copied verbatim. Reading the file without spans repairs it, or reports the error.
     static final class Unusual extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    /// Checks the judgement that begins at the parser's token, and moves past it.
+    /// Validates the judgement at the parser's token, and moves past it.
     ///
     /// @return its span
-    /// @throws Unusual unless it's as Onsite writes them
+    /// @throws Unusual unless it's in Onsite's own formatting
     String pass(JsonParser parser) {
         JsonLocation start = parser.currentTokenLocation();
         if (parser.currentToken() != JsonToken.START_OBJECT || start.getByteOffset() < 0) {

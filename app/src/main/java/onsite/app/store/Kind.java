@@ -9,32 +9,32 @@ import onsite.app.text.RecordJson;
 import onsite.career.story.Story;
 import org.jspecify.annotations.Nullable;
 
-/// What an entry of the journal is about.
+/// The type of a journal entry.
 ///
 /// @param word its name in the database and in exports
-/// @param type of the record that an entry holds. Its constructor refuses what is wrong
+/// @param type of the record that an entry holds, whose constructor validates it
 public record Kind<T>(String word, Class<T> type) {
     private static final Map<String, Kind<?>> ALL = new HashMap<>();
 
-    /// What the person practiced, by its cause.
+    /// Practice attempts, keyed by cause.
     static final Kind<Done> DONE = kind("done", Done.class);
 
     /// The rating that the person chose for a submission.
     static final Kind<DoneLog.Correction> CORRECTION = kind("correction", DoneLog.Correction.class);
 
-    /// What the person asked, revealed and opened beside an exercise.
+    /// Clarifying questions, hints and editorials used for an exercise.
     static final Kind<InterviewLog.Step> HELP = kind("help", InterviewLog.Step.class);
 
     static final Kind<SessionLog.Happened> SESSION = kind("session", SessionLog.Happened.class);
     static final Kind<Applications.Entered> APPLICATION = kind("application", Applications.Entered.class);
 
-    /// How the person signs emails.
+    /// The person's email signature.
     public static final Kind<Text> SIGNATURE = kind("signature", Text.class);
 
     public static final Kind<Fields> NEGOTIATION = kind("negotiation", Fields.class);
     public static final Kind<Fields> DESIGN_INTERVIEW = kind("design-interview", Fields.class);
 
-    /// What the person's language model said in an interview.
+    /// The LLM interviewer's remarks.
     public static final Kind<Fields> REMARK = kind("remark", Fields.class);
 
     public static final Kind<Fields> CODE_REVIEW = kind("code-review", Fields.class);
@@ -47,10 +47,10 @@ public record Kind<T>(String word, Class<T> type) {
 
     public static final Kind<Fields> OFFER = kind("offer", Fields.class);
 
-    /// What somebody else earns.
+    /// A salary report that the person entered.
     public static final Kind<Fields> DATA_POINT = kind("data-point", Fields.class);
 
-    /// The person's weights and private numbers about pay.
+    /// The person's offer preferences: weights, exchange rates, goal and minimum.
     public static final Kind<Fields> WISHES = kind("wishes", Fields.class);
 
     public static final Kind<Story> STORY = kind("story", Story.class);
@@ -62,16 +62,16 @@ public record Kind<T>(String word, Class<T> type) {
     /// The to-do list of a day, by its date.
     public static final Kind<DayList> DAY = kind("day", DayList.class);
 
-    /// What the person said out loud, by its subject and the time at which it began.
+    /// Speech transcripts, keyed by subject and start time.
     static final Kind<Transcript> TRANSCRIPT = kind("transcript", Transcript.class);
 
     /// The time zone that the person was in from then on.
     static final Kind<Text> ZONE = kind("zone", Text.class);
 
-    /// The notebook of what went well.
+    /// The person's list of things that went well.
     public static final Kind<Text> WIN = kind("win", Text.class);
 
-    /// What the person typed into a form, by the names of its fields.
+    /// Form values by field name.
     public record Fields(Map<String, String> fields) {
         public Fields {
             fields = Map.copyOf(fields);
@@ -108,13 +108,13 @@ public record Kind<T>(String word, Class<T> type) {
         return kind;
     }
 
-    /// @throws IllegalArgumentException if the record refuses it; the message says why
+    /// @throws IllegalArgumentException if the record is invalid; the message says why
     T read(String body) {
         Optional<T> quickly = type == Done.class ? DoneText.read(body).map(type::cast) : Optional.empty();
         return quickly.orElseGet(() -> RecordJson.read(body, type));
     }
 
-    /// @param body null for an entry that removes something
+    /// @param body null for a tombstone
     /// @throws IllegalArgumentException as [#read] does
     void check(@Nullable String body) {
         if (body != null) {

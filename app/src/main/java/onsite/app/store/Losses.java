@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Objects;
 import org.jdbi.v3.core.Handle;
 
-/// What a damaged database had, and its recovered copy lacks. A table and its indexes are on
-/// different pages, so an index can usually name the rows that were lost.
+/// The rows of a damaged database that its recovered copy lacks. A table and its indexes are on different pages, so an
+/// index can usually name the rows that were lost.
 ///
 /// @param lost one line for each row, such as `the verdict on submission 01m8…`
 /// @param complete false if the damage also hides what was there, so that more may be lost
 /// @param rescued the number of rows in the copy
 public record Losses(List<String> lost, boolean complete, int rescued) {
-    /// @param key SQL for what identifies a row
-    /// @param line SQL for what people read about it
-    /// @param index that has the columns of both
+    /// @param key SQL for a row's identifier
+    /// @param line SQL for its description
+    /// @param index covers the columns of both
     private record Source(String table, String key, String line, String index) {}
 
     private static final List<Source> SOURCES = List.of(
@@ -65,9 +65,9 @@ public record Losses(List<String> lost, boolean complete, int rescued) {
         return new Losses(lost, complete, rescued);
     }
 
-    /// Adds rows until SQLite meets the damage.
+    /// Collects rows until SQLite hits the damage.
     ///
-    /// @return whether it got through
+    /// @return whether it read all rows
     private static boolean read(Path damaged, Source source, String how, Map<String, String> had) {
         try (Connection connection = Sqlite.connect(damaged, true);
                 Statement statement = connection.createStatement()) {

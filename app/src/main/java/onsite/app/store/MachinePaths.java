@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Shortens the paths that Onsite recorded to their last segment, because people share their
-/// exports. What they wrote themselves stays as it is, and so do the inputs and answers of tests.
+/// Redacts local file paths to their last segment, because people share their exports. User-written text is unchanged,
+/// and so are test inputs and answers.
 final class MachinePaths {
     private static final String FOLDER = "folder";
 

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 
-/// The servers and workers of a group that are running. Only for PostgreSQL.
+/// Heartbeat registry of a group's running servers and workers. Only for PostgreSQL.
 ///
-/// Nothing depends on the order of these rows, so they are written without the lock for writers.
+/// Nothing depends on the order of these rows, so they are written without the write lock.
 public final class Machines {
-    /// How often each one must call [#renew].
+    /// The heartbeat interval: how often each machine must call [#renew].
     public static final Duration BEAT = Duration.ofSeconds(2);
 
     static final String ALIVE = "m.seen > now() - interval '7 seconds'";
@@ -26,7 +26,7 @@ public final class Machines {
 
     /// @param edition identifies its program and its content
     /// @param cores 0 for a server; a server that judges is a worker, too
-    /// @param busy the share of its cores that were in use lately, from 0 to 1
+    /// @param busy recent utilization of its cores, from 0 to 1
     public record Machine(String name, String edition, Set<Language> languages, int cores, double busy) {
         public Machine {
             languages = Set.copyOf(languages);

@@ -3,8 +3,8 @@ package onsite.app.store;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Somebody with an account on a group's server.
+/// A person with an account on a group's server.
 ///
-/// @param name as others see it; two members may have the same
-/// @param email with which they sign in; empty if they use the group's provider
+/// @param name the display name; not unique
+/// @param email for signing in; empty if they use single sign-on
 public record Member(Person person, String name, Role role, Optional<String> email, Instant joined) {}

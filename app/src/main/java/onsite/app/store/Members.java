@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jdbi.v3.core.statement.StatementContext;
 
-/// The accounts of a group. Nothing is cached, so a change holds on every server at once.
+/// Stores the accounts of a group. Uncached, so a change applies on every server at once.
 public final class Members {
     private final Store store;
 
@@ -29,12 +29,12 @@ public final class Members {
         return where("email = ?", email).stream().findFirst();
     }
 
-    /// Whom an OpenID provider knows under this subject.
+    /// Finds the member with this OpenID Connect identity.
     public Optional<Member> knownTo(String issuer, String subject) {
         return where("issuer = ? and subject = ?", issuer, subject).stream().findFirst();
     }
 
-    /// Whom a ticket belongs to, if it's still valid.
+    /// Finds the owner of an unexpired token.
     public Optional<Member> holding(Ticket.Kind kind, String secret, Instant now) {
         return where(
                         "person = (select person from tickets where hash = ? and kind = ?" + " and expires > ?)",
@@ -101,8 +101,7 @@ public final class Members {
         change("update members set role = ? where person = ?", role.word(), person.n());
     }
 
-    /// Erases the account, the journal, and whatever other tables delete with them. The person's
-    /// number is never used again.
+    /// Erases the account, the journal, and dependent rows. The person's id is never reused.
     public void remove(Person person) {
         store.together(() -> {
             new RoundLinks(store).deleteAll(person);

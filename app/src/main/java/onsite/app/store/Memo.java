@@ -4,8 +4,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The latest result of a computation, for as long as its key stays the same. Threads that ask at
-/// the same time share one computation. Thread-safe.
+/// A single-entry cache: keeps the latest result while its key stays the same. Concurrent callers share one
+/// computation. Thread-safe.
 public final class Memo<V> {
     private record Latest<V>(Object key, V value) {}
 
@@ -27,7 +27,7 @@ public final class Memo<V> {
         }
     }
 
-    /// For a result that depends on one object. Comparing a long list would cost what this saves.
+    /// Keys on the identity of `source`, because comparing a long list would cancel the savings.
     public <K> V of(K source, Function<K, V> compute) {
         return get(new Same(source), () -> compute.apply(source));
     }

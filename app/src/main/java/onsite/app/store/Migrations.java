@@ -12,8 +12,8 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 
-/// Brings the tables up to date, in one transaction. The files under `db/journal` are for every
-/// database. Those under `db/onsite` are for SQLite, which had other tables before.
+/// Runs the Flyway migrations, in one transaction. The files under `db/journal` are for every database. Those under
+/// `db/onsite` are for SQLite, which had other tables before.
 final class Migrations {
     /// The version of the newest file; a test keeps it so. Exports have the same version.
     static final String NEWEST = "224";

@@ -7,12 +7,11 @@ import java.util.Optional;
 import onsite.app.text.Legible;
 import org.jdbi.v3.core.Handle;
 
-/// Recognizes the database of a newer Onsite. This one would hide what it doesn't understand, leave
-/// it out of exports, and overwrite it.
+/// Detects a database written by a newer Onsite. This version would hide the data it doesn't understand, leave it out
+/// of exports, and overwrite it.
 ///
-/// The version of the tables decides, because it goes up whenever a record changes. In case
-/// somebody forgot that, this also looks for unknown kinds, and for unknown fields in the latest
-/// entries of each kind.
+/// The schema version decides, because it goes up whenever a record changes. As a safety net, this also looks for
+/// unknown kinds, and for unknown fields in the latest entries of each kind.
 final class Newer {
     private static final int LATEST = 20;
 
@@ -25,9 +24,9 @@ final class Newer {
         }
     }
 
-    /// @return the first thing among the entries that this version doesn't know
+    /// @return a description of the first unknown kind or field among the entries
     static Optional<String> sign(Handle handle) {
-        // Jumps from kind to kind in the index, however many entries there are.
+        // A loose index scan: jumps from kind to kind, however many entries there are.
         record Shelf(long person, String kind) {}
         return handle
                 .createQuery("with recursive kinds (person, kind) as ("

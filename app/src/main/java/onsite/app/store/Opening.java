@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import org.flywaydb.core.api.FlywayException;
 
-/// Connects a [Store] to its database, or says why that database can't be used.
+/// Connects a [Store] to its database, or explains why that database can't be used.
 final class Opening {
     private Opening() {}
 

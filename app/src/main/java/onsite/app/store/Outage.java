@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Knows whether a group's database is down, so that requests fail immediately instead of lining up
-/// for connections. Logs one line when an outage begins, and one when it ends. Thread-safe.
+/// A circuit breaker for a group's database: while it's down, requests fail fast instead of queuing for connections.
+/// Logs one line when an outage begins, and one when it ends. Thread-safe.
 final class Outage {
     private static final Logger log = LoggerFactory.getLogger(Outage.class);
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -33,7 +33,7 @@ final class Outage {
         }
     }
 
-    /// A connection failed. It's an outage only if a new one fails, too.
+    /// Reports a failed connection. It's an outage only if a new one fails, too.
     void suspect() {
         if (!closed && probing.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().name("probing-database").start(this::probe);

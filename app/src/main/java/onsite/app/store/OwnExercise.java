@@ -8,9 +8,9 @@ import onsite.app.text.Legible;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
 
-/// An exercise from elsewhere that the candidate added.
+/// An external exercise that the candidate added.
 ///
-/// @param id random, from [SubmissionId]'s letters; reviews refer to it
+/// @param id random, from [SubmissionId]'s alphabet; reviews refer to it
 /// @param link `http` or `https`; empty if it has none
 /// @param topic of the roadmap; empty if it has none
 /// @param minutes that it takes, from 1 to 600

@@ -1,9 +1,9 @@
 package onsite.app.store;
 
-/// Whose entries they are.
+/// The id of a journal's owner.
 ///
-/// @param n their number in the database
+/// @param n the primary key in the table `people`
 public record Person(long n) {
-    /// The one whose computer it is. Every database has them.
+    /// The user in single-user mode. Every database has this row.
     public static final Person LOCAL = new Person(1);
 }

@@ -22,7 +22,7 @@ record PostgreSql(DatabaseUrl url, boolean migrates) implements Engine {
     /// How long a query waits for a connection. During an [Outage], it doesn't wait at all.
     private static final int PATIENCE_MILLIS = 3000;
 
-    /// Any number that nothing else locks in this database.
+    /// The advisory lock key for writers; any number that nothing else locks would do.
     private static final long WRITING = 0x6f6e73697465L;
 
     @Override
@@ -78,7 +78,7 @@ record PostgreSql(DatabaseUrl url, boolean migrates) implements Engine {
         lock(handle, WRITING);
     }
 
-    /// Lets nobody else write this person's drafts until the end of the transaction.
+    /// Locks this person's drafts until the transaction ends.
     static void lockDrafts(Handle handle, Person person) {
         lock(handle, -person.n());
     }
@@ -115,7 +115,7 @@ record PostgreSql(DatabaseUrl url, boolean migrates) implements Engine {
         return hasState(failure, "53300"); // too_many_connections
     }
 
-    /// Says why the first connection failed.
+    /// Explains why the first connection failed.
     StoreException refusal(Exception failure) {
         String reason;
         if (hasState(failure, "28") || hasState(failure, "08004")) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import onsite.exercise.ExerciseId;
 
-/// What one person's submissions say about their practice.
+/// Finds one person's judged submissions, for rating their practice.
 public final class PracticeLog {
     private static final String JUDGED =
             " from submissions s join judgements j on j.submission = s.id where s.person = :person";
@@ -25,22 +25,22 @@ public final class PracticeLog {
         this.person = person;
     }
 
-    /// A judged submission that counts.
+    /// A judged submission on all tests.
     ///
     /// @param exercise under whose id it was submitted
     /// @param verdict its code, such as `AC`
     /// @param stated whether a complexity was stated with it
-    /// @param rated whether the journal says what it means for practice
+    /// @param rated whether the journal has a practice entry for it
     public record Attempt(
             SubmissionId id, ExerciseId exercise, String verdict, boolean stated, boolean rated, Instant at) {}
 
-    /// Grows with every complete judgement of this person's submissions, whatever its scope.
+    /// Counts the complete judgements of this person's submissions, of any scope.
     public long judgements() {
         return store.cache().get(List.of(person, "judgements"), this::countJudgements);
     }
 
     private long countJudgements() {
-        // Somebody who is alone needs no join, which takes long after years of practice.
+        // Single-user mode can skip the join, which is slow after years of practice.
         String query = person.equals(Person.LOCAL)
                 ? "select count(*) - (select count(*) from judgements where explained = 0)" + " from judgements"
                 : "select count(*)" + JUDGED.replace(":person", String.valueOf(person.n())) + " and j.explained = 1";
@@ -51,7 +51,7 @@ public final class PracticeLog {
     /// @param rated every submission up to this number has one, so the next search can skip them
     public record Unrated(List<ExerciseId> exercises, long rated) {}
 
-    /// @param rated as an earlier result has it, or 0
+    /// @param rated the watermark from an earlier result, or 0
     public Unrated unrated(long rated) {
         record Open(long n, ExerciseId exercise, boolean judged) {}
         return store.read(handle -> {

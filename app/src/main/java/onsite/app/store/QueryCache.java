@@ -7,21 +7,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Results of queries, kept until somebody writes. Thread-safe.
+/// Caches query results until the next commit. Thread-safe.
 final class QueryCache {
     private final Supplier<OptionalLong> commits;
     private final BooleanSupplier isWriting;
     private final Map<Object, Memo<Object>> memos = new ConcurrentHashMap<>();
 
-    /// @param commits changes with every commit of any program; empty if the database can't tell
-    /// @param isWriting whether this thread is in a transaction, and may see rows that are never
-    ///   committed
+    /// @param commits changes with every commit of any process; empty if the database can't tell
+    /// @param isWriting whether this thread is in a transaction, and may see uncommitted rows
     QueryCache(Supplier<OptionalLong> commits, BooleanSupplier isWriting) {
         this.commits = commits;
         this.isWriting = isWriting;
     }
 
-    /// @param name of the result; the same name always goes with the same type
+    /// @param name the cache key; the same key always goes with the same type
     <T> T get(List<?> name, Supplier<T> query) {
         return get(name, Object::new, query);
     }

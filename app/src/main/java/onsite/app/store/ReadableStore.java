@@ -8,8 +8,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/// A database that is only read, such as a backup, in whatever state it is. If it's damaged or has
-/// an older format, the store is a temporary copy.
+/// Opens a database, such as a backup, for reading. If it's damaged or has an older format, the store is a temporary
+/// copy.
 public final class ReadableStore implements AutoCloseable {
     private final Store store;
     private final Optional<Losses> losses;

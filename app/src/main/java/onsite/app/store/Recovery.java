@@ -51,8 +51,8 @@ public record Recovery(Losses losses, Path damaged, Path list) {
         return List.of(database.toFile().lastModified(), wal.length() == 0 ? 0 : wal.lastModified());
     }
 
-    /// The database's name never goes missing: a program that starts then would create an empty
-    /// one. And SQLite must never find the old log beside the new file.
+    /// Swaps atomically, because a process that found no database would create an empty one. And SQLite must never find
+    /// the old WAL beside the new file.
     private static void swap(Path database, Path damaged, Path fresh) throws IOException {
         try {
             Files.createLink(damaged, database);

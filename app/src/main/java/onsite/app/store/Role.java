@@ -4,8 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What somebody may do in a group. Each role includes the ones before it. No role opens another
-/// person's journal.
+/// A member's permissions in a group. Each role includes the ones before it. No role can read another person's journal.
 public enum Role {
     MEMBER,
     TEACHER,

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 
-/// Lets one friend into one round.
+/// An invitation link that admits one friend to one round.
 ///
 /// @param id also that of the round in the candidate's journal, once it has begun
 /// @param candidate the host, or a guest without an account if the host interviews
@@ -37,23 +37,23 @@ public record RoundLink(
         return !seat.isEmpty();
     }
 
-    /// Whether the seat is taken by whoever has this secret.
+    /// Whether this secret belongs to the friend who joined.
     public boolean seats(String secret) {
         return MessageDigest.isEqual(
                 seat.getBytes(StandardCharsets.UTF_8), hash(secret).getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Until then, a friend can take the seat.
+    /// The deadline for a friend to join.
     public Instant invitesUntil() {
         return at.plus(INVITES);
     }
 
-    /// Until then, people can type and run code. A round may begin in the link's last minute.
+    /// The deadline for typing and running code. A round may begin in the link's last minute.
     public Instant worksUntil() {
         return invitesUntil().plus(INVITES);
     }
 
-    /// Until then, the friend can read the debrief.
+    /// The deadline for the friend to read the debrief.
     public Instant keptUntil() {
         return at.plus(KEPT);
     }

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Everybody's [RoundLink]s. They aren't part of a journal or an export: a link only works on the
-/// server that made it, and the interviewer's notes don't belong to the candidate.
+/// Stores all [RoundLink]s. They aren't part of a journal or an export: a link only works on the server that made it,
+/// and the interviewer's notes don't belong to the candidate.
 public record RoundLinks(Store store) {
     private static final String ALL = "select id, host, candidate, plan, host_name, guest_name, seat, language,"
             + " notes_shared, withdrawn, at from round_links ";
@@ -38,7 +38,7 @@ public record RoundLinks(Store store) {
         delete("where host = ?", host.n());
     }
 
-    /// With their texts, and the journals of guests.
+    /// Also deletes their shared texts, and the journals of guests.
     private void delete(String which, long value) {
         store.write(handle -> {
             for (RoundLink link :

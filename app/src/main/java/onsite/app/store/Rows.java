@@ -16,8 +16,7 @@ import org.jdbi.v3.core.statement.Query;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Turns the rows of a query into records. It skips damaged rows, so that one of them can't make
-/// the whole query fail.
+/// Maps query rows to records. Skips damaged rows, so that one of them can't fail the whole query.
 final class Rows {
     private static final Logger log = LoggerFactory.getLogger(Rows.class);
 
@@ -46,7 +45,7 @@ final class Rows {
         T read(ResultSet row) throws SQLException;
     }
 
-    /// Passes on one record at a time, however many there are.
+    /// Streams the records one at a time.
     static <T> void each(Query query, Reader<T> reader, Consumer<T> taker) {
         try (Stream<T> rows = stream(query, reader)) {
             rows.forEach(taker);

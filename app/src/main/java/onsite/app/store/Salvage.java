@@ -115,7 +115,7 @@ final class Salvage {
         statements.run("insert or ignore into " + table + " values (?" + ", ?".repeat(values.size() - 1) + ")", values);
     }
 
-    /// Damage inside a row shows only when its record refuses it.
+    /// Corruption inside a row shows only when its record fails validation.
     private void dropUnreadable(ArchivePart part) {
         List<Long> unreadable = new ArrayList<>();
         to.createQuery("select rowid as own_rowid, * from " + part.name())

@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/// The name of a session in its address. Whoever knows it may take part, so it can't be guessed.
+/// The unguessable id in a session's URL. Anyone who knows it may take part.
 ///
-/// @param text 26 lower-case letters and digits, 130 bits of chance
+/// @param text 26 lowercase letters and digits, 130 random bits
 public record SessionId(String text) {
     private static final int LENGTH = 26;
     private static final Pattern FORM = Pattern.compile("[0-9a-z]{" + LENGTH + "}");
@@ -22,7 +22,7 @@ public record SessionId(String text) {
         return FORM.matcher(text).matches() ? Optional.of(new SessionId(text)) : Optional.empty();
     }
 
-    /// @param random that can't be predicted, as the id is all that guards a session
+    /// @param random must be cryptographically secure, because the id is all that protects a session
     public static SessionId next(RandomGenerator random) {
         var text = new StringBuilder(LENGTH);
         for (int i = 0; i < LENGTH; i++) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import onsite.exercise.Identified;
 
-/// Interview sessions and mock loops: what happened in them, in order.
+/// The event log of interview sessions and mock loops.
 public final class SessionLog {
     private final Store store;
     private final Entries<Happened> events;
@@ -18,7 +18,7 @@ public final class SessionLog {
         this.events = journal.entries(onsite.app.store.Kind.SESSION);
     }
 
-    /// What happened. The first three begin a session; the others happen in one.
+    /// The event type. The first three start a session; the others occur within one.
     public enum Kind implements Identified {
         /// A round: one interview.
         ROUND,
@@ -39,7 +39,7 @@ public final class SessionLog {
         /// A hint was taken, or given by the interviewer.
         HINT,
         APPROACH,
-        /// An own test was stated: an input and what is expected.
+        /// The candidate gave a test case: an input and the expected output.
         TEST,
         COMPLEXITY,
         RUN,
@@ -52,11 +52,11 @@ public final class SessionLog {
         GRADED,
         /// The candidate went to an exercise's own room, such as a system design interview.
         OPENED,
-        /// That interview is over, and this is what it measured.
+        /// The interview in the exercise's own room ended, with its measurements.
         SCORED
     }
 
-    /// @param body what belongs to the kind, an object
+    /// @param body the kind-specific payload, a JSON object
     record Happened(Kind kind, JsonNode body) {
         Happened {
             if (!body.isObject()) {
@@ -65,8 +65,8 @@ public final class SessionLog {
         }
     }
 
-    /// @param seq from 0, its place in the session
-    /// @param body what belongs to the kind, an object
+    /// @param seq its zero-based position in the session
+    /// @param body the kind-specific payload, a JSON object
     public record Event(SessionId session, int seq, Kind kind, JsonNode body, Instant at) {
         public Event {
             if (seq < 0 || !body.isObject()) {
@@ -75,7 +75,7 @@ public final class SessionLog {
         }
     }
 
-    /// The event is kept when this returns.
+    /// The event is durable when this returns.
     public Event append(SessionId session, Kind kind, JsonNode body, Instant at) {
         return store.write(handle -> {
             int seq = of(session).size();
@@ -106,13 +106,12 @@ public final class SessionLog {
                 .anyMatch(event -> event.body().path("submission").asText().equals(id.text()));
     }
 
-    /// How far the log has come; grows with every event.
+    /// The newest event's sequence number.
     public long newest() {
         return events.newest();
     }
 
-    /// The events of every round, those of one round together and in their order; the round that
-    /// was begun first comes first.
+    /// The events of every round, grouped by round and in order, oldest round first.
     public List<List<Event>> rounds() {
         return sessions(Kind.ROUND);
     }

@@ -3,16 +3,16 @@ package onsite.app.store;
 import java.util.List;
 import org.jdbi.v3.core.statement.SqlStatement;
 
-/// A text of a round that two people type into. The database orders the edits: each has a number,
-/// and of two that want the same, one gets it. The other browser rebases its edit, and asks for the
-/// next number. So a retry can't insert an edit twice, and no server holds anything.
+/// A collaboratively edited text in a round. The database orders the edits: each has a sequence number, and if two
+/// claim the same one, one wins. The other browser rebases its edit, and claims the next number. So a retry can't
+/// insert an edit twice, and servers hold no state.
 ///
 /// @param name such as `java` or `notes`
 public record SharedText(Store store, SessionId round, String name) {
-    /// Of all changes of one text. A long round has about 200 KB, in a few thousand edits.
+    /// Limit on all changes to one text. A long round has about 200 KB, in a few thousand edits.
     private static final long BYTES_MAX = 8 << 20;
 
-    /// Counted for each edit, because reading a text replays them all, however small.
+    /// Overhead charged per edit, because reading a text replays them all, however small.
     private static final int EDIT_BYTES = 128;
 
     private static final String OF = " from round_edits where round = :round and name = :name ";
@@ -57,7 +57,7 @@ public record SharedText(Store store, SessionId round, String name) {
         });
     }
 
-    /// Does nothing if somebody has written already.
+    /// Sets the initial text, unless there are edits already.
     public void startWith(String text) {
         add(0, new Edit("", "", Change.inserting(text)));
     }

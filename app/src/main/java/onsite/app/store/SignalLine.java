@@ -12,7 +12,7 @@ import org.postgresql.PGNotification;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The connection on which PostgreSQL delivers [Signals]. `listen` needs one outside the pool.
+/// The dedicated connection on which PostgreSQL delivers [Signals]. `LISTEN` needs one outside the pool.
 final class SignalLine {
     static final String CHANNEL = "onsite";
 

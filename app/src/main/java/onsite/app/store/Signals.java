@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Short messages to every server and worker on this database, including the sender. On SQLite they
-/// stay within this process.
+/// Publish/subscribe to every server and worker on this database, including the sender: `LISTEN`/`NOTIFY` on
+/// PostgreSQL, in-process on SQLite.
 ///
-/// A signal only says that there is something new in the database. It may get lost, and then every
-/// listener is told to catch up. Thread-safe.
+/// A signal only says that the database has something new. It may get lost, and then every listener is told to catch
+/// up. Thread-safe.
 public final class Signals {
     private static final Logger log = LoggerFactory.getLogger(Signals.class);
 
@@ -25,7 +25,7 @@ public final class Signals {
         this.shared = shared;
     }
 
-    /// Close it to stop listening.
+    /// Close to unsubscribe.
     public final class Listening implements AutoCloseable {
         private final String topic;
         private final Consumer<String> heard;
@@ -43,7 +43,7 @@ public final class Signals {
         }
     }
 
-    /// Inside [Store#together], the signal leaves with the commit, or not at all.
+    /// Inside [Store#together], the signal is sent only on commit.
     ///
     /// @param topic one word
     /// @param text less than 7,000 bytes

@@ -22,18 +22,18 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteOpenMode;
 
-/// A file. In WAL mode, SQLite takes one writer at a time; another process on the same file waits
-/// up to half a minute, because an import may take some seconds.
+/// The SQLite backend. WAL mode allows one writer at a time; another process on the same file waits up to half a
+/// minute, because an import may take some seconds.
 ///
-/// With `synchronous=FULL`, a commit survives a power cut as well, for about a millisecond.
-/// `NORMAL` would only survive the end of the process.
+/// With `synchronous=FULL`, a commit also survives a power loss, at a cost of about a millisecond. `NORMAL` would only
+/// survive a process crash.
 record Sqlite(Path file, Duration patience) implements Engine {
     private static final int CONNECTIONS = 4;
 
     /// Unless this is off, the driver runs a second statement after every insertion.
     private static final String GENERATED_KEYS = "jdbc.get_generated_keys";
 
-    /// What SQLite reports when it has no space for the database or its log.
+    /// The error codes for running out of space for the database or its WAL.
     private static final Set<SQLiteErrorCode> FULL = Set.of(
             SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_IOERR_WRITE, SQLiteErrorCode.SQLITE_IOERR_SHMSIZE);
 
@@ -100,7 +100,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
         }
     }
 
-    /// The log, which has the latest commits.
+    /// The write-ahead log's path.
     static Path wal(Path database) {
         return Path.of(database + "-wal");
     }
@@ -115,7 +115,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
         return config.createConnection("jdbc:sqlite:" + file);
     }
 
-    /// Writes one state of the database to a new file, and syncs it.
+    /// Writes a consistent snapshot to a new file, and syncs it.
     static void copy(Connection from, Path target) throws SQLException {
         Home.createPrivate(target);
         try (PreparedStatement vacuum = from.prepareStatement("vacuum into ?")) {
@@ -124,7 +124,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
         }
     }
 
-    /// Reads every page.
+    /// Runs an integrity check, which reads every page.
     static boolean isWhole(Path file) {
         try (Connection connection = connect(file, true);
                 Statement statement = connection.createStatement();
@@ -146,7 +146,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
                         || code == SQLiteErrorCode.SQLITE_NOTADB);
     }
 
-    /// Whether SQLite refused a statement that works in every database of ours.
+    /// Whether SQLite rejected a statement that is valid in every Onsite database.
     static boolean lacksTables(Throwable failure) {
         return codes(failure).anyMatch(SQLiteErrorCode.SQLITE_ERROR::equals);
     }

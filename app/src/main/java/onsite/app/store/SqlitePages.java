@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads rows straight from the pages of a SQLite file (<https://sqlite.org/fileformat2.html>).
 ///
-/// SQLite reaches a row through the header, the schema and the inner pages of a tree, and gives up
-/// at the first that is damaged. This looks at every page by itself, so a damaged page costs only
-/// the rows on it. It doesn't know which table a row belongs to.
+/// SQLite reaches a row through the header, the schema and the B-tree's interior pages, and gives up at the first
+/// damaged one. This scans every page independently, so a damaged page costs only the rows on it. It doesn't know which
+/// table a row belongs to.
 final class SqlitePages implements AutoCloseable {
     private static final int USUAL_PAGE_BYTES = 4096;
     private static final int TABLE_LEAF = 0x0D;
@@ -34,7 +34,7 @@ final class SqlitePages implements AutoCloseable {
     private final @Nullable FileChannel wal;
     private final int pageBytes;
 
-    /// Where the log has a later version of a page.
+    /// The WAL offset of each page that has a newer version there.
     private final Map<Long, Long> logged = new HashMap<>();
 
     private long pages;
@@ -56,14 +56,14 @@ final class SqlitePages implements AutoCloseable {
         }
     }
 
-    /// Zeros stand in for what is past the end.
+    /// Pads with zeros past the end of the file.
     private static ByteBuffer read(FileChannel from, long position, int bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
         while (buffer.hasRemaining() && from.read(buffer, position + buffer.position()) > 0) {}
         return buffer.clear();
     }
 
-    /// Takes the frames of whole commits, up to the first with a wrong checksum (§4.1 to §4.3).
+    /// Reads the WAL frames of complete commits, up to the first bad checksum (§4.1 to §4.3).
     private void readLog(FileChannel log) throws IOException {
         ByteBuffer header = read(log, 0, WAL_HEADER_BYTES);
         if ((header.getInt(0) & ~1) != WAL_MAGIC || header.getInt(8) != pageBytes) {
@@ -103,7 +103,7 @@ final class SqlitePages implements AutoCloseable {
                 : read(file, (number - 1) * pageBytes, pageBytes);
     }
 
-    /// Passes on every row that is whole. Skips page 1, which has only the schema.
+    /// Streams every intact row. Skips page 1, which has only the schema.
     void each(Consumer<Row> taker) throws IOException {
         for (long number = 2; number <= pages; number++) {
             ByteBuffer page = page(number);
@@ -134,7 +134,7 @@ final class SqlitePages implements AutoCloseable {
         }
     }
 
-    /// A long row continues on a chain of other pages (§1.6 and §1.7).
+    /// A long row continues on a chain of overflow pages (§1.6 and §1.7).
     private ByteBuffer payload(ByteBuffer page, int bytes) throws IOException {
         int most = pageBytes - 35;
         int least = (pageBytes - 12) * 32 / 255 - 23;

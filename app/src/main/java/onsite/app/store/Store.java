@@ -17,11 +17,11 @@ import org.jdbi.v3.core.JdbiException;
 
 /// The database: a SQLite file for one person, or PostgreSQL for a group. Both get the same SQL.
 ///
-/// There is one writer at a time, so that rows become visible in the order of their numbers. Inside
-/// this process, writers wait on a fair lock of ours, without holding a connection. Everybody waits
-/// for a transaction, so compute before it begins, and write many rows in [Batches].
+/// There is one writer at a time, so that rows become visible in sequence order. Inside this process, writers wait on a
+/// fair lock, without holding a connection. A transaction blocks all other writers, so compute before it begins, and
+/// write many rows in [Batches].
 ///
-/// A commit is on the disk when it returns.
+/// A commit is durable when it returns.
 ///
 /// Thread-safe.
 public final class Store implements AutoCloseable {
@@ -61,9 +61,9 @@ public final class Store implements AutoCloseable {
                 url -> new Outage(url, () -> source.getHikariPoolMXBean().softEvictConnections()));
     }
 
-    /// Opens the database file, creating or updating its tables.
+    /// Opens the database file, creating or migrating its tables.
     ///
-    /// @throws StoreException when the file is no database of ours or can't be written
+    /// @throws StoreException if the file isn't an Onsite database or can't be written
     public static Store open(Path file) {
         return open(file, Duration.ofSeconds(30));
     }
@@ -92,7 +92,7 @@ public final class Store implements AutoCloseable {
         file.ifPresent(DataFile::checkVersion);
     }
 
-    /// Moves the latest commits into the database file, so that a copy of that file alone has them.
+    /// Checkpoints the WAL, so that a copy of the database file alone has the latest commits.
     ///
     /// @throws StoreUnusable if the file was deleted or replaced
     public void settle() {
@@ -151,17 +151,17 @@ public final class Store implements AutoCloseable {
         return writing.hasQueuedThreads();
     }
 
-    /// How often somebody has read from the database.
+    /// The number of reads so far.
     public long queries() {
         return queries.get();
     }
 
-    /// How long this program has kept others from writing.
+    /// Total time that this process has held the write lock.
     public double writingSeconds() {
         return writingNanos.get() / 1e9;
     }
 
-    /// The journal of the one whose computer it is.
+    /// The local user's journal.
     public Journal journal() {
         return journal(Person.LOCAL);
     }
@@ -197,7 +197,7 @@ public final class Store implements AutoCloseable {
         return new Tickets(this);
     }
 
-    /// Whose interview or link it is.
+    /// Finds the owner of an interview session or link.
     public Optional<Person> owner(SessionId session) {
         return read(handle -> handle.createQuery("select p.n from people p where exists (select 1 from entries e"
                         + " where e.person = p.n and e.kind = :kind and e.id = :id)")
@@ -208,7 +208,7 @@ public final class Store implements AutoCloseable {
                 .map(Person::new));
     }
 
-    /// The submissions of everybody, for whoever judges them.
+    /// Everyone's submissions, for the judge.
     public SubmissionLog submissions() {
         return new SubmissionLog(this);
     }
@@ -242,11 +242,10 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /// Everything that `change` does happens, or nothing. What it reads and writes through other
-    /// methods uses the same connection.
+    /// Runs `change` in a transaction. Nested reads and writes use the same connection.
     ///
     /// @throws DiskFull if the disk has no space left
-    /// @throws StoreBusy if another program doesn't stop writing
+    /// @throws StoreBusy if another process holds the write lock for too long
     /// @throws StoreUnusable as [#check] does
     <T> T write(Function<Handle, T> change) {
         writing.lock();
@@ -273,9 +272,8 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /// As [#write], for a change of nothing but this person's drafts. They are most of what a group
-    /// writes, and their order matters only within one person. So on PostgreSQL, they neither wait
-    /// for other writers nor keep them waiting.
+    /// Like [#write], for a change to this person's drafts only. Drafts are most of a group's writes, and their order
+    /// matters only per person. So on PostgreSQL, they bypass the global write lock.
     <T> T writeDrafts(Person person, Function<Handle, T> change) {
         if (engine instanceof Sqlite) {
             return write(change);
@@ -286,7 +284,7 @@ public final class Store implements AutoCloseable {
         }));
     }
 
-    /// Stores everything that `changes` adds to any log, or nothing.
+    /// Runs `changes` in one transaction.
     public void together(Runnable changes) {
         write(_ -> {
             changes.run();
@@ -294,12 +292,12 @@ public final class Store implements AutoCloseable {
         });
     }
 
-    /// The same, with a result. Nobody else writes between what `changes` reads and writes.
+    /// Runs `changes` in one transaction that excludes other writers, and returns its result.
     public <T> T atOnce(Supplier<T> changes) {
         return write(_ -> changes.get());
     }
 
-    /// Says so if a full disk, another program or damage caused the failure.
+    /// Translates a failure caused by an outage, corruption, a lock timeout or a full disk.
     RuntimeException explained(RuntimeException e) {
         if (outage.isPresent() && PostgreSql.isDown(e)) {
             suspectOutage();

@@ -17,7 +17,7 @@ public final class StoreUnusable extends StoreException {
                 cause);
     }
 
-    /// @param sign what gives it away, such as `its tables have version 300`
+    /// @param sign the evidence, such as `its tables have version 300`
     static StoreUnusable newer(Path database, String sign) {
         return new StoreUnusable(
                 "%s comes from a newer version of Onsite (%s), so this version leaves it alone. Update Onsite to use it."

@@ -6,10 +6,10 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 
-/// A submission as the log holds it.
+/// A submission as stored in the log.
 ///
-/// @param at when it was accepted
-/// @param owed whether Onsite judges it without being asked again
+/// @param at when it was received
+/// @param owed whether Onsite will judge it without being asked again
 /// @param judged empty while it waits for its verdict
 public record StoredSubmission(
         SubmissionId id, Submission submission, Scope scope, Instant at, boolean owed, Optional<Judged> judged) {

@@ -12,15 +12,15 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 
-/// What the candidate said at one time that they prepare for.
+/// The interview that the candidate is preparing for, with their study settings.
 ///
-/// @param company of the content folder, which may have lost it since; empty for a typical loop
+/// @param company its slug, which may no longer be in the content folder; empty for a typical loop
 /// @param date of the interview
 /// @param known topics
 /// @param startedOn the day on which they began to prepare for that date
-/// @param at when they said it
+/// @param at when it was saved
 /// @param list the id of a known list of problems to work through, such as `neetcode-150`
-/// @param firstDate of the interview, if it has moved since
+/// @param firstDate of the interview, if it was rescheduled
 public record StoredTarget(
         Optional<Slug> company,
         Level level,
@@ -72,7 +72,7 @@ public record StoredTarget(
         }
     }
 
-    /// Keeps when they began to prepare for this date, and what calendars know the interview by.
+    /// Carries over the start date of the preparation, and the interview's identity in calendars.
     public StoredTarget replacing(StoredTarget before, LocalDate today) {
         return new StoredTarget(
                 company,
@@ -89,7 +89,7 @@ public record StoredTarget(
                 before.firstDateOf(company, date, today));
     }
 
-    /// The date by which calendars know the interview, even after it moves.
+    /// The date that identifies the interview in calendars, even after it's rescheduled.
     public LocalDate originalDate() {
         return firstDate.orElse(date);
     }

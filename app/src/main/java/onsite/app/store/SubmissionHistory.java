@@ -12,7 +12,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import org.jdbi.v3.core.result.RowView;
 
-/// What one person submitted. Reads only.
+/// Read-only queries on one person's submissions.
 public final class SubmissionHistory {
     private static final String COUNTS = "and s.scope = 'all' ";
     private static final String OF = "and s.exercise = :exercise ";
@@ -55,11 +55,10 @@ public final class SubmissionHistory {
                 limit));
     }
 
-    /// What was handed in so far for one exercise in one language. Runs on samples and custom input
-    /// are left out.
+    /// Submission statistics for one exercise in one language, without runs on samples and custom input.
     ///
     /// @param submissions at least 1
-    /// @param lastAt when the newest was accepted into the log
+    /// @param lastAt when the newest was received
     public record Standing(ExerciseId exercise, Language language, int submissions, boolean solved, Instant lastAt) {}
 
     public List<Standing> standings() {
@@ -68,7 +67,7 @@ public final class SubmissionHistory {
 
     /// Changes with every submission of this person, and when one is accepted.
     private Object progress() {
-        // Somebody who is alone needs no join, which takes long after years of practice.
+        // Single-user mode can skip the join, which is slow after years of practice.
         String query = person.equals(Person.LOCAL)
                 ? "select (select max(n) from submissions) as submitted, count(*) as accepted"
                         + " from judgements where verdict = :accepted"
@@ -85,8 +84,7 @@ public final class SubmissionHistory {
     private List<Standing> readStandings() {
         return store.read(handle -> Rows.list(
                 handle.createQuery(
-                                // Both indexes cover it: no judgement, which is long, is
-                                // read.
+                                // Covered by indexes, so no long judgement is read.
                                 "select s.exercise, s.language, count(*) as submissions, max(s.at) as last_at,"
                                         + " max(case when s.id in (select j.submission from judgements j"
                                         + " where j.verdict = :accepted) then 1 else 0 end) as solved"

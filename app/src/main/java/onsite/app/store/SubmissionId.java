@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// The name of a submission in addresses and in the log; later ones sort after earlier ones.
+/// A submission's id in URLs and in the log; sorts by time.
 ///
-/// @param text 16 to 40 lower-case letters and digits
+/// @param text 16 to 40 lowercase letters and digits
 public record SubmissionId(String text) {
     private static final String DIGITS = "0123456789abcdefghjkmnpqrstvwxyz";
 
@@ -16,7 +16,7 @@ public record SubmissionId(String text) {
         }
     }
 
-    /// A start asks this twice about everything that was ever practiced, so it's no regex.
+    /// Avoids a regex, because startup calls this twice for every practice attempt ever made.
     static boolean isId(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -31,8 +31,7 @@ public record SubmissionId(String text) {
         return isId(text) ? Optional.of(new SubmissionId(text)) : Optional.empty();
     }
 
-    /// 48 bits of time and 80 of chance in base 32, so that two computers whose exports are brought
-    /// together do not name two submissions alike.
+    /// A 48-bit timestamp and 80 random bits in base 32, like a ULID, so that ids from merged exports don't collide.
     public static SubmissionId next(Instant at, RandomGenerator random) {
         var text = new StringBuilder(26);
         long millis = at.toEpochMilli();

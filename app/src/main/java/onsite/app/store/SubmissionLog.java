@@ -24,8 +24,8 @@ public final class SubmissionLog {
 
     static final String ROWS = rows("j.judgement");
 
-    /// Has an empty text in place of a long judgement, such as one with the replay of a lab, unless
-    /// lists tell more of it than its verdict.
+    /// Selects an empty string for a long judgement, such as one with a lab's replay, unless lists show more than its
+    /// verdict.
     static final String BRIEF_ROWS = rows("case when octet_length(j.judgement) > 32768 and s.stated_time is null"
             + " and j.verdict <> 'CE' then '' else j.judgement end");
 
@@ -42,13 +42,13 @@ public final class SubmissionLog {
                 + " from submissions s left join judgements j on j.submission = s.id ";
     }
 
-    /// Also notes where the person is: they may travel before Onsite rates the submission.
+    /// Also records the person's time zone: they may travel before Onsite rates the submission.
     public void acceptHere(Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
         store.journal(person).zones().note(ZoneId.systemDefault(), at);
         accept(person, id, submission, scope, at);
     }
 
-    /// The submission is kept, whatever happens next, when this returns.
+    /// The submission is durable when this returns.
     public void accept(Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
         store.write(handle -> handle.createUpdate(
                         "insert into submissions (person, id, exercise, language, files, stated_time, scope, inputs, at)"
@@ -65,7 +65,7 @@ public final class SubmissionLog {
                 .execute());
     }
 
-    /// A judgement as its row holds it. Create it before the transaction, because that takes time.
+    /// A serialized judgement. Create it before the transaction, because serializing takes time.
     record Written(Verdict verdict, String json, Instant at, boolean explained) {
         static Written of(Judgement judgement, Instant at, boolean explained) {
             return new Written(judgement.verdict(), JudgementJson.text(judgement), at, explained);
@@ -83,7 +83,7 @@ public final class SubmissionLog {
         add(id, Written.of(judgement, at, true));
     }
 
-    /// Parses the stored judgement only if it's in the way, to see whether it's damaged.
+    /// Parses the stored judgement only on a conflict, to see whether it's damaged.
     void add(SubmissionId id, Written judgement) {
         store.write(handle -> {
             if (insert(handle, id, judgement) == 0

@@ -35,7 +35,7 @@ record Table(String name, List<Column> columns) {
         }
     }
 
-    /// By name.
+    /// All importable tables, by name.
     static Map<String, Table> all(Handle handle) {
         Map<String, List<Column>> columns = new TreeMap<>();
         try (ResultSet found = handle.getConnection().getMetaData().getColumns(null, null, "%", "%")) {

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.store.Kind.Fields;
 
-/// Practice talks: what the candidate did, step by step. What the other side says follows from it.
+/// The event log of practice conversations: only the candidate's steps. The other side's replies are derived by
+/// replaying them.
 public final class TalkLog {
     private final Store store;
     private final Entries<Fields> steps;
@@ -19,14 +20,14 @@ public final class TalkLog {
         this.steps = steps;
     }
 
-    /// What the candidate sent at one time.
+    /// One form submission by the candidate.
     public record Said(Map<String, String> fields, Instant at) {
         public Said {
             fields = Map.copyOf(fields);
         }
     }
 
-    /// @param said not empty; the first one began the talk
+    /// @param said not empty; the first one started the conversation
     public record Talk(SubmissionId id, List<Said> said) {
         public Talk {
             said = List.copyOf(said);
@@ -41,7 +42,7 @@ public final class TalkLog {
         store.together(() -> talk.said().forEach(said -> add(talk.id(), said)));
     }
 
-    /// Does nothing if the talk already has this step, as after a double click.
+    /// Does nothing if the conversation already has this step, as after a double click.
     ///
     /// @param seq the number of steps before it
     public void say(SubmissionId talk, int seq, Said said) {

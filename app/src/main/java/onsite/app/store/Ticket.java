@@ -5,21 +5,21 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What is known about a secret that lets its holder do something. The secret itself isn't stored.
+/// The metadata of an invitation, reset link, session cookie or API token. The secret itself isn't stored.
 ///
-/// @param n names it in lists
-/// @param person whose it is; for an invitation, who sent it, and empty if the command line did
-/// @param role what an invitation makes its holder
-/// @param note what it's for, in the words of whoever made it
+/// @param n its id in lists
+/// @param person its owner; for an invitation, the sender, or empty if it came from the command line
+/// @param role the role that an invitation grants
+/// @param note its creator's description
 public record Ticket(long n, Optional<Person> person, Role role, String note, Instant at, Instant expires) {
 
     public enum Kind {
         INVITATION(14),
         /// Lets a member choose a new password.
         RESET(2),
-        /// The cookie of a browser that is signed in.
+        /// A session cookie.
         BROWSER(30),
-        /// For scripts.
+        /// An API token, for scripts.
         TOKEN(365);
 
         private final int days;

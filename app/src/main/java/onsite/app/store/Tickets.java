@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.statement.StatementContext;
 
-/// Invitations, reset links, cookies and tokens. The database has only their hashes, so a copy of
-/// it lets nobody in.
+/// Stores invitations, reset links, session cookies and API tokens. The database has only their hashes, so a leaked
+/// copy grants no access.
 public final class Tickets {
     private static final int SECRET_BYTES = 20;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -69,7 +69,7 @@ public final class Tickets {
         return valid(kind, now, "person = ?", person.n());
     }
 
-    /// Those that nobody has used yet, newest first.
+    /// The unused invitations, newest first.
     public List<Ticket> invitations(Instant now) {
         return valid(Ticket.Kind.INVITATION, now, "n > ?", 0);
     }
@@ -94,7 +94,7 @@ public final class Tickets {
                 Instant.ofEpochMilli(row.getLong("expires")));
     }
 
-    /// @return false if somebody else was faster
+    /// @return false if it was already gone
     public boolean withdraw(Ticket ticket) {
         return store.write(handle -> handle.execute("delete from tickets where n = ?", ticket.n())) > 0;
     }
@@ -104,7 +104,7 @@ public final class Tickets {
                 handle -> handle.execute("delete from tickets where person = ? and kind = ?", person.n(), kind.word()));
     }
 
-    /// Everybody's.
+    /// Revokes everyone's tokens of this kind.
     public void withdrawAll(Ticket.Kind kind) {
         store.write(handle -> handle.execute("delete from tickets where kind = ?", kind.word()));
     }

@@ -6,11 +6,11 @@ import onsite.exercise.Identified;
 import onsite.listening.hearing.Span;
 import onsite.listening.hearing.Speech;
 
-/// What is left of a recording. All times are milliseconds since it began.
+/// A recording's transcript. All times are milliseconds since it began.
 ///
 /// @param recorded when the microphone was on
 /// @param typed when the person typed or drew
-/// @param firstCode when an editor got its first line of code that is no comment
+/// @param firstCode when an editor got its first line of code that isn't a comment
 public record Transcript(
         Instant began, State state, List<Span> recorded, Speech speech, List<Span> typed, List<Long> firstCode) {
 

@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/// What a person said out loud. A microphone also hears what wasn't meant for it, so these are the
-/// only entries that are really erased: nothing but the newest row for an id stays. An import
-/// doesn't bring a deleted transcript back.
+/// Stores a person's speech transcripts. A microphone may pick up private speech, so these are the only entries that
+/// are physically erased: only the newest row for an id stays. An import doesn't bring a deleted transcript back.
 public final class Transcripts {
     private final Store store;
     private final Journal journal;

@@ -9,12 +9,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a server does for its database in the background: it keeps the file up to date with its
-/// log, notices when the file is gone, and makes the daily backup.
+/// Background database maintenance: checkpoints the WAL, detects a missing file, and makes the daily backup.
 public final class Upkeep implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
 
-    /// The first pages come first.
+    /// Delayed, so that it doesn't slow the first page loads.
     private static final long FIRST_BACKUP_SECONDS = 15;
 
     private static final long BACKUP_PAUSE_SECONDS = 600;

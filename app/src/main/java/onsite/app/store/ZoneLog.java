@@ -22,7 +22,7 @@ public final class ZoneLog {
     /// @param zones by the time of arrival
     /// @param first the zone of everything that's older
     public record Itinerary(NavigableMap<Instant, ZoneId> zones, ZoneId first) {
-        /// The [StudyDay] of a past instant, where the person was then.
+        /// The [StudyDay] of a past instant, in the person's time zone at that time.
         public LocalDate dayOf(Instant at) {
             Map.Entry<Instant, ZoneId> stay = zones.floorEntry(at);
             return StudyDay.of(at, stay == null ? first : stay.getValue());

@@ -8,22 +8,22 @@ import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import org.jspecify.annotations.Nullable;
 
-/// Puts load on a running system and breaks it, with lines such as `load 1000` or `kill 1`.
+/// Runs load and fault commands, such as `load 1000` or `kill 1`, against a running system.
 final class Controls implements AutoCloseable {
     private final SystemGuide guide;
     private final RunningSystem system;
     private final Consumer<Load.Second> report;
     private @Nullable Load load;
 
-    /// @param report gets each second with load once it is over
+    /// @param report receives the statistics of each second under load
     Controls(SystemGuide guide, RunningSystem system, Consumer<Load.Second> report) {
         this.guide = guide;
         this.system = system;
         this.report = report;
     }
 
-    /// @return whether the system has such a line
-    /// @throws BadInput if it has no server with this number
+    /// @return whether the command is recognized
+    /// @throws BadInput if there is no server with this number
     boolean run(String line) throws IOException, RunningSystem.StartFailed {
         if (!line.matches("[a-z]+ \\d{1,7}")) {
             return false;
@@ -58,7 +58,7 @@ final class Controls implements AutoCloseable {
         return current;
     }
 
-    /// People count servers from 1.
+    /// Converts a one-based server number to an index.
     private int server(int number) {
         int servers = system.serverPorts().size();
         if (number < 1 || number > servers) {

@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "engines", description = "Starts or stops PostgreSQL, Redis and RabbitMQ, for --with real.")
 public final class EnginesCommand implements Callable<Integer> {
-    /// What to do with the engines.
     enum Action {
         start,
         stop,

@@ -2,9 +2,8 @@ package onsite.app.system;
 
 import onsite.systems.run.Load;
 
-/// Finds a load that this machine can bear, so that an experiment begins with a healthy system. It
-/// halves the rate, rounded down to a step of the slider, until two seconds in a row go well. Not
-/// thread-safe.
+/// Finds a request rate that this machine can sustain, so that an experiment begins with a healthy system. It halves
+/// the rate, rounded down to a slider step, until two seconds in a row are healthy. Not thread-safe.
 final class FirstLoad {
     private static final int RATE_MAX = 100;
     private static final int RATE_MIN = 10;
@@ -15,10 +14,10 @@ final class FirstLoad {
     private int rate;
     private int goodSeconds;
 
-    /// The first second at a rate also shows what happened before: cold clients, or a backlog.
+    /// Skips the first second at a new rate, which still reflects cold clients or a backlog.
     private boolean changed = true;
 
-    /// @param wanted what the system's experiments ask for
+    /// @param wanted the rate that the system's experiments ask for
     FirstLoad(int wanted) {
         start = Math.min(RATE_MAX, wanted);
         rate = start;

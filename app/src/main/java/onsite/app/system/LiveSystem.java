@@ -14,14 +14,14 @@ import onsite.systems.run.SystemGuide.Fault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A system that people watch in a browser. It remembers the last minute. Thread-safe.
+/// A running system that is controlled from a browser, with its last minute of metrics. Thread-safe.
 final class LiveSystem implements AutoCloseable {
     static final int SECONDS = 60;
     private static final Logger log = LoggerFactory.getLogger(LiveSystem.class);
 
-    /// A second of load, and what people broke or repaired in it.
+    /// One second's metrics, and any fault turned on or off during it.
     ///
-    /// @param change such as `Kill a server`; empty for nothing
+    /// @param change such as `Kill a server`; empty for none
     record Sample(Load.Second load, String change) {}
 
     private final SystemGuide guide;
@@ -33,7 +33,7 @@ final class LiveSystem implements AutoCloseable {
     private int rate;
     private final FirstLoad first;
 
-    /// Whether somebody has set the load or broken something. That ends the search for a load.
+    /// Whether the user has set the load or injected a fault, which ends load calibration.
     private boolean touched;
 
     private boolean lowered;
@@ -95,16 +95,15 @@ final class LiveSystem implements AutoCloseable {
         change = "";
     }
 
-    /// Sends a new picture to everybody who watches.
+    /// Wakes all viewers to send them an update.
     private synchronized void tick() {
         seconds++;
         notifyAll();
     }
 
-    /// Waits until there are more seconds than these.
+    /// Waits until the tick count differs from `known`.
     ///
-    /// @return how many there are after a wait of at most `millisMax`; negative once the system has
-    ///   stopped
+    /// @return the count after at most `millisMax`; negative once the system has stopped
     synchronized long await(long known, long millisMax) throws InterruptedException {
         long end = System.nanoTime() + millisMax * 1_000_000;
         for (long left = millisMax;
@@ -147,7 +146,7 @@ final class LiveSystem implements AutoCloseable {
         applyRate();
     }
 
-    /// Whether the load is one that Onsite lowered by itself.
+    /// Whether calibration lowered the load.
     synchronized boolean isLowered() {
         return lowered;
     }
@@ -156,22 +155,22 @@ final class LiveSystem implements AutoCloseable {
         return clientsFailed;
     }
 
-    /// Whether it only runs because an exercise was checked against it.
+    /// Whether it was started only to check an exercise.
     synchronized boolean isSpare() {
         return !touched && rate == 0 && !clientsFailed;
     }
 
-    /// The experiment that was tried last, or else the first one, counted from 0.
+    /// The zero-based index of the experiment tried last; 0 if none was.
     synchronized int experiment() {
         return experiment;
     }
 
-    /// Whether an experiment has left something broken.
+    /// Whether an experiment has left a fault on.
     synchronized boolean needsRepair() {
         return tried && !broken.isEmpty();
     }
 
-    /// Sets the load and the switches as an experiment needs them.
+    /// Sets the load and the faults for an experiment.
     void tryExperiment(int number) throws IOException, RunningSystem.StartFailed {
         SystemGuide.Experiment chosen = guide.experiments().get(number);
         repairAllBut(chosen.setup());

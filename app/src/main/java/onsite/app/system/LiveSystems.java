@@ -8,7 +8,7 @@ import onsite.systems.run.Launch;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 
-/// The system that people run in their browser: one at a time. It stops when Onsite stops.
+/// Starts and stops the system that users run from their browser: one at a time. It stops when Onsite stops.
 public final class LiveSystems implements AutoCloseable {
     static final int INSTANCES = 3;
 
@@ -32,7 +32,7 @@ public final class LiveSystems implements AutoCloseable {
         return current.filter(system -> system.guide().slug().equals(slug));
     }
 
-    /// The system that keeps others from starting. A spare one makes way for them.
+    /// The running system, unless it was started only to check an exercise and can be replaced.
     Optional<LiveSystem> inUse() {
         return current.filter(system -> !system.isSpare());
     }

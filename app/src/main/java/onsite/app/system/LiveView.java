@@ -5,17 +5,17 @@ import onsite.app.system.LiveSystem.Sample;
 import onsite.systems.run.Load;
 import onsite.systems.run.SystemGuide;
 
-/// What a running system does right now.
+/// View model of a running system's current state.
 ///
-/// @param rate requests a second that it should get
-/// @param p99 in words, as the median; empty if nothing succeeded
+/// @param rate the target requests per second
+/// @param p99 formatted, like `median`; empty if nothing succeeded
 /// @param failed requests in the last minute
 /// @param rejected how many of those got the status 429
-/// @param lowered whether Onsite lowered the rate by itself
-/// @param experiment the one to show at the top, counted from 0
-/// @param behind whether clearly fewer requests succeed than are sent
+/// @param lowered whether calibration lowered the rate
+/// @param experiment the zero-based index of the one to show at the top
+/// @param behind whether throughput is well below the target rate
 /// @param servers whether each is up
-/// @param map what is broken right now, and where
+/// @param map the diagram, with the active faults
 public record LiveView(
         String slug,
         String address,
@@ -39,7 +39,7 @@ public record LiveView(
     public static final int RATE_MAX = 3000;
     public static final int RATE_STEP = 10;
 
-    /// What the last second was like.
+    /// The status of the last second.
     public enum Headline {
         RESPONDING("p99 latency", "99 of 100 requests are faster"),
         NO_LOAD("No load", "Move the slider"),
@@ -80,7 +80,7 @@ public record LiveView(
         }
     }
 
-    /// Something to break.
+    /// A fault toggle.
     public record Switch(String name, boolean on) {}
 
     static LiveView of(LiveSystem system) {
@@ -117,13 +117,13 @@ public record LiveView(
                 LoadChart.of(samples, rate, 358, 290));
     }
 
-    /// A low number alone proves nothing: the load may have been raised a moment ago.
+    /// Low throughput alone proves nothing: the load may have been raised a moment ago.
     static boolean isBehind(Load.Second last, int rate) {
         boolean suffers = last.failed() > last.succeeded() / 4 || last.medianMillis() > 1000;
         return suffers && last.succeeded() > 0 && last.succeeded() < 0.8 * rate;
     }
 
-    /// What to call the requests that didn't succeed.
+    /// The label for unsuccessful requests.
     public String failures() {
         return rejected == 0 ? "Failed" : rejected == failed ? "Rejected" : "Failed or rejected";
     }

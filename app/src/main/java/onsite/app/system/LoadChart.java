@@ -9,13 +9,13 @@ import onsite.app.system.LiveSystem.Sample;
 import onsite.app.text.Words;
 import onsite.app.web.Plot;
 
-/// The last minute as a picture: latency above, and requests a second below.
+/// A chart of the last minute: latency above, and throughput below.
 ///
-/// @param seconds how far back it goes. A system that just started has less to show than a minute
-/// @param p99 a path, as the others
+/// @param seconds how far back it goes; less than a minute for a system that just started
+/// @param p99 SVG path data, like the other series
 /// @param failed one line for each second with failed requests
-/// @param ticks of the latency, and the load that was asked for
-/// @param changes what people broke or repaired
+/// @param ticks of the latency axis, and the target rate
+/// @param changes faults turned on or off
 public record LoadChart(
         int width,
         int height,
@@ -33,30 +33,30 @@ public record LoadChart(
     private static final int BOTTOM = 24;
     private static final int SECONDS_MIN = 10;
 
-    /// How far above the highest label slower seconds end, as a multiple of it. Ending right at the
-    /// label would claim that they took that long.
+    /// Outliers are clipped at this multiple of the top tick. Clipping right at the tick would suggest that they had
+    /// that value.
     private static final double OFF_SCALE = 1.08;
 
-    /// For words that would run into each other.
+    /// Rows for staggering labels that would overlap.
     private static final int LINES = 4;
 
     private static final double LETTER = 7.5;
 
-    /// @param before whether its words are on the left of its line, because the right has no room
-    /// @param y where its words are: lower if earlier ones would run into them
+    /// @param before whether its label is left of its line, because the right has no room
+    /// @param y the label's position: lower if it would overlap earlier ones
     public record Change(String at, String label, boolean before, int y) {}
 
-    /// Where the title of the lower part is.
+    /// The y coordinate of the throughput chart's title.
     public int bandTitle() {
         return height - BOTTOM - BAND + GAP - 26;
     }
 
-    /// When the left edge was.
+    /// The label of the left edge.
     public String since() {
         return seconds == LiveSystem.SECONDS ? "a minute ago" : seconds + " seconds ago";
     }
 
-    /// @param rate requests a second that the system should get
+    /// @param rate the target requests per second
     static LoadChart of(List<Sample> samples, int rate, int width, int height) {
         int zero = height - BOTTOM - BAND;
         double millisMax = round(most(samples));
@@ -119,8 +119,8 @@ public record LoadChart(
                 changes);
     }
 
-    /// The p99 that nine of ten seconds don't exceed. The others end above the highest label, or
-    /// one slow second would flatten the whole minute.
+    /// The 90th percentile of the per-second p99s. Higher values are clipped, or one slow second would flatten the
+    /// whole minute.
     private static double most(List<Sample> samples) {
         double[] sorted = samples.stream()
                 .mapToDouble(sample -> sample.load().p99Millis())
@@ -133,7 +133,7 @@ public record LoadChart(
         return samples.stream().mapToDouble(value).max().orElse(0);
     }
 
-    /// The next of 2, 4, 10, 20, 40, 100, and so on, so that the picture rarely jumps.
+    /// Rounds up to 2, 4, 10, 20, 40, 100, and so on, so that the scale rarely jumps.
     private static double round(double millis) {
         double power = 1;
         while (power * 10 < millis) {

@@ -18,7 +18,7 @@ import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.systems.run.SystemGuide;
 
-/// Puts the source of a system beside the explanation in its `README.md`.
+/// Builds a system's walkthrough: the explanation in its `README.md`, beside the source files that it names.
 final class Readings {
     private static final String SOURCE = "Read the source in this order";
     private static final Set<String> SHOWN_ELSEWHERE =
@@ -58,7 +58,7 @@ final class Readings {
                         .collect(Collectors.joining("## ", "## ", ""))));
     }
 
-    /// Without a paragraph around it.
+    /// Renders inline Markdown, without `<p>`.
     private static Html line(String markdown) {
         return new Html(Markdown.render(markdown).text().replaceAll("</?p>", "").strip());
     }

@@ -7,7 +7,7 @@ import onsite.systems.run.Load;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 
-/// What you can type while a system runs.
+/// The interactive terminal console of a running system.
 final class SystemConsole {
     private final SystemGuide guide;
     private final Controls controls;

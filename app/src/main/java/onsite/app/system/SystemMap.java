@@ -11,11 +11,11 @@ import onsite.app.drawing.Picture.Shape;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.SystemGuide.Fault;
 
-/// The parts that a request passes, and what is wrong with each right now.
+/// A diagram of the components on the request path, with each one's active faults.
 ///
-/// @param layers requests pass one part of each, from first to last
+/// @param layers a request passes through one component of each, from first to last
 public record SystemMap(List<List<Part>> layers) {
-    /// @param trouble such as `+200 ms`; empty if it's fine
+    /// @param trouble the fault's effect, such as `+200 ms`; empty if it's healthy
     public record Part(String name, String trouble) {
         boolean isBroken() {
             return !trouble.isEmpty();
@@ -44,7 +44,7 @@ public record SystemMap(List<List<Part>> layers) {
                 .toList());
     }
 
-    /// `Servers` are as many parts as there are servers. All others are one.
+    /// Expands `Servers` into one component per server.
     private static Stream<Part> parts(String name, List<Fault> faults, List<Boolean> servers) {
         if (!SystemGuide.ONE_PER_SERVER.contains(name)) {
             return Stream.of(new Part(name, trouble(faults, List.of(name))));
@@ -62,7 +62,7 @@ public record SystemMap(List<List<Part>> layers) {
                 .collect(Collectors.joining(", "));
     }
 
-    /// The parts that run, but have a problem.
+    /// The components that are up, but degraded.
     public List<Part> troubled() {
         return layers.stream()
                 .flatMap(List::stream)

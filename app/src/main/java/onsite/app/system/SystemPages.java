@@ -24,12 +24,12 @@ import onsite.systems.run.SystemGuide;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Systems that candidates start, load, break and read.
+/// Routes to start, load-test and break a system, and to read its source.
 public final class SystemPages implements Routes {
     private static final Logger log = LoggerFactory.getLogger(SystemPages.class);
     private static final String SYSTEM = "/systems/{slug}";
 
-    /// Proxies and browsers give up a connection on which nothing is heard.
+    /// Proxies and browsers close idle connections.
     private static final long HEARTBEAT_MILLIS = 15_000;
 
     private final House house;
@@ -150,7 +150,7 @@ public final class SystemPages implements Routes {
         back(context);
     }
 
-    /// Sends a new picture each second until the system stops or the client is gone.
+    /// Streams an update each second as server-sent events, until the system stops or the client disconnects.
     private void follow(Context context) throws InterruptedException {
         Optional<LiveSystem> system = systems.current(guide(context).slug());
         var response = context.res();

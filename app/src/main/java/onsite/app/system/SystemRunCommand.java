@@ -25,7 +25,6 @@ import picocli.CommandLine.Unmatched;
 
 @Command(name = "run", description = "Runs a system until you press Ctrl+C.")
 public final class SystemRunCommand implements Callable<Integer> {
-    /// Where a system keeps its data.
     enum Storage {
         embedded,
         real

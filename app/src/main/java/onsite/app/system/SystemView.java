@@ -5,12 +5,12 @@ import java.util.Optional;
 import onsite.app.web.Html;
 import onsite.systems.run.SystemGuide;
 
-/// A system: what it does right now, how to break it, and how it works.
+/// View model of a system's page: its live state, experiments and walkthrough.
 ///
-/// @param live empty unless it runs
-/// @param running the name of the system that runs; may be empty
-/// @param asked where to practice the interview question about it; may be empty
-/// @param failure why it didn't start just now; may be empty
+/// @param live empty unless it's running
+/// @param running the system that is currently running, if any
+/// @param asked the URL for practicing its interview question; may be empty
+/// @param failure why it just failed to start; may be empty
 public record SystemView(
         SystemGuide guide,
         Optional<LiveView> live,
@@ -19,15 +19,15 @@ public record SystemView(
         String asked,
         String failure) {
 
-    /// What candidates read about it.
+    /// The system's documentation.
     ///
     /// @param rest sections that only this system has
     public record Reading(Html intro, Request request, List<Step> steps, List<Experiment> experiments, Html rest) {}
 
-    /// A request to copy, and its answer.
+    /// An example request to copy, and its response.
     public record Request(Html intro, String command, String answer, Html next) {}
 
-    /// A step through the source.
+    /// One step of the source walkthrough.
     public record Step(Html sentence, List<File> files) {}
 
     public record File(String name, Html code) {}

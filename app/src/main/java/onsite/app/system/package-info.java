@@ -1,8 +1,8 @@
-/// The pages and commands of running systems, which candidates load and break.
+/// Pages and commands for running systems, which candidates load-test and inject faults into.
 ///
-/// In: lines such as `load 1000` or `kill 1` ([Controls]). Out: a live picture of the system
-/// ([SystemMap]), charts, and its source beside the explanation. `onsite.systems.run` starts the
-/// servers. [PatternPages] has the exercises that run against the distributed cache.
+/// In: commands such as `load 1000` or `kill 1` ([Controls]). Out: a live diagram of the system ([SystemMap]), charts,
+/// and its source beside the explanation. `onsite.systems.run` starts the servers. [PatternPages] has the exercises
+/// that run against the distributed cache.
 @NullMarked
 package onsite.app.system;
 

@@ -2,8 +2,7 @@ package onsite.app.terminal;
 
 import org.jspecify.annotations.Nullable;
 
-/// What was asked for can't be done as asked. The message is one sentence with the way out; the
-/// command ends with exit code 2.
+/// A user error in a command. The message is one sentence that says how to fix it; the command exits with code 2.
 public final class BadInput extends RuntimeException {
     public BadInput(String sentence) {
         this(sentence, null);

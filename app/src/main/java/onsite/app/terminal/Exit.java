@@ -6,7 +6,7 @@ import onsite.exercise.Verdict;
 public final class Exit {
     public static final int DONE = 0;
 
-    /// Another verdict than Accepted, or a package that failed its check.
+    /// Any verdict but Accepted, or a package that failed its check.
     public static final int NOT_ACCEPTED = 1;
 
     public static final int BAD_INPUT = 2;

@@ -1,6 +1,6 @@
 package onsite.app.terminal;
 
-/// Colors that carry no meaning of their own: whatever is painted says it in words as well.
+/// Terminal colors. They never carry meaning alone: the text always says the same.
 public enum Paint {
     NONE,
     ANSI;

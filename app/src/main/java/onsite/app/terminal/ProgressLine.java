@@ -6,8 +6,7 @@ import onsite.app.text.Text;
 import onsite.exercise.Judgement;
 import onsite.exercise.Progress;
 
-/// Shows on the standard error how far the judging is: one line that is written over where a person
-/// watches, and nothing elsewhere but the beginning of each step.
+/// Shows judging progress on stderr: one line updated in place on a TTY, and otherwise one line per step.
 public final class ProgressLine implements Progress, AutoCloseable {
     private static final String ERASE = "\r\u001b[K";
 
@@ -35,7 +34,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
         }
     }
 
-    /// A step that only a person who waits wants to know of.
+    /// Shows a step only on a TTY.
     public void detail(String words) {
         if (lively) {
             step(words);
@@ -76,7 +75,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
         step("looking for an explanation");
     }
 
-    /// Takes the line away, so that something else can be printed.
+    /// Clears the line, so that something else can be printed.
     public synchronized void erase() {
         if (lively) {
             err.print(ERASE);

@@ -5,17 +5,16 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// Where a command writes.
+/// A command's output streams.
 ///
 /// @param out results
-/// @param err progress and complaints
+/// @param err progress and errors
 /// @param paint colors for `out`
-/// @param lively whether a person watches `err`, so that a line there may be written over
+/// @param lively whether `err` is a TTY, so that a line can be updated in place
 public record Terminal(PrintStream out, PrintStream err, Paint paint, boolean lively) {
     public static final int WIDTH = 80;
 
-    /// @param outIsTerminal a person reads `out`
-    /// @param errIsTerminal a person reads `err`
+    /// Honors `NO_COLOR` and `TERM=dumb`.
     public static Terminal of(
             PrintStream out,
             PrintStream err,

@@ -1,5 +1,5 @@
-/// The terminal as a page of 80 columns: results on one stream, progress on the other, colors only
-/// where there is a person. [Exit] has the exit codes.
+/// Terminal output in 80 columns: results on stdout, progress on stderr, and colors only on a TTY. [Exit] has the exit
+/// codes.
 @NullMarked
 package onsite.app.terminal;
 

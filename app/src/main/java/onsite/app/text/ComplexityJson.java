@@ -10,11 +10,11 @@ import onsite.exercise.Judgement.MeasuredComplexity.Point;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Judgement.Statement;
 
-/// The complexity within a judgement.
+/// The JSON form of a judgement's measured complexity.
 ///
-/// @param stated only if the candidate stated a complexity, as `statement` and `others`
-/// @param memory null if it was not measured
-/// @param timesReference only if the submission was slow but accepted for its growth
+/// @param stated only if the candidate stated a complexity, like `statement` and `others`
+/// @param memory null if it wasn't measured
+/// @param timesReference only if the submission was slow but accepted for its complexity
 record ComplexityJson(
         Growth expected,
         Optional<Growth> measured,

@@ -10,12 +10,12 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Judgement.Statement;
 
-/// What was measured of a complexity, in sentences for people.
+/// Describes a measured complexity in sentences.
 ///
-/// @param growth how a class of growth is written
+/// @param growth formats a complexity class
 public record ComplexityWords(Function<Growth, String> growth) {
 
-    /// How the time grows.
+    /// Describes the time complexity.
     public String time(MeasuredComplexity complexity) {
         String expected = " Expected: " + o(complexity.expected()) + ".";
         if (complexity.points().isEmpty()) {
@@ -42,12 +42,12 @@ public record ComplexityWords(Function<Growth, String> growth) {
         return "You said " + o(statement.stated()) + ": " + statement.outcome().words() + ".";
     }
 
-    /// Of a submission whose time was not measured, as that of a wrong answer.
+    /// Describes a stated complexity that wasn't checked, such as that of a wrong answer.
     public String uncompared(Growth stated) {
         return "You said " + o(stated) + ". Onsite checks this when your submission is accepted or too slow.";
     }
 
-    /// Why, in words that promise no more than a measurement can keep.
+    /// Explains the outcome, without claiming more than the measurements show.
     public String reason(Statement statement) {
         String others = listed(statement.others());
         return switch (statement.outcome()) {
@@ -66,7 +66,7 @@ public record ComplexityWords(Function<Growth, String> growth) {
         };
     }
 
-    /// The reason if measurements can't give one, but the code does.
+    /// The reason from static analysis, where measurements can't give one.
     private Optional<String> read(Statement statement) {
         Growth instead = statement.others().getFirst();
         if (statement.stated() == Growth.LINEAR && instead == Growth.LINEARITHMIC) {
@@ -83,7 +83,7 @@ public record ComplexityWords(Function<Growth, String> growth) {
         return growths.stream().map(this::o).collect(Collectors.joining(" and "));
     }
 
-    /// How the extra memory grows. Judgements of older versions have only the total.
+    /// Describes the space complexity. Judgements of older versions have only the total, not the extra memory.
     public String memory(MeasuredMemory memory) {
         return memory.extra()
                 .map(extra -> memory("Extra memory", extra) + " " + counted(extra))
@@ -114,7 +114,7 @@ public record ComplexityWords(Function<Growth, String> growth) {
                 + ".";
     }
 
-    /// What the bytes are.
+    /// The label for the byte counts.
     public String bytes(MeasuredMemory memory) {
         boolean isExtra = memory.extra().isPresent();
         return switch (memory.extra().orElse(memory).kind()) {

@@ -3,15 +3,13 @@ package onsite.app.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How one sequence becomes another: a longest common subsequence, found after what both begin and
-/// end with is set aside. Quadratic in what is left; when that is too much, all of it counts as
-/// replaced.
+/// Diffs two sequences by longest common subsequence, after trimming their common prefix and suffix. Quadratic in the
+/// rest; if that's too large, all of it counts as replaced.
 public final class Edits {
     private static final long CELLS_MAX = 4_000_000;
 
     private Edits() {}
 
-    /// What happens to an element.
     public enum Kind {
         SAME,
         REMOVED,

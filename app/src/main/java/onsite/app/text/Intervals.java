@@ -2,12 +2,12 @@ package onsite.app.text;
 
 import java.time.Duration;
 
-/// Waits as people say them.
+/// Formats durations for people.
 public final class Intervals {
     private Intervals() {}
 
-    /// Such as `1 min`, `3 days` or `5 months`. Rounds, so that a moment after something was put
-    /// off for two days it's still due in two.
+    /// Such as `1 min`, `3 days` or `5 months`. Rounds to the nearest unit, so that an item just postponed by two days
+    /// still shows two.
     public static String words(Duration wait) {
         if (wait.toMinutes() < 1) {
             return wait.isPositive() ? "1 min" : "now";

@@ -30,11 +30,11 @@ import onsite.exercise.Verdict;
 
 /// The one JSON form of a judgement, for `judge --json`, the API and the log.
 ///
-/// Inputs, expected and actual answers are texts that hold canonical JSON, because a long value is
-/// cut and then no longer is JSON.
+/// Inputs, expected and actual answers are strings of canonical JSON, because a truncated long value is no longer valid
+/// JSON.
 ///
-/// @param followUp left out if there is none
-/// @param printed over all tests, in their order, cut at a readable length
+/// @param followUp omitted if there is none
+/// @param printed the output of all tests, in order, truncated
 public record JudgementJson(
         Verdict verdict,
         Language language,
@@ -51,8 +51,8 @@ public record JudgementJson(
         String printed) {
     private static final int PRINTED_MAX = 16 * 1024;
 
-    /// The cases of the judgements that are still in use, as JSON. They are most of a judgement,
-    /// which is stored and sent once with its verdict, and again with its explanation.
+    /// Caches the serialized test cases of live judgements. They are most of a judgement, which is stored and sent once
+    /// with its verdict, and again with its explanation.
     private static final Map<List<CaseResult>, String> CASES = Collections.synchronizedMap(new WeakHashMap<>());
 
     record Tests(int passed, int total) {}
@@ -68,7 +68,7 @@ public record JudgementJson(
         }
     }
 
-    /// Names that differ from those of the records.
+    /// Jackson mix-in for JSON names that differ from the record's.
     interface Memory {
         @JsonProperty("bytes")
         MeasuredMemory.Kind kind();
@@ -138,19 +138,19 @@ public record JudgementJson(
                 printed.length() <= PRINTED_MAX ? printed : printed.substring(0, PRINTED_MAX) + "…"));
     }
 
-    /// Reads what [#write(Judged)] wrote of a judgement by Onsite.
+    /// Parses the output of [#write(Judged)].
     ///
-    /// @throws IllegalArgumentException with a sentence, when it is something else
+    /// @throws IllegalArgumentException with a user-facing message if it's invalid
     public static Judgement read(JsonNode json) {
         return judgement(RecordJson.read(json, JudgementJson.class));
     }
 
-    /// The same, from text.
+    /// Parses a judgement from a string.
     public static Judgement read(String json) {
         return judgement(RecordJson.readKnown(json, JudgementJson.class));
     }
 
-    /// The same, from the value that begins at the parser's token.
+    /// Parses the judgement at the parser's current token.
     public static Judgement read(JsonParser json) {
         return judgement(RecordJson.readKnown(json, JudgementJson.class));
     }

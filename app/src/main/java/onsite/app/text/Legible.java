@@ -1,14 +1,14 @@
 package onsite.app.text;
 
-/// What a submission says or answers, as a page may show it: characters that would turn the
-/// direction of what stands beside them, or that nobody sees, become a replacement character.
+/// Sanitizes untrusted text, such as a submission's output, for display: replaces control and bidi characters with
+/// U+FFFD.
 public final class Legible {
     private static final int REPLACEMENT = 0xFFFD;
     private static final int QUOTED_MAX = 60;
 
     private Legible() {}
 
-    /// The same text; ends of lines and tabs stay.
+    /// Keeps line breaks and tabs.
     public static String of(String text) {
         int[] points = text.codePoints()
                 .map(point -> isShown(point) ? point : REPLACEMENT)

@@ -46,14 +46,13 @@ import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
 
-/// How records look as JSON, in the database, in exports and in answers: ids as text, times and
-/// durations in milliseconds. A record can't be read if one of its components is missing, unless
-/// that's an `Optional`.
+/// The JSON mapping of records in the database, exports and responses: ids as strings, times and durations in
+/// milliseconds. Every component is required, unless it's an `Optional`.
 public final class RecordJson {
     public static final Instant TIME_END = Instant.parse("2200-01-01T00:00:00Z");
 
-    /// Years of practice name the same exercises again and again, and checking a name takes longer
-    /// than reading the rest of its record.
+    /// Caches parsed ids: the same ones recur over years of practice, and validating one takes longer than reading the
+    /// rest of its record.
     private static final Map<String, ExerciseId> EXERCISES = new ConcurrentHashMap<>();
 
     private static final int EXERCISES_MAX = 20_000;
@@ -87,28 +86,28 @@ public final class RecordJson {
         return MAPPER.valueToTree(value);
     }
 
-    /// @throws IllegalArgumentException if the record refuses it; the message says why
+    /// @throws IllegalArgumentException if it's invalid; the message says why
     public static <T> T read(String json, Class<T> type) {
         return read(() -> MAPPER.readValue(json, type));
     }
 
-    /// Reads an object that may have more fields than the record.
+    /// Reads an object, ignoring unknown fields.
     ///
-    /// @throws IllegalArgumentException if the record refuses it; the message says why
+    /// @throws IllegalArgumentException if it's invalid; the message says why
     public static <T> T read(JsonNode json, Class<T> type) {
         return read(() -> MAPPER.readerFor(type)
                 .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .readValue(json));
     }
 
-    /// The same, from text.
+    /// Reads a string, ignoring unknown fields.
     static <T> T readKnown(String json, Class<T> type) {
         return read(() -> MAPPER.readerFor(type)
                 .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .readValue(json));
     }
 
-    /// The same, from the value that begins at the parser's token.
+    /// Reads the value at the parser's current token, ignoring unknown fields.
     static <T> T readKnown(JsonParser json, Class<T> type) {
         return read(() -> MAPPER.readerFor(type)
                 .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -129,7 +128,7 @@ public final class RecordJson {
         }
     }
 
-    /// What is wrong, as a record's constructor says it, or else by the name of the component.
+    /// The error message from the record's constructor, or else one that names the component.
     private static String complaint(JsonProcessingException e) {
         Throwable cause = e;
         while (cause.getCause() != null && cause instanceof JsonProcessingException) {
@@ -157,7 +156,7 @@ public final class RecordJson {
         };
     }
 
-    /// Enums have ids.
+    /// Serializes enums by their ids.
     private static final class Ids extends JacksonAnnotationIntrospector {
         private static final long serialVersionUID = 1;
 

@@ -7,8 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.app.text.Edits.Edit;
 
-/// Keeps somebody's edits when the draft that they started from is written again: a three-way
-/// merge, word by word.
+/// A word-level three-way merge, which keeps a user's edits when their draft is regenerated.
 public final class Redraft {
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+(?:[.,][0-9]+\\p{L}?)*|\\X");
 

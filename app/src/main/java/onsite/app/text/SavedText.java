@@ -5,12 +5,12 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/// Text files as people's editors and spreadsheets save them.
+/// Decodes text files in the encodings that editors and spreadsheets use.
 public final class SavedText {
     private SavedText() {}
 
-    /// UTF-16 if it begins with that mark or has one zero in its first two bytes, UTF-8 if that's
-    /// valid, or else what Excel uses on Windows. Without the byte order mark.
+    /// UTF-16 if there's a BOM or one zero in the first two bytes, UTF-8 if that's valid, or else Windows-1252, as
+    /// Excel writes. Strips the BOM.
     public static String decode(byte[] bytes) {
         if (bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe) {
             return new String(bytes, StandardCharsets.UTF_16);

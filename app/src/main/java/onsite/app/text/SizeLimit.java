@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/// The most that an import reads.
+/// A file size limit for an import.
 ///
 /// @param megabytes of a million bytes
 /// @param kind of file, such as `an Anki package`
@@ -19,7 +19,7 @@ public record SizeLimit(int megabytes, String kind, String advice) {
         return megabytes % 1000 == 0 ? megabytes / 1000 + " GB" : megabytes + " MB";
     }
 
-    /// @param name of the file, to begin a sentence with
+    /// @param name the file name, for the error message
     public String refusal(String name) {
         return "%s is larger than %s, the limit for %s. %s".formatted(name, words(), kind, advice);
     }

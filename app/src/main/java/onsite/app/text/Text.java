@@ -7,7 +7,7 @@ import java.util.List;
 public final class Text {
     private Text() {}
 
-    /// Pads with spaces on the right, counting characters as people see them.
+    /// Pads with spaces on the right, counting code points.
     public static String padded(String text, int width) {
         int length = text.codePointCount(0, text.length());
         return text + " ".repeat(Math.max(0, width - length));
@@ -19,8 +19,8 @@ public final class Text {
         return " ".repeat(Math.max(0, width - length)) + text;
     }
 
-    /// Cuts a line that is too long, with an ellipsis. Control characters, which could move the
-    /// cursor, change colors or turn the direction of what follows, are shown as a question mark.
+    /// Truncates a long line with an ellipsis. Replaces control and bidi characters, which could move the cursor or
+    /// change colors or text direction, with a question mark.
     public static String cut(String line, int width) {
         int[] points = line.codePoints()
                 .map(point -> point == '\t' ? ' ' : point)
@@ -29,8 +29,7 @@ public final class Text {
         return points.length <= width ? new String(points, 0, points.length) : new String(points, 0, width - 1) + "…";
     }
 
-    /// Whether it is no character to be seen but tells how others are shown: a control character,
-    /// or one that marks, embeds, overrides or isolates a direction of writing (UAX 9).
+    /// Whether it's a control character, or a bidi mark, embedding, override or isolate (UAX 9).
     public static boolean isControl(int point) {
         return Character.isISOControl(point)
                 || point == 0x061C

@@ -5,7 +5,7 @@ import java.util.Locale;
 import onsite.coach.mock.BigO;
 import onsite.exercise.Growth;
 
-/// Quantities as people read them.
+/// Formats quantities for people.
 public final class Words {
     public static final ComplexityWords COMPLEXITY = new ComplexityWords(Words::growth);
 
@@ -59,7 +59,7 @@ public final class Words {
         return n + " " + (n == 1 ? one : many);
     }
 
-    /// With a capital letter at its start.
+    /// Capitalizes the first letter.
     public static String capital(String text) {
         return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }

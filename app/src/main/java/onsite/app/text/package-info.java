@@ -1,8 +1,8 @@
-/// Facts in words and as JSON, for pages, commands and the API alike.
+/// Text and JSON formatting, shared by pages, commands and the API.
 ///
-/// In: facts of the engine, such as a [onsite.exercise.Judgement]. Out: sentences about complexity
-/// ([ComplexityWords]), numbers that people can read, and the JSON of a judgement ([JudgementJson])
-/// or of any other record ([RecordJson]). Knows no HTTP, no SQL and no terminal.
+/// In: engine results, such as a [onsite.exercise.Judgement]. Out: sentences about complexity ([ComplexityWords]),
+/// human-readable numbers, and the JSON of a judgement ([JudgementJson]) or of any other record ([RecordJson]). Doesn't
+/// depend on HTTP, SQL or the terminal.
 @NullMarked
 package onsite.app.text;
 

@@ -13,8 +13,8 @@ import onsite.app.store.Home;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/// A secret in the data folder, which only its owner can read. It outlasts the server, so that open
-/// tabs and scripts keep working after a restart.
+/// The bearer token for single-user mode, stored in the data folder where only its owner can read it. It persists, so
+/// that open tabs and scripts keep working after a restart.
 public final class AccessToken {
     private static final String FILE = "token";
     private static final int BYTES = 16;
@@ -46,7 +46,7 @@ public final class AccessToken {
         random.nextBytes(bytes);
         var token = new AccessToken(HexFormat.of().formatHex(bytes));
         try {
-            // Only its owner can read a temporary file.
+            // Temporary files are readable only by their owner.
             Path unfinished = Files.createTempFile(home.directory(), FILE, ".tmp");
             Files.writeString(unfinished, token.text + "\n");
             Files.move(unfinished, home.directory().resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
@@ -70,7 +70,7 @@ public final class AccessToken {
         return "Bearer " + text;
     }
 
-    /// The address that lets a browser in.
+    /// The URL that signs a browser in.
     public String link(int port) {
         return WebServer.address(port) + "/?token=" + text;
     }

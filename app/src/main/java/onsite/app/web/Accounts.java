@@ -15,11 +15,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/// Tells which account has opened a connection on this machine, from Linux's tables of sockets (see
-/// proc_net(5)).
+/// Looks up the Unix user that owns a local TCP socket, in Linux's socket tables (see proc_net(5)).
 ///
 /// @param tables the folder with `tcp` and `tcp6`
-/// @param pause waits before another look at them
+/// @param pause waits before a retry
 record Accounts(Path tables, Runnable pause) {
     static final Accounts OF_THIS_MACHINE = new Accounts(Path.of("/proc/net"));
 
@@ -28,7 +27,7 @@ record Accounts(Path tables, Runnable pause) {
     private static final int UID = 7;
     private static final int INODE = 9;
 
-    /// Linux hands a table out in pieces, and may skip a row if others disappear in between.
+    /// Linux returns a table in chunks, and may skip a row if others disappear in between.
     private static final int TRIES = 3;
 
     private static final long PAUSE_NANOS = 2_000_000;
@@ -37,7 +36,7 @@ record Accounts(Path tables, Runnable pause) {
         this(tables, () -> LockSupport.parkNanos(PAUSE_NANOS));
     }
 
-    /// The user ID of whoever listens at an address.
+    /// The user ID of the socket that listens at an address.
     Optional<String> listening(InetSocketAddress server) {
         return find(row4(server, NOBODY), " " + mapped(server) + " " + "0".repeat(32) + ":0000 ");
     }

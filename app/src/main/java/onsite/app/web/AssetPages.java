@@ -24,7 +24,7 @@ public final class AssetPages implements Routes {
         boolean current = context.pathParam("hash").equals(assets.hash());
         Assets.Asset asset = assets.find(context.pathParam("path"))
                 .orElseThrow(() -> new Refusal(404, "Not found", "There is no file at " + context.path() + "."));
-        // Under an old hash the newest file is given, but not to be kept.
+        // For a stale hash, serve the current file, but don't let it be cached.
         context.header("Cache-Control", current ? "public, max-age=31536000, immutable" : "no-store");
         context.header("ETag", tag);
         if (current && tag.equals(context.header("If-None-Match"))) {

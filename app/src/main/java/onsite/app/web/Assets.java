@@ -20,11 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Scripts, styles and the editor's modules, under an address that holds a hash of their content: a
-/// browser keeps them for ever and asks again only when something changed.
+/// Scripts, styles and the editor's modules, served under content-hashed URLs so that browsers can cache them forever.
 ///
-/// The modules lie in jars as npm published them; each jar says in `META-INF/importmap.json` by
-/// which name it is imported.
+/// The modules come in jars, as npm published them; each jar declares its import name in `META-INF/importmap.json`.
 public final class Assets {
     private static final String OWN = "onsite/static/";
     private static final String JARS = "META-INF/resources";
@@ -97,8 +95,7 @@ public final class Assets {
     private final SortedMap<String, String> modules;
     private final String hash;
 
-    /// @param resource where it lies on the class path
-    /// @param contentType for the browser
+    /// @param resource its path on the class path
     public record Asset(String resource, String contentType) {
         public InputStream open() {
             InputStream in = Assets.class.getClassLoader().getResourceAsStream(resource);
@@ -132,7 +129,7 @@ public final class Assets {
         }
     }
 
-    /// The same with a new hash, in case a file was edited.
+    /// Recomputes the hash, in case a file was edited.
     Assets hashedAgain() {
         return new Assets(modules);
     }
@@ -140,7 +137,7 @@ public final class Assets {
     private static String hash(SortedMap<String, String> modules) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            // A jar's paths hold its version, so its map stands for its content.
+            // A jar's paths include its version, so hashing its import map is enough.
             digest.update(modules.toString().getBytes(StandardCharsets.UTF_8));
             for (String file : FILES) {
                 try (InputStream in = new Asset(OWN + file, "").open()) {
@@ -171,7 +168,7 @@ public final class Assets {
         return STYLES.stream().map(this::url).toList();
     }
 
-    /// The addresses of the editor's modules, to be fetched before they are asked for.
+    /// The URLs of the editor's modules, for preloading.
     public List<String> moduleUrls() {
         return modules.entrySet().stream()
                 .filter(entry -> !entry.getKey().endsWith("/"))
@@ -191,7 +188,7 @@ public final class Assets {
                 JsonNodeFactory.instance.objectNode().set("imports", imports).toString());
     }
 
-    /// @param path after the hash, as [#url(String)] and [#importMap()] give it
+    /// @param path the part after the hash in URLs from [#url(String)] and [#importMap()]
     public Optional<Asset> find(String path) {
         boolean module = path.endsWith(".js")
                 && !path.contains("..")

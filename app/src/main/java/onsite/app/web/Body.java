@@ -14,13 +14,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/// The body of a request, bounded before it is read.
+/// Reads request bodies, with a size limit.
 public final class Body {
     /// Twice the largest submission, because JSON escapes.
     public static final int BYTES_MAX = 512 * 1024;
 
-    /// A client that is still sending does not read: what it sends beyond the bound is thrown away
-    /// up to here, so that it hears why it was refused.
+    /// An oversized body is drained up to this many bytes, because a client that is still sending can't read the error
+    /// response.
     private static final long DRAINED_MAX = 32L << 20;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -35,7 +35,7 @@ public final class Body {
         return json(context, BYTES_MAX);
     }
 
-    /// Reads a body that may be larger or smaller than most.
+    /// Reads a JSON body with a custom size limit.
     ///
     /// @throws Refusal as [#json(Context)] does
     public static ObjectNode json(Context context, int bytesMax) {
@@ -55,9 +55,9 @@ public final class Body {
         throw new Refusal(400, "Not JSON", "The body must be a JSON object.");
     }
 
-    /// A text field.
+    /// Reads a string field.
     ///
-    /// @throws Refusal when it is missing or no text
+    /// @throws Refusal if it's missing or not a string
     public static String text(ObjectNode body, String name) {
         JsonNode field = body.path(name);
         if (!field.isTextual()) {

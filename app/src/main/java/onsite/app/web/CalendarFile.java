@@ -14,8 +14,7 @@ import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.stream.Collectors;
 
-/// Events for a calendar program (iCalendar, RFC 5545). If an event keeps its id, importing it
-/// again replaces it.
+/// Writes an iCalendar file (RFC 5545). If an event keeps its id, importing it again replaces it.
 public final class CalendarFile {
     private static final int OCTETS_MAX = 75;
 
@@ -23,15 +22,15 @@ public final class CalendarFile {
     private final int revision;
     private final Instant made;
 
-    /// @param name of what the events are about, such as `Plan`
-    /// @param revision must grow whenever somebody moves an event (RFC 5545 §3.8.7.4)
+    /// @param name the subject, such as `Plan`
+    /// @param revision must increase whenever an event is moved (RFC 5545 §3.8.7.4)
     public CalendarFile(String name, int revision, Instant made) {
         this.revision = revision;
         this.made = made;
         calendar.setProductId("-//Onsite//" + name + "//EN");
     }
 
-    /// Adds an event for a whole day, which doesn't block it.
+    /// Adds an all-day event that shows as free.
     public void add(String id, LocalDate date, String summary, String description) {
         event(id, summary, description, false)
                 .setDateStart(new ICalDate(
@@ -74,7 +73,7 @@ public final class CalendarFile {
                 .go()
                 .replace("\r\n ", "")
                 .lines()
-                // Its own times without a zone go through the server's, and shift in spring.
+                // Make the time floating here: Biweekly converts through the server's zone, which shifts at DST.
                 .map(line -> line.replaceFirst("^(DTSTART:[0-9T]+)Z$", "$1"))
                 .map(CalendarFile::folded)
                 .collect(Collectors.joining());

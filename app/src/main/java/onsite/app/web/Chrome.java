@@ -3,13 +3,13 @@ package onsite.app.web;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The frame around every page.
+/// The model of the layout around every page.
 ///
 /// @param title of the page, without the program's name
-/// @param nonce that inline scripts must carry
+/// @param nonce the CSP nonce for inline scripts
 /// @param query the current search, shown in the search field
-/// @param protection without a sandbox, every page shows a question or a warning
-/// @param kinds the tabs under Practice; only pages that show them ask
+/// @param protection without a sandbox, every page shows a prompt or a warning
+/// @param kinds the tabs under Practice, computed only by pages that show them
 public record Chrome(
         String title,
         Section section,
@@ -24,7 +24,7 @@ public record Chrome(
         return protection == Protection.SANDBOX;
     }
 
-    /// Where a page belongs in the bar on top.
+    /// A page's section in the top navigation bar.
     public enum Section {
         TODAY,
         PRACTICE,
@@ -35,7 +35,7 @@ public record Chrome(
         SETUP,
         NONE;
 
-        /// For `aria-current`; null, which leaves the attribute out, elsewhere.
+        /// The value of `aria-current`; null omits the attribute.
         public @org.jspecify.annotations.Nullable String current(Section shown) {
             return this == shown ? "page" : null;
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import onsite.app.text.Edits;
 import onsite.app.text.Words;
 
-/// Two versions of a source, line by line, with what did not change folded away.
+/// A line diff of two versions of a source file, with unchanged lines collapsed.
 ///
 /// @param rows in order
 /// @param added lines

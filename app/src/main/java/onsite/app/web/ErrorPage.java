@@ -2,7 +2,7 @@ package onsite.app.web;
 
 import io.javalin.http.Context;
 
-/// Shows a problem to a person with a browser. Scripts are answered with problem details instead.
+/// Renders an error as HTML for browsers. Scripts get JSON problem details instead.
 @FunctionalInterface
 public interface ErrorPage {
     void show(Context context, ProblemDetail problem);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import onsite.career.typed.Reading;
 
-/// What was typed into a form, and what's wrong with it. `web/field.jte` shows both.
+/// A form's values and validation errors. `web/field.jte` shows both.
 public class Form {
     private final Map<String, String> values;
     private final Map<String, String> complaints = new HashMap<>();
@@ -22,7 +22,7 @@ public class Form {
         return values;
     }
 
-    /// What was typed into a field; may be empty.
+    /// A field's submitted value; may be empty.
     public final String value(String field) {
         return values.getOrDefault(field, "");
     }
@@ -31,7 +31,7 @@ public class Form {
         return !value(field).isEmpty();
     }
 
-    /// What's wrong with a field; empty if it's fine.
+    /// A field's validation error; empty if it's valid.
     public final String complaint(String field) {
         return complaints.getOrDefault(field, "");
     }
@@ -40,39 +40,39 @@ public class Form {
         return !complaints.isEmpty();
     }
 
-    /// Each field keeps its first complaint.
+    /// Adds a validation error. Each field keeps its first one.
     public final void complain(String field, String sentence) {
         complaints.putIfAbsent(field, sentence);
     }
 
-    /// @param sentence what to say if the field is empty
+    /// @param sentence the error if the field is empty
     public final void require(String field, String sentence) {
         if (!has(field)) {
             complain(field, sentence);
         }
     }
 
-    /// The answers to choose from if the field's complaint is a question.
+    /// The suggested answers, if the field's error is a clarifying question.
     public final List<Reading.Choice> choices(String field) {
         return choices.getOrDefault(field, List.of());
     }
 
-    /// The complaint as a file or a command shows it, where nobody can click an answer.
+    /// The error as plain text, with any suggested answers spelled out, for files and commands.
     public final String problem(String field) {
         return choices(field).isEmpty()
                 ? complaint(field)
                 : new Reading.Question<>(complaint(field), choices(field)).problem();
     }
 
-    /// Reads a field with a method of [onsite.career.typed.Typed]. A question or a refusal becomes
-    /// the field's complaint, and [Forms#typed] picks up the answer when the form comes back.
+    /// Parses a field with a method of [onsite.career.typed.Typed]. Ambiguous or invalid input becomes the field's
+    /// error, and [Forms#typed] picks up the chosen answer on resubmission.
     ///
-    /// @return empty if the field is, or if it has no value yet
+    /// @return empty if the field is blank, ambiguous or invalid
     public final <T> Optional<T> read(String field, Function<String, Reading<T>> reader) {
         return has(field) ? accept(field, reader.apply(value(field))) : Optional.empty();
     }
 
-    /// The value, or else a complaint about the field.
+    /// Returns the parsed value, or else records the field's error.
     public final <T> Optional<T> accept(String field, Reading<T> reading) {
         switch (reading) {
             case Reading.Value<T> _ -> {}
@@ -86,9 +86,9 @@ public class Form {
         return reading.found();
     }
 
-    /// Empty if the field is.
+    /// Parses a field; empty if it's blank or invalid.
     ///
-    /// @param sentence what to say if the reader returns nothing
+    /// @param sentence the error if the reader returns nothing
     public final <T> Optional<T> read(String field, Function<String, Optional<T>> reader, String sentence) {
         Optional<T> read = Optional.of(value(field)).filter(_ -> has(field)).flatMap(reader);
         if (read.isEmpty() && has(field)) {

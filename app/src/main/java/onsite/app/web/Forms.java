@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.coach.memory.Rating;
 
-/// Fields of a form that was sent.
+/// Reads the fields of a submitted form.
 public final class Forms {
     private Forms() {}
 
-    /// A page with some of its fields filled in; leaves out empty ones.
+    /// Builds a URL with query parameters, omitting empty ones.
     public static String address(String page, Map<String, String> parameters) {
         String query = parameters.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty())
@@ -25,10 +25,10 @@ public final class Forms {
         return query.isEmpty() ? page : page + "?" + query;
     }
 
-    /// The fields that aren't blank, from the form or from the address. An answer to a question of
-    /// `web/choices.jte` replaces the text that it was about, unless that was edited too.
+    /// The non-blank fields, from the form or the query string. An answer chosen in `web/choices.jte` replaces the
+    /// ambiguous text, unless that was edited too.
     ///
-    /// @param charactersMax to cut them to
+    /// @param charactersMax longer values are truncated
     public static Map<String, String> typed(Context context, List<String> names, int charactersMax) {
         Map<String, String> fields = new HashMap<>();
         for (String name : names) {
@@ -64,14 +64,14 @@ public final class Forms {
         return latest.map(at -> String.valueOf(at.toEpochMilli())).orElse("");
     }
 
-    /// Without spaces around it; empty if it's missing.
+    /// Trimmed; empty if it's missing.
     public static String field(Context context, String name) {
         return Objects.requireNonNullElse(context.formParam(name), "").strip();
     }
 
-    /// Without spaces around it.
+    /// A required field, trimmed.
     ///
-    /// @throws Refusal when it is missing, blank or too long
+    /// @throws Refusal if it's missing, blank or too long
     public static String text(Context context, String name, int charactersMax) {
         String value = field(context, name);
         if (value.isEmpty()) {
@@ -86,14 +86,14 @@ public final class Forms {
 
     /// The field `rating`.
     ///
-    /// @throws Refusal when it is missing or no rating
+    /// @throws Refusal if it's missing or not a rating
     public static Rating rating(Context context) {
         return Rating.of(whole(context, "rating"))
                 .orElseThrow(
                         () -> new Refusal(422, "No such rating", "Choose 1 (again), 2 (hard), 3 (good) or 4 (easy)."));
     }
 
-    /// @throws Refusal when it is missing or no whole number
+    /// @throws Refusal if it's missing or not an integer
     public static int whole(Context context, String name) {
         String text = text(context, name, 20);
         try {

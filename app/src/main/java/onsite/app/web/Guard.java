@@ -24,7 +24,7 @@ public final class Guard {
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
 
-    /// Load balancers and Prometheus ask each server of a group by its own address.
+    /// Load balancers and Prometheus reach each server of a group by its own address.
     private static final Set<String> FOR_MONITORS = Set.of("/health", "/metrics");
 
     private static final String NONCE = "onsite.nonce";
@@ -37,19 +37,19 @@ public final class Guard {
         this(random, Optional.empty());
     }
 
-    /// @param address of a group's server, whose host is then the only one
+    /// @param address a group server's public URL, whose host is then the only one allowed
     public Guard(SecureRandom random, Optional<URI> address) {
         this.random = random;
         this.address = address;
     }
 
-    /// The nonce that inline scripts and styles of this answer must carry.
+    /// The CSP nonce for this response's inline scripts and styles.
     public static String nonce(Context context) {
         return Objects.requireNonNull(context.<String>attribute(NONCE), "the guard runs before every route");
     }
 
     void check(Context context) {
-        // First, so that an error page carries them too.
+        // Set the security headers first, so that an error page has them too.
         protect(context);
         if (address.isEmpty() || !FOR_MONITORS.contains(context.path())) {
             checkHost(context.header("Host"));
@@ -61,8 +61,7 @@ public final class Guard {
         }
     }
 
-    /// A page of another site may open a WebSocket to us, and could read what comes; so an upgrade
-    /// must come from where a change must come from.
+    /// WebSockets aren't subject to the same-origin policy, so an upgrade gets the same origin check as a write.
     void checkUpgrade(Context context) {
         checkHost(context.header("Host"));
         checkOrigin(context.header("Sec-Fetch-Site"), context.header("Origin"), context.header("Host"));

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.Optional;
 
-/// Times every answer by route, method and status.
+/// Times every response by route, method and status.
 final class HttpMetrics {
     private static final String SAMPLE = "onsite.timer";
     private final MeterRegistry registry;
@@ -23,7 +23,7 @@ final class HttpMetrics {
         if (sample == null) {
             return;
         }
-        // The route, not the path: a label must have few values.
+        // Tag by route, not by path, to keep the label's cardinality low.
         String route = Optional.ofNullable(context.endpoints().lastHttpEndpoint())
                 .map(endpoint -> endpoint.path)
                 .orElse("none");

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The icons of every page, from one kept set (Lucide, ISC licence). Each stands beside words, so a
-/// screen reader skips it.
+/// Inline SVG icons, from a vendored set (Lucide, ISC license). Each appears beside text, so it's hidden from screen
+/// readers.
 public final class Icons {
     private static final Map<String, Html> READ = new ConcurrentHashMap<>();
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.http.Context;
 
-/// Answers in JSON.
+/// Writes JSON responses.
 public final class Json {
     private Json() {}
 

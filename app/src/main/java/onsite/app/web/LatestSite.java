@@ -12,9 +12,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Answers each request from the site as it is at that moment, for development. Javalin's own
-/// routes can't change after the start. They keep the WebSockets, and the scripts and styles:
-/// looking for changes takes too long to do it for each of a page's forty files.
+/// Hot reload for development: serves each request from the latest [Site], because Javalin's routes can't change after
+/// startup. WebSockets and assets bypass it: checking for changes is too slow to do for each of a page's forty files.
 final class LatestSite implements Filter {
     private final Supplier<Site> latest;
     private final Function<Site, Servlet> serving;

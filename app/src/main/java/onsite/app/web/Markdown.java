@@ -10,8 +10,7 @@ import org.commonmark.renderer.html.HtmlRenderer;
 import org.owasp.html.HtmlPolicyBuilder;
 import org.owasp.html.PolicyFactory;
 
-/// Markdown of a package as markup that can do no harm: no script, no style, no picture from
-/// elsewhere. Thread-safe.
+/// Renders Markdown to sanitized HTML: no scripts, styles or images. Thread-safe.
 public final class Markdown {
     private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
@@ -67,7 +66,7 @@ public final class Markdown {
     }
 
     public static Html render(Node node) {
-        // A wide block of code or a table scrolls by itself; a keyboard must be able to reach it.
+        // Wide code blocks scroll, so they must be focusable by keyboard.
         return new Html(SAFE.sanitize(RENDERER.render(node)).replace("<pre>", "<pre tabindex=\"0\">"));
     }
 }

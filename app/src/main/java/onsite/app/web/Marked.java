@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.app.text.Edits;
 
-/// A value in which what differs from another value is marked.
+/// A text with its differences from another one highlighted.
 ///
 /// @param pieces in order; together the whole text
 public record Marked(List<Piece> pieces) {

@@ -7,11 +7,11 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/// A point in time, for people and for machines.
+/// A formatted timestamp.
 ///
-/// @param words such as `5 min ago`, or the date when it is long ago
+/// @param words such as `5 min ago`, or the date if it's long ago
 /// @param exact date and time
-/// @param iso as the `time` element wants it
+/// @param iso for the HTML `time` element
 public record Moment(String words, String exact, String iso) {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("h:mm a", Locale.US);

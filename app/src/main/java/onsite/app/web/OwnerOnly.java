@@ -12,14 +12,13 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/// Keeps other accounts on this machine out. It stands in front of all routes, files and
-/// WebSockets, and lets a request through if the server's own account made the connection, or if it
-/// has the [AccessToken].
+/// Keeps other accounts on this machine out. Wraps all routes, files and WebSockets, and admits a request if the
+/// server's own account made the connection, or if it has the [AccessToken].
 final class OwnerOnly extends Handler.Wrapper {
     private static final String OWNED = "onsite.owned";
     private static final String QUERY = "token=";
 
-    /// Browsers keep no cookie for longer.
+    /// The maximum that browsers allow.
     private static final Duration COOKIE_LIFE = Duration.ofDays(400);
 
     private static final ProblemDetail REFUSAL = new ProblemDetail(
@@ -57,7 +56,7 @@ final class OwnerOnly extends Handler.Wrapper {
         return token;
     }
 
-    /// Whether this system says who connects. If not, everybody needs the token.
+    /// Whether the OS reveals who owns a connection. If not, every client needs the token.
     boolean knowsAccounts(InetSocketAddress server) {
         if (owner.isEmpty()) {
             owner = accounts.listening(server);
@@ -86,7 +85,7 @@ final class OwnerOnly extends Handler.Wrapper {
                                 cookie.getName().equals(cookieName(request)) && token.matches(cookie.getValue()));
     }
 
-    /// Looks once for each connection.
+    /// Cached per connection.
     private boolean isOwners(ConnectionMetaData connection) {
         if (connection.getAttribute(OWNED) instanceof Boolean known) {
             return known;

@@ -8,7 +8,7 @@ import org.commonmark.node.Document;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
 
-/// A part of a statement. A block of code called `story` becomes a table; everything else is prose.
+/// A section of a problem statement. A code block tagged `story` becomes a table; everything else is prose.
 public sealed interface Passage {
     record Prose(Html html) implements Passage {}
 
@@ -20,7 +20,7 @@ public sealed interface Passage {
     }
 
     /// @param time may be empty
-    /// @param note what follows from it; may be empty
+    /// @param note the step's outcome; may be empty
     record Step(String time, String what, String note) {
         private static final Pattern COLUMNS = Pattern.compile("\\s{2,}");
         private static final Pattern TIME =

@@ -2,7 +2,7 @@ package onsite.app.web;
 
 import java.util.Locale;
 
-/// The frame that curves are drawn in, in the units of its picture.
+/// The bounds of a chart's plot area, in SVG units.
 public final class Plot {
     public static final int LEFT = 64;
     public static final int TOP = 8;
@@ -11,13 +11,13 @@ public final class Plot {
 
     private Plot() {}
 
-    /// @param title said when it is pointed at
+    /// @param title the tooltip
     public record Dot(String x, String y, String title) {}
 
     /// A mark on an axis.
     public record Tick(String at, String label) {}
 
-    /// As an attribute of the picture has it.
+    /// Formats a coordinate for an SVG attribute.
     public static String fixed(double value) {
         return String.format(Locale.ROOT, "%.1f", value);
     }

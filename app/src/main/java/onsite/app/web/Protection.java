@@ -1,6 +1,6 @@
 package onsite.app.web;
 
-/// What stands between the code that Onsite runs and the user's files.
+/// Whether submitted code runs in a sandbox.
 public enum Protection {
     SANDBOX,
 

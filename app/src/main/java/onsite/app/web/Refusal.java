@@ -1,6 +1,6 @@
 package onsite.app.web;
 
-/// Thrown by whoever can't answer a request; answered as its problem detail.
+/// Aborts a request with an HTTP error, which is sent as a [ProblemDetail].
 public final class Refusal extends RuntimeException {
     private final transient ProblemDetail problem;
 

@@ -2,7 +2,7 @@ package onsite.app.web;
 
 import io.javalin.config.RoutesConfig;
 
-/// A room of the program that answers some addresses: the API and the pages.
+/// A feature's set of HTTP routes, for pages or the API.
 @FunctionalInterface
 public interface Routes {
     void addTo(RoutesConfig routes);

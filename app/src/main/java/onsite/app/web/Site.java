@@ -2,7 +2,7 @@ package onsite.app.web;
 
 import java.util.List;
 
-/// All that the server answers.
+/// All of the server's routes, and its error page.
 public record Site(List<Routes> routes, ErrorPage errorPage) {
     public Site {
         routes = List.copyOf(routes);

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import onsite.exercise.Exercise;
 
-/// The picture of an exercise: lines, circles and boxes on a canvas of 160 by 80, with one part
-/// filled. `sketch.jte` shows it.
+/// An exercise's thumbnail: lines, circles and boxes on a canvas of 160 by 80, with one part filled. `sketch.jte` shows
+/// it.
 public record Sketch(Html shapes) {
     private static final Map<String, Optional<Sketch>> READ = new ConcurrentHashMap<>();
     private static final Map<String, String> FILE_NAMES = new ConcurrentHashMap<>();

@@ -25,18 +25,17 @@ public final class Templates {
         this.protection = protection;
     }
 
-    /// Those that were compiled with the program.
+    /// Uses the templates compiled at build time.
     ///
     /// @param protection checked for each page
     public static Templates precompiled(Assets assets, Supplier<Protection> protection) {
         return new Templates(TemplateEngine.createPrecompiled(ContentType.Html), () -> assets, protection);
     }
 
-    /// Compiles a template again after it changed, and looks for changed scripts and styles each
-    /// time.
+    /// Recompiles a template when it changes, and rehashes scripts and styles on each request.
     ///
     /// @param source the folder of the templates
-    /// @param classes a folder for what they are compiled to
+    /// @param classes the output folder for compiled templates
     public static Templates inDevelopment(Path source, Path classes, Supplier<Protection> protection) {
         TemplateEngine engine = TemplateEngine.create(new SourceFolder(source), classes, ContentType.Html);
         engine.setTrimControlStructures(true);
@@ -98,7 +97,7 @@ public final class Templates {
     ///
     /// @param template its package and name, such as `coding/result`
     public void render(Context context, String template, Map<String, Object> parameters) {
-        // A page shows what is true now: the browser may go back to it, but asks again.
+        // Browsers may store a page, but must revalidate it.
         context.header("Cache-Control", Visitor.of(context).inGroup() ? "private, no-cache" : "no-cache")
                 .contentType("text/html; charset=utf-8")
                 .result(text(template, parameters));
@@ -109,7 +108,7 @@ public final class Templates {
         return new Html(text(template, Map.of("view", view)));
     }
 
-    /// What [#render] answers with.
+    /// Renders a template to a string.
     public String text(String template, Map<String, Object> parameters) {
         var output = new StringOutput();
         engine.render(template + ".jte", parameters, output);

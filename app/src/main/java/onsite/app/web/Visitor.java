@@ -5,10 +5,10 @@ import java.util.Optional;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 
-/// Who sent a request. Templates find the same in [Chrome#visitor].
+/// The identity behind a request. Templates get it from [Chrome#visitor].
 ///
-/// @param group empty in one person's Onsite
-/// @param member empty there, too, and if nobody is signed in
+/// @param group empty in single-user mode
+/// @param member empty in single-user mode, and if nobody is signed in
 public record Visitor(Optional<Group> group, Optional<Member> member) {
     private static final String ATTRIBUTE = "onsite.visitor";
     private static final Visitor AT_HOME = new Visitor(Optional.empty(), Optional.empty());
@@ -17,7 +17,7 @@ public record Visitor(Optional<Group> group, Optional<Member> member) {
         return context.attribute(ATTRIBUTE) instanceof Visitor known ? known : AT_HOME;
     }
 
-    /// The address of a page of this server, for a link that somebody sends to somebody else.
+    /// An absolute URL on this server, for links that people share.
     public static String link(Context context, String path) {
         return of(context)
                         .group()
@@ -35,7 +35,7 @@ public record Visitor(Optional<Group> group, Optional<Member> member) {
         return group.isPresent();
     }
 
-    /// Whether a group's server doesn't know who this is.
+    /// Whether this is an anonymous request to a group's server.
     public boolean isStranger() {
         return inGroup() && member.isEmpty();
     }

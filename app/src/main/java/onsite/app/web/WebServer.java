@@ -27,11 +27,11 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The HTTP server. One person's listens on the loopback interface only.
+/// The HTTP server. In single-user mode, it listens on loopback only.
 public final class WebServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WebServer.class);
 
-    /// Everybody who waits for a verdict holds one.
+    /// Each client that waits for a verdict holds a thread.
     private static final int THREADS_MAX = 2000;
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -39,10 +39,10 @@ public final class WebServer implements AutoCloseable {
     /// No page of ours sends binary messages.
     private static final int BINARY_BYTES_MAX = 1024;
 
-    /// Messages that wait for a browser that doesn't read. Sending more fails.
+    /// Limit on queued WebSocket messages for a browser that doesn't read. Sending more fails.
     private static final int UNREAD_MAX = 64;
 
-    /// Our pages say that they are there every half minute.
+    /// WebSocket idle timeout. Our pages ping every 30 seconds.
     private static final Duration IDLE_MAX = Duration.ofMinutes(2);
 
     private final Javalin javalin;
@@ -57,9 +57,9 @@ public final class WebServer implements AutoCloseable {
         this.door = door;
     }
 
-    /// @param port 0 takes any that is free
-    /// @param latest in development, the site as it is at the moment
-    /// @throws PortInUse when another program has the port
+    /// @param port 0 picks a free one
+    /// @param latest supplies the current site, for hot reload in development
+    /// @throws PortInUse if another program has the port
     public static WebServer start(
             int port,
             Site site,
@@ -71,13 +71,13 @@ public final class WebServer implements AutoCloseable {
         return start(LOOPBACK, port, site, latest, guard, Optional.of(door), registry);
     }
 
-    /// Does the slow part of a start that needs no site, so that another thread can do it early.
+    /// Does the slow part of startup that needs no site, so that another thread can do it early.
     public static Assets prepare() {
         var _ = MimeTypes.DEFAULTS; // Jetty first reads all of Java's locales
         return Assets.load();
     }
 
-    /// Serves whoever connects, so the site's first routes must decide who may come in.
+    /// Accepts any connection, so the site's first routes must authenticate requests.
     ///
     /// @param listen the IP address of a network interface
     public static WebServer startForGroup(
@@ -241,12 +241,12 @@ public final class WebServer implements AutoCloseable {
         return javalin.port();
     }
 
-    /// Knows every route.
+    /// Javalin's router, which lists every route.
     public InternalRouter router() {
         return javalin.unsafe.internalRouter;
     }
 
-    /// Where a browser finds it.
+    /// The server's base URL.
     public String address() {
         return "http://" + (listen.contains(":") ? "[" + listen + "]" : listen) + ":" + port();
     }

@@ -22,11 +22,11 @@ import onsite.exercise.Progress;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 
-/// One try at judging a submission.
+/// One attempt to judge a submission.
 ///
-/// @param steps gets what happens before the verdict
-/// @param leave lets the next job start
-/// @param disturbed whether the worker is shutting down, or has stood still since the try began
+/// @param steps receives progress events before the verdict
+/// @param leave releases the slot, so that the next job can start
+/// @param disturbed whether the worker is shutting down, or has stalled since the attempt began
 record Attempt(
         SubmissionId id,
         Store store,
@@ -40,8 +40,8 @@ record Attempt(
 
     private static final Duration PAUSE = Duration.ofMillis(300);
 
-    /// @param failures how many earlier tries ended without a judgement
-    /// @return false if it has to be judged again, because this try was disturbed
+    /// @param failures how many earlier attempts ended without a judgement
+    /// @return false if it has to be judged again, because of a shutdown or a stall
     boolean run(Function<ExerciseId, Optional<Grader>> graders, int failures) {
         try {
             Optional<StoredSubmission> stored =
@@ -78,8 +78,8 @@ record Attempt(
                 : error(submission, "this exercise no longer exists.");
     }
 
-    /// Whatever stops a worker may kill the program in its sandbox, too, which looks like a crash.
-    /// A program that got no processor looks as if it slept.
+    /// A shutdown may kill the sandboxed program, which looks like a crash. A program starved of CPU looks as if it
+    /// slept.
     private boolean isTrusted(Judgement judgement) {
         return !disturbed.getAsBoolean() || judgement.verdict() == Verdict.ACCEPTED;
     }
@@ -88,7 +88,7 @@ record Attempt(
         return Judgement.error(submission, "Onsite couldn't judge this submission: " + reason, "");
     }
 
-    /// Waits for the database, so that an outage costs no verdict.
+    /// Retries until the database is available, so that an outage loses no verdict.
     private <T> T persist(Supplier<T> work) throws InterruptedException {
         while (true) {
             try {

@@ -21,8 +21,8 @@ import java.util.UUID;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 
-/// Identifies everything that a verdict depends on, except the machine: the bytes of Onsite's own
-/// program and of its content. Where the files are, and when they were written, doesn't matter.
+/// A fingerprint of everything that a verdict depends on, except the machine: the bytes of Onsite's program and of its
+/// content. File locations and timestamps don't matter.
 public final class Edition {
     private final Path content;
     private final String contentDigest;

@@ -20,18 +20,18 @@ import onsite.app.store.SubmissionId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes jobs of one sort from db-scheduler, and only as many as it can start immediately. The rest
-/// stay in the database, where other workers find them and people take turns.
+/// Fetches timed or untimed jobs from db-scheduler, only as many as it can start immediately. The rest stay in the
+/// database, where other workers find them and fair scheduling applies.
 ///
-/// As in the workshop, a job leaves its place once it has a verdict, and goes on to explain it.
+/// As in the program runner, a job releases its slot once it has a verdict, and goes on to explain it.
 final class Lane {
     private static final Logger log = LoggerFactory.getLogger(Lane.class);
 
     /// After four missed heartbeats, a job goes to another worker.
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
-    /// For each place: one job before its verdict, one that explains, and one that waits to
-    /// explain. The judge keeps explanations short while one waits.
+    /// Threads per slot: one job before its verdict, one explaining, and one waiting to explain. The judge keeps
+    /// explanations short while one waits.
     private static final int THREADS = 3;
 
     private final Worker worker;
@@ -152,8 +152,8 @@ final class Lane {
         }
     }
 
-    /// The first retry keeps its place in the queue. Later ones wait for a random time, so that a
-    /// job that kills workers doesn't take the same neighbors with it each time.
+    /// The first retry keeps its place in the queue. Later ones wait a random time, so that a job that crashes workers
+    /// doesn't take the same other jobs down each time.
     private void retry(ExecutionComplete complete, ExecutionOperations<Void> operations) {
         Instant due = complete.getExecution().consecutiveFailures == 0
                 ? complete.getExecution().executionTime
@@ -173,7 +173,7 @@ final class Lane {
         taken += change;
     }
 
-    /// The share of the places that were taken since the last call.
+    /// Slot utilization since the last call, from 0 to 1.
     synchronized double busy() {
         count(0);
         double share = (double) busyNanos / places / Math.max(1, changedNanos - readNanos);
@@ -182,7 +182,7 @@ final class Lane {
         return share;
     }
 
-    /// Waits a moment for what is being judged, then interrupts it.
+    /// Waits briefly for running jobs, then interrupts them.
     void stop() {
         scheduler.stop();
     }

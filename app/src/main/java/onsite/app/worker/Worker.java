@@ -43,7 +43,7 @@ public final class Worker implements AutoCloseable {
     private static final Duration STEP_PAUSE = Duration.ofMillis(100);
     private static final Duration CONTENT_PAUSE = Duration.ofSeconds(15);
 
-    /// As in the workshop: programs that aren't timed, for each core.
+    /// Concurrent untimed programs per core, as in the program runner.
     private static final int UNTIMED = 2;
 
     private final Store store;
@@ -57,7 +57,7 @@ public final class Worker implements AutoCloseable {
     private final Lane untimed;
     private final List<Signals.Listening> listening = new ArrayList<>();
 
-    /// The newest step of each job. Judging never waits until a signal is sent.
+    /// Each job's latest unsent progress event, so that judging never waits for a signal.
     private final Map<SubmissionId, SubmissionEvent> unsent = new ConcurrentHashMap<>();
 
     private final ScheduledThreadPoolExecutor signaling = thread("signaling");
@@ -65,7 +65,7 @@ public final class Worker implements AutoCloseable {
     private final ScheduledThreadPoolExecutor ticking = thread("ticking");
     private final Stalls stalls;
 
-    /// How far the database's clock is ahead. Workers compare each other's heartbeats by it.
+    /// How far the database's clock is ahead. Workers use that clock to compare heartbeats.
     private volatile Duration skew = Duration.ZERO;
 
     private volatile int beatsInARow;
@@ -91,11 +91,11 @@ public final class Worker implements AutoCloseable {
         untimed = new Lane(this, store.jobs(), condition(false), UNTIMED * cores);
     }
 
-    /// Waits until the workshop is open. The worker takes no jobs before [#start].
+    /// Waits until the program runner is open. The worker takes no jobs before [#start].
     ///
     /// @param graders empty for an exercise that doesn't exist
-    /// @param cores how many programs to time at once; at most as many as the workshop does
-    /// @throws BadInput if there is no sandbox, whatever the user has agreed to
+    /// @param cores how many programs to time at once; at most the program runner's limit
+    /// @throws BadInput if there is no sandbox, even if the user has waived it
     public static Worker of(
             Store store,
             Function<ExerciseId, Optional<Grader>> graders,
@@ -152,7 +152,7 @@ public final class Worker implements AutoCloseable {
         return current && !closing;
     }
 
-    /// Whether the database has been up for so long that every living worker has reached it.
+    /// Whether the database has been up long enough for every live worker to send a heartbeat.
     boolean isSettled() {
         return beatsInARow >= 3;
     }

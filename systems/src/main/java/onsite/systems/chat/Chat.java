@@ -65,7 +65,7 @@ public final class Chat {
         JsonServer.send(http, conversations.describe(http.pathParam("id")));
     }
 
-    /// Runs before the client knows that it's connected. Every message from now on is news to it.
+    /// Runs before the WebSocket upgrade completes, so every later message is new to the client.
     private void prepare(Context http) {
         String user = http.queryParam("user");
         if (user == null || !Conversations.isName(user)) {

@@ -17,8 +17,8 @@ import onsite.systems.chat.Protocol.Send;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// Twenty couples, and one group with all forty people. A request is a message on its way from one
-/// screen to the other.
+/// The chat's load generator: twenty couples, and one group with all forty people. A request is one message, from
+/// sending to delivery.
 public final class Clients implements Traffic {
     public static final WarmUp WARM_UP = new WarmUp(ports -> new Clients(ports, 2));
 
@@ -56,7 +56,7 @@ public final class Clients implements Traffic {
         }
     }
 
-    /// The first one to get a message, apart from its author, ends the request.
+    /// A request completes when the first recipient other than the author gets the message.
     private void received(String name, Reply reply) {
         if (reply instanceof Message message && !message.from().equals(name)) {
             var request = onTheirWay.remove(message.text());

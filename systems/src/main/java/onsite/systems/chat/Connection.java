@@ -14,11 +14,11 @@ import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import org.eclipse.jetty.websocket.api.StatusCode;
 
-/// One client's WebSocket. [OrderedDelivery] makes sure that the client gets each message once and
-/// in order, however the news reaches this server.
+/// One client's WebSocket. [OrderedDelivery] makes sure that the client gets each message once and in order, however it
+/// reaches this server.
 ///
-/// Everything here happens on one virtual thread, one thing after another, so nothing needs a lock.
-/// When a client reads so slowly that the work piles up, we hang up. It can come back and resume.
+/// Everything here runs sequentially on one virtual thread, so nothing needs a lock. When a client reads so slowly that
+/// the work piles up, we disconnect it. It can reconnect and resume.
 final class Connection {
     private static final int WAITING_MAX = 1_000;
 
@@ -63,7 +63,7 @@ final class Connection {
         next(() -> write(reply));
     }
 
-    /// Says why, and hangs up. The client comes back, and resends what we haven't accepted.
+    /// Sends the error and disconnects. The client reconnects, and resends what we haven't accepted.
     void turnAway(Problem problem) {
         turnedAway = true;
         next(() -> {
@@ -76,22 +76,22 @@ final class Connection {
         return turnedAway;
     }
 
-    /// Somebody has written a message.
+    /// Delivers a newly written message.
     void deliver(Message message) {
         next(() -> delivery.deliver(message.conversation(), message.seq(), message));
     }
 
-    /// The conversation has messages up to number `last`. Usually, the client has them all.
+    /// Catches the client up if it lacks messages up to number `last`. Usually, it has them all.
     void checkFor(String conversation, long last) {
         next(() -> delivery.checkFor(conversation, last));
     }
 
-    /// The client has everything up to `seq` from an earlier connection.
+    /// Resumes after `seq`, which the client has from an earlier connection.
     void resume(String conversation, long seq) {
         next(() -> delivery.resume(conversation, seq));
     }
 
-    /// Waits until the operating system has taken it.
+    /// Blocks until the frame is in the socket's buffer.
     private void write(Reply reply) {
         var done = new Callback.Completable();
         socket.sendText(Protocol.write(reply), done);

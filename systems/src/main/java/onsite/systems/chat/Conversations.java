@@ -20,7 +20,7 @@ import onsite.systems.chat.Protocol.Resume;
 import onsite.systems.chat.Protocol.Send;
 import org.jspecify.annotations.Nullable;
 
-/// Creates conversations and does what their members ask for.
+/// Creates conversations, and handles their members' requests.
 final class Conversations {
     record NewConversation(@Nullable List<String> members) {}
 
@@ -59,7 +59,7 @@ final class Conversations {
         return name != null && !name.isBlank() && name.length() <= 64 && name.indexOf('\0') < 0;
     }
 
-    /// Who is in it, and how far each of them has read.
+    /// Lists the members, with their delivery and read positions.
     Response describe(String id) {
         List<Member> members = store.members(id);
         return members.isEmpty()
@@ -92,8 +92,8 @@ final class Conversations {
                 if (send.text().isBlank() || send.text().length() > TEXT_LENGTH_MAX) {
                     throw new IllegalArgumentException("text must be 1 to 4,000 characters.");
                 }
-                // First store, then accept, then tell the others. If we die in between, the client
-                // sends it again, and the store recognizes it.
+                // Store, then acknowledge, then broadcast. If we die in between, the client resends the message, and
+                // the store deduplicates it.
                 Message message = store.append(user, send);
                 client.send(new Accepted(send.clientId(), message.seq()));
                 switchboard.announce(message);

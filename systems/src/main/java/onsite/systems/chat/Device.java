@@ -15,11 +15,11 @@ import onsite.systems.chat.Protocol.Reply;
 import onsite.systems.chat.Protocol.Resume;
 import onsite.systems.chat.Protocol.Send;
 
-/// A phone with the chat open. When its server dies, it connects to another one, says how far it
-/// got, and sends again whatever nobody has accepted.
+/// A simulated phone with the chat open. When its server dies, it connects to another one, reports its position, and
+/// resends every unacknowledged message.
 ///
-/// This is the other half of "exactly once". The device repeats itself, so every message arrives at
-/// least once. The server recognizes repetitions, so it arrives at most once.
+/// This is the other half of "exactly once". The device retries, so every message arrives at least once. The server
+/// deduplicates, so it arrives at most once.
 final class Device extends LastingSocket {
     private final Consumer<Reply> inbox;
     private final Map<String, Long> lastSeqs = new HashMap<>();

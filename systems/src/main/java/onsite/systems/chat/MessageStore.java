@@ -11,8 +11,8 @@ import onsite.systems.chat.Protocol.Send;
 import org.jdbi.v3.core.generic.GenericType;
 import org.jdbi.v3.core.mapper.reflect.ConstructorMapper;
 
-/// The conversations in the database, which all servers share. Whatever is in here can't get lost,
-/// and whatever isn't was never accepted.
+/// The conversations in the database, which all servers share. A message is accepted only once it's stored here, so no
+/// accepted message gets lost.
 final class MessageStore {
     /// @param delivered the last message on one of their devices, or 0
     /// @param read the last message that they have read, or 0
@@ -77,7 +77,7 @@ final class MessageStore {
             if (added == 1) {
                 return new Message(conversation, seq, from, send.text());
             }
-            // A retry. The client never heard that we had accepted the first one.
+            // A retry: the client never got our acknowledgment of the first one.
             db.execute("UPDATE conversations SET last_seq = last_seq - 1 WHERE id = ?", conversation);
             return new Sql("SELECT * FROM messages" + " WHERE conversation = ? AND sender = ? AND client_id = ?")
                     .list(db, MESSAGE, conversation, from, send.clientId())
@@ -109,12 +109,12 @@ final class MessageStore {
                 .collectInto(new GenericType<Map<String, Long>>() {}));
     }
 
-    /// Returns false if this member was already there, or if there is no such message yet.
+    /// Advances a delivery position. Returns false if it was already that far, or if there is no such message yet.
     boolean delivered(String conversation, String name, long seq) {
         return advance("delivered", conversation, name, seq);
     }
 
-    /// Returns false if this member was already there, or if there is no such message yet.
+    /// Advances a read position. Returns false if it was already that far, or if there is no such message yet.
     boolean read(String conversation, String name, long seq) {
         return advance("read", conversation, name, seq);
     }

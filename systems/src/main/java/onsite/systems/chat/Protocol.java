@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 /// Everything that travels over the WebSocket: one JSON object per frame, such as `{"type": "read",
 /// "conversation": "…", "seq": 7}`. A `seq` is a message's number in its conversation, from 1.
 final class Protocol {
-    /// What clients send.
+    /// A frame from a client.
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     @JsonSubTypes({
         @JsonSubTypes.Type(value = Send.class, name = "send"),
@@ -23,7 +23,7 @@ final class Protocol {
         String conversation();
     }
 
-    /// @param clientId chosen by the client. If it sends the same one again, nothing happens twice.
+    /// @param clientId an idempotency key that the client chooses
     record Send(String conversation, String clientId, String text) implements Request {}
 
     /// "I have everything up to `seq`. Continue after it."
@@ -35,7 +35,7 @@ final class Protocol {
     /// The person has read every message up to `seq`.
     record Read(String conversation, long seq) implements Request {}
 
-    /// What servers send.
+    /// A frame from a server.
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     @JsonSubTypes({
         @JsonSubTypes.Type(value = Accepted.class, name = "accepted"),
@@ -51,7 +51,7 @@ final class Protocol {
 
     record Problem(String error) implements Reply {}
 
-    /// What all members of a conversation get to know. Servers tell each other, too.
+    /// An event for all members of a conversation. Servers also broadcast it to each other.
     sealed interface News extends Reply {
         String conversation();
     }

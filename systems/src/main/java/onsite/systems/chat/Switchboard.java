@@ -19,12 +19,13 @@ import onsite.systems.chat.MessageStore.Member;
 import onsite.systems.chat.Protocol.Message;
 import onsite.systems.chat.Protocol.News;
 
-/// Knows who is connected to this server, and brings them the news from every server.
+/// Tracks the clients connected to this server, and delivers events from every server to them.
 ///
-/// The other servers tell us about new messages, but that's only a hint: it can get lost, or its
-/// sender can die first. So once a second, we also ask the database what has changed.
+/// The other servers broadcast new messages, but that's only a hint: it can get lost, or its sender can die first. So
+/// once a second, we also poll the database for changes.
 final class Switchboard implements AutoCloseable {
-    /// A transaction gets its time when it begins, and becomes visible when it ends.
+    /// Polls look back this far, because a transaction gets its timestamp when it begins, but becomes visible only when
+    /// it commits.
     private static final Duration TRANSACTION_MAX = Duration.ofSeconds(10);
 
     private final Map<String, Set<Connection>> online = new ConcurrentHashMap<>();
@@ -67,7 +68,7 @@ final class Switchboard implements AutoCloseable {
         connection.close();
     }
 
-    /// Tells all members of the conversation, on every server.
+    /// Notifies all members of the conversation, on every server.
     void announce(News news) {
         others.send(Protocol.write(news));
         bring(news);
@@ -113,7 +114,7 @@ final class Switchboard implements AutoCloseable {
                 .orElse(List.of());
     }
 
-    /// Ignores the other servers, to see what happens.
+    /// Injects a fault: ignores the other servers' broadcasts.
     void deafen(int on) {
         deaf = on > 0;
     }

@@ -1,4 +1,4 @@
-/// A chat with one order per conversation. Start reading in [Chat], or in `README.md`.
+/// A chat with a total order of messages in each conversation. Start reading in [Chat], or in `README.md`.
 @NullMarked
 package onsite.systems.chat;
 

@@ -18,7 +18,7 @@ import onsite.systems.blocks.redis.Store;
 
 /// Commands that need every node, such as `KEYS`. Each node replies at its own moment.
 final class AllNodes {
-    /// How many words each takes; -2 means two or more.
+    /// Each command's arity; -2 means two or more words.
     static final Map<String, Integer> COMMANDS = Map.of(
             "DBSIZE", 1,
             "KEYS", 2,
@@ -53,9 +53,9 @@ final class AllNodes {
         };
     }
 
-    /// One node's part of the reply.
+    /// Computes one node's part of the reply.
     ///
-    /// @param dropExpired from one slot up to another
+    /// @param dropExpired removes the expired keys in a range of slots
     static String answer(
             String question,
             List<String> details,

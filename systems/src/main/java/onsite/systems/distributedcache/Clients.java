@@ -13,8 +13,8 @@ import onsite.systems.blocks.database.Redis;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// Out of 10 requests, 9 read one of 10,000 profiles. If it isn't in the cache, they put it there,
-/// as after a look into a database. The tenth changes a profile.
+/// The cache's load generator. Out of 10 requests, 9 read one of 10,000 profiles, and store it on a miss (cache-aside).
+/// The tenth changes a profile.
 public final class Clients implements Traffic {
     public static final WarmUp WARM_UP = new WarmUp(2, Clients::new);
 

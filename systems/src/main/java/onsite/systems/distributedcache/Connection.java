@@ -18,7 +18,7 @@ import onsite.systems.blocks.redis.Reply;
 
 /// Commands about a client's connection and the node at its end, such as `HELLO` and `INFO`.
 final class Connection {
-    /// How many words each takes; -2 means two or more.
+    /// Each command's arity; -2 means two or more words.
     static final Map<String, Integer> COMMANDS = Map.of(
             "HELLO", -1,
             "AUTH", -2,
@@ -28,7 +28,7 @@ final class Connection {
             "COMMAND", -1,
             "INFO", -1);
 
-    /// The one whose replies we compare ours with.
+    /// The Redis version whose replies we compare ours with.
     private static final String REDIS_VERSION = "7.0.15";
 
     private static final String POLICY = "allkeys-lru";

@@ -13,16 +13,15 @@ import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.Store;
 import onsite.systems.blocks.redis.Transaction;
 
-/// Runs a request whose keys are on several nodes. We borrow the keys from their owners, run it
-/// here, and send each owner its changes. Redis Cluster refuses such a request.
+/// Runs a request whose keys are on several nodes. We borrow the keys from their owners, run it here, and send each
+/// owner its changes. Redis Cluster refuses such a request.
 ///
-/// An owner runs nothing else while its keys are away, so nobody sees half of the changes. That's
-/// two-phase locking, with whole nodes as locks. Everybody borrows from the lowest number first, so
-/// there are no deadlocks.
+/// An owner runs nothing else while its keys are lent, so nobody sees half of the changes. That's two-phase locking,
+/// with whole nodes as locks. Every node borrows from the lowest number first, so there are no deadlocks.
 ///
-/// It's slow, because whole values travel and other clients wait. And if a node dies while the
-/// changes go back, some owners may have theirs and others not; the client gets no `OK` then.
-/// Closing that gap takes two-phase commit. Keys with the same hash tag have neither problem.
+/// It's slow, because whole values travel and other clients wait. And if a node dies while the changes go back, some
+/// owners may have theirs and others not; the client gets no `OK` then. Closing that gap takes two-phase commit. Keys
+/// with the same hash tag have neither problem.
 final class Loan {
     private final Node node;
     private final Router router;
@@ -37,7 +36,7 @@ final class Loan {
         this.router = router;
     }
 
-    /// What an owner sends: the versions of the keys, then the commands that create them.
+    /// An owner's reply: the versions of the keys, then the commands that recreate them.
     static String contents(Store store, List<String> keys, long now) {
         var lists = new ArrayList<List<String>>();
         lists.add(keys.stream().map(key -> store.version(key, now)).toList());
@@ -80,7 +79,7 @@ final class Loan {
         return true;
     }
 
-    /// Returns whether every owner has its changes, and a copy of them.
+    /// Returns whether every owner has applied and replicated its changes.
     private boolean giveBack(List<List<String>> changes, long now) {
         var replies = new ArrayList<Supplier<String>>();
         lenders.forEach((owner, keys) -> {

@@ -12,10 +12,9 @@ import onsite.systems.blocks.consistenthashing.Ring;
 import onsite.systems.blocks.redis.Link;
 import onsite.systems.blocks.redis.Reply;
 
-/// The nodes that share the keys, as one of them sees it. Each key has an owner, and one more node
-/// with a copy.
+/// One node's view of the cluster's membership. Each key has an owner, and a replica on one more node.
 ///
-/// Everybody may read the [#ring]. Everything else needs the lock of [Node].
+/// Any thread may read the [#ring]. Everything else needs the lock of [Node].
 final class Members {
     private static final int NODES_PER_KEY = 2;
 
@@ -94,14 +93,13 @@ final class Members {
         Objects.requireNonNull(links.remove(node)).close();
     }
 
-    /// The other node that keeps this key, if we aren't alone.
+    /// The other node that stores this key, unless this is the only node.
     private Optional<Integer> neighbor(String key) {
         return keepers(ring, key).stream().filter(node -> node != self).findFirst();
     }
 
-    /// Sends changes to the nodes that keep their copies. Each gets one message, so it has all of
-    /// its changes or none. Call it in the lock in which the keys changed, so that copies change in
-    /// the same order.
+    /// Replicates changes. Each replica gets one message, so it applies all of its changes or none. Call it under the
+    /// lock in which the keys changed, so that replicas change in the same order.
     ///
     /// @param now when they happened
     List<Link.Pending> copy(List<List<String>> changes, long now) {
@@ -126,16 +124,16 @@ final class Members {
 
     /// Waits for replies.
     ///
-    /// @return whether nobody died meanwhile
+    /// @return whether all were `OK`, which they aren't if a node died
     static boolean allDone(List<Link.Pending> replies) {
         return replies.stream().allMatch(reply -> reply.await().equals(Reply.OK));
     }
 
-    /// Sends a key that we have to the nodes that should have it now, if that is our job: it falls
-    /// to the first of its old nodes that is still alive.
+    /// Hands a key off to its new nodes after a membership change, if we're the first of its old nodes that is still
+    /// alive.
     ///
-    /// @param before the members until a moment ago
-    /// @param commands create the key
+    /// @param before the previous ring
+    /// @param commands recreate the key
     void hand(String key, Ring before, Supplier<List<List<String>>> commands) {
         List<Integer> had = keepers(before, key);
         if (had.stream().filter(this::contains).findFirst().equals(Optional.of(self))) {

@@ -3,8 +3,8 @@ package onsite.systems.distributedcache;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What nodes say to each other. They speak RESP, too: each message is a command named `NODE`, with
-/// the message's name, a detail and more words.
+/// The messages between nodes. They use RESP, too: each is a command named `NODE`, with the message's name, a detail
+/// and more words.
 final class Messages {
     /// The reply shows that everything sent before it has arrived.
     static final List<String> BARRIER = of("BARRIER", "", List.of());
@@ -23,7 +23,7 @@ final class Messages {
         return of(name, String.valueOf(now), pack(commands));
     }
 
-    /// Several lists as one. Each begins with its number of words.
+    /// Flattens several lists into one, each prefixed by its length.
     static List<String> pack(List<List<String>> lists) {
         var packed = new ArrayList<String>();
         for (List<String> words : lists) {

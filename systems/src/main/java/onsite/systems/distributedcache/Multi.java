@@ -65,7 +65,7 @@ final class Multi {
         return "+QUEUED\r\n";
     }
 
-    /// A command was refused. If it was part of a transaction, none of the others may run.
+    /// Marks an open transaction as aborted, because one of its commands was rejected.
     void spoil() {
         spoiled = open;
     }

@@ -14,18 +14,18 @@ import onsite.systems.blocks.redis.Store;
 import onsite.systems.blocks.redis.Transaction;
 import onsite.systems.run.Instance;
 
-/// Keeps this node's keys, and copies of keys that belong to its neighbors on the ring.
+/// Stores this node's keys, and replicas of its neighbors' keys on the ring.
 ///
-/// The owner of a key runs all its commands, and one more node keeps a copy. The owner replies to a
-/// write only when the copy has it, too. So if one of them dies, the other has every write that a
-/// client knows about. The price: a write waits for a second node.
+/// The owner of a key runs all its commands, and one more node keeps a replica. Replication is synchronous: the owner
+/// replies to a write only when the replica has it, too. So if one of them dies, the other has every acknowledged
+/// write. The price: a write waits for a second node.
 ///
-/// A node is a member as long as the connection that its copies arrive on is open. When a process
-/// dies, the operating system closes it, and we see that after the last copy. A node that hangs
-/// stays a member, and its keys wait for it. Over a real network, a broken connection doesn't prove
-/// that a node is dead. There, a majority has to agree on the members, for example with Raft.
+/// A node is a member as long as its replication connection is open. When a process dies, the operating system closes
+/// that connection, and we see that after its last message. A node that hangs stays a member, and its keys wait for it.
+/// Over a real network, a broken connection doesn't prove that a node is dead. There, a majority has to agree on the
+/// members, for example with Raft.
 final class Node {
-    /// A reply that nobody has to wait for.
+    /// A reply that is available immediately.
     record Ready(String reply) implements Supplier<String> {
         @Override
         public String get() {
@@ -33,10 +33,10 @@ final class Node {
         }
     }
 
-    /// What `INFO` shows.
+    /// The statistics for `INFO`.
     record Facts(long bytes, long commands, long evicted, int keys, int copies) {}
 
-    /// The key has another owner, or will have in a moment.
+    /// The reply when a key has another owner, or is about to.
     static final String TRY_AGAIN = Reply.error("TRYAGAIN this key is moving to another node");
 
     static final long RETRY_NANOS = 1_000_000;
@@ -59,7 +59,7 @@ final class Node {
     private long evicted;
     private int nextSweep;
 
-    /// @param bytesMax for the keys that this node owns. Copies of others need about as much
+    /// @param bytesMax the memory limit for the keys that this node owns. Replicas need about as much again
     Node(Members members, long bytesMax, Clock clock) {
         this.members = members;
         this.bytesMax = bytesMax;
@@ -82,13 +82,13 @@ final class Node {
         return bytesMax;
     }
 
-    /// Evicts keys until the rest fits.
+    /// Sets the memory limit, and evicts keys until the rest fits.
     synchronized void limit(long newBytesMax) {
         bytesMax = newBytesMax;
         evict();
     }
 
-    /// Makes messages between nodes take this much longer, to see what happens.
+    /// Injects this much latency into messages between nodes.
     void slowDown(int millis) {
         delayNanos = millis * 1_000_000L;
     }
@@ -97,10 +97,10 @@ final class Node {
         return delayNanos;
     }
 
-    /// Runs commands as one.
+    /// Runs a request atomically.
     ///
-    /// @return waits until all changes are copied, and returns the reply. Empty if another node
-    ///   owns a key
+    /// @return a supplier that waits until all changes are replicated, and returns the reply. Empty if another node
+    ///     owns a key
     synchronized Optional<Supplier<String>> start(Request request) {
         awaitLoan();
         if (!open || !request.keys().stream().allMatch(members::weOwn)) {
@@ -127,8 +127,8 @@ final class Node {
         };
     }
 
-    /// If a node with a copy has died, [#left] sends everything it had to another one. Replies come
-    /// in order: once that node replies to anything sent later, it has our write.
+    /// If a replica's node has died, [#left] sends everything it had to another one. Replies come in order: once that
+    /// node replies to anything sent later, it has our write.
     private void awaitCopies(List<Link.Pending> copied) {
         while (!Members.allDone(copied)) {
             LockSupport.parkNanos(RETRY_NANOS);
@@ -148,7 +148,7 @@ final class Node {
         return Loan.contents(own, keys, clock.millis());
     }
 
-    /// Ends a loan. The reply waits until the changes are copied.
+    /// Ends a loan. The reply waits until the changes are replicated.
     synchronized Supplier<String> takeBack(List<List<String>> changes, long now) {
         lent = false;
         notifyAll();
@@ -174,14 +174,14 @@ final class Node {
         }
     }
 
-    /// Copies never expire or get evicted on their own. Their owner decides, or they would differ.
+    /// Removes a key and its replica. Replicas never expire or get evicted on their own, or they would diverge.
     private void drop(String key) {
         own.remove(key);
         members.copy(List.of(List.of("DEL", key)), 0);
     }
 
-    /// Frees the memory of expired keys that nobody asks for. Call it ten times a second: each time
-    /// it looks at a sixteenth of them.
+    /// Active expiry: frees expired keys that nobody reads. Call it ten times a second; each call scans a sixteenth of
+    /// the slots.
     synchronized void sweep() {
         dropExpired(nextSweep, nextSweep + SLOTS_PER_SWEEP);
         nextSweep = (nextSweep + SLOTS_PER_SWEEP) % Store.SLOTS;
@@ -193,7 +193,7 @@ final class Node {
         }
     }
 
-    /// Replies to another node.
+    /// Handles a message from another node.
     String answer(List<String> message) {
         String detail = message.get(2);
         List<String> words = message.subList(3, message.size());
@@ -214,12 +214,12 @@ final class Node {
         return Reply.OK;
     }
 
-    /// @param asked the members, as another node sees them. If we know others, keys are moving
+    /// @param asked the members, as another node sees them. If our view differs, keys are moving
     private boolean agrees(String asked) {
         return open && asked.equals(members.ring().nodes().toString());
     }
 
-    /// Replies to a question that goes to every node.
+    /// Handles this node's part of a scatter-gather command.
     private synchronized String answerAll(String question, String asked, List<String> details) {
         awaitLoan();
         return agrees(asked) ? AllNodes.answer(question, details, own, scripts, this::dropExpired) : TRY_AGAIN;
@@ -249,7 +249,7 @@ final class Node {
         synchronized (this) {
             members.addAllThatRun();
         }
-        // First, everybody sends us our keys. Then they forget those that they no longer need.
+        // First, all nodes send us our keys. Then they drop those that they no longer need.
         tellEverybody("JOIN");
         tellEverybody("TIDY");
         synchronized (this) {
@@ -271,8 +271,8 @@ final class Node {
         return Instance.refuse("Another node died while this one was joining. Start it again.");
     }
 
-    /// Lets a node join, and sends it all the keys it should have. From the moment its keys are on
-    /// their way, they belong to it, and commands wait until it has them.
+    /// Lets a node join, and sends it all the keys it should have. It owns them from the moment they're sent, and
+    /// commands wait until it has them.
     String admit(int node) throws IOException, InterruptedException {
         var link = new Link(members.port(node));
         link.send(Messages.of("MEMBER", String.valueOf(members.self()), List.of()));
@@ -292,8 +292,8 @@ final class Node {
         return arrived.await();
     }
 
-    /// Another node has died, and we have read everything it had sent. Returns once its keys have
-    /// new copies.
+    /// Handles the death of another node, after we have read everything it sent. Returns once its keys have new
+    /// replicas.
     void left(int node) {
         List<Link.Pending> arrived;
         synchronized (this) {
@@ -325,7 +325,7 @@ final class Node {
         store.move(key, members.weOwn(key) ? own : copies);
     }
 
-    /// A node that joined has all its keys now. Until then, we kept ours in case another one died.
+    /// Drops the replicas that a new node has taken over. Until now, we kept them in case another node died.
     private synchronized String tidy() {
         copies.keys(0, Store.SLOTS).filter(key -> !members.weKeep(key)).toList().forEach(copies::remove);
         return Reply.OK;

@@ -10,11 +10,11 @@ import onsite.systems.blocks.redis.Commands;
 import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.Transaction;
 
-/// Commands that run as one: other clients see all the changes or none.
+/// Commands that run atomically: other clients see all the changes or none.
 ///
 /// @param watched the version of each key at `WATCH`. If one has changed since, nothing runs
 /// @param multi whether they came between `MULTI` and `EXEC`. Then the reply is an array
-/// @param resp3 whether the client said `HELLO 3`
+/// @param resp3 whether the client sent `HELLO 3`
 record Request(List<List<String>> commands, Map<String, String> watched, boolean multi, boolean resp3) {
     static Request of(List<String> command, boolean resp3) {
         return new Request(List.of(command), Map.of(), false, resp3);
@@ -32,7 +32,7 @@ record Request(List<List<String>> commands, Map<String, String> watched, boolean
         return commands.stream().anyMatch(Commands::writes);
     }
 
-    /// @param version of a key, now
+    /// @param version returns a key's current version
     String run(Transaction transaction, UnaryOperator<String> version) {
         if (!multi) {
             return transaction.run(commands.getFirst(), resp3);
@@ -44,7 +44,7 @@ record Request(List<List<String>> commands, Map<String, String> watched, boolean
                 commands.stream().map(words -> transaction.run(words, resp3)).toList());
     }
 
-    /// As words for another node.
+    /// Serializes the request for another node.
     List<String> pack() {
         var header = new ArrayList<>(List.of(String.valueOf(multi), String.valueOf(resp3)));
         watched.forEach((key, version) -> header.addAll(List.of(key, version)));

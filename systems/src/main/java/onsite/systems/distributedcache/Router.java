@@ -17,22 +17,20 @@ import onsite.systems.blocks.consistenthashing.Ring;
 import onsite.systems.blocks.redis.Link;
 import onsite.systems.blocks.redis.Wire;
 
-/// Sends one client's commands to the nodes that own the keys. So clients can talk to any node.
+/// Forwards one client's commands to the nodes that own the keys, so clients can talk to any node.
 ///
-/// Redis Cluster refuses instead, and names the right node. That saves a hop, but it needs clients
-/// that know about clusters.
+/// Redis Cluster instead redirects the client to the right node. That saves a hop, but it needs cluster-aware clients.
 ///
-/// Commands that arrive together travel together (a "batch"), and nobody waits for a reply in
-/// between. Still, commands on the same key run in order, even if it moves to another node
-/// meanwhile: all go to the node that owned it when the batch began, and once that node refuses
-/// one, it refuses the rest.
+/// Commands that arrive together are pipelined (a "batch"), without waiting for replies in between. Still, commands on
+/// the same key run in order, even if it moves to another node meanwhile: all go to the node that owned it when the
+/// batch began, and once that node refuses one, it refuses the rest.
 final class Router implements AutoCloseable {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private final Node node;
     private final Members members;
 
-    /// Clients don't share these connections. Otherwise, a command would wait for those before it.
+    /// Clients don't share these connections, to avoid head-of-line blocking.
     private final Map<Integer, Wire> connections = new HashMap<>();
 
     private Ring ring;
@@ -117,7 +115,7 @@ final class Router implements AutoCloseable {
         return reply.orElse(() -> Node.TRY_AGAIN);
     }
 
-    /// Starts what a message asks of this node, for a client or for another node's router.
+    /// Starts handling a message on this node, for a client or for another node's router.
     Supplier<String> receive(List<String> message) {
         String detail = message.get(2);
         List<String> words = message.subList(3, message.size());
@@ -134,8 +132,8 @@ final class Router implements AutoCloseable {
         return () -> reply;
     }
 
-    /// Reading twice is harmless. But if a node dies before it replies to an INCR, that may have
-    /// counted already. Only the client can decide what to do.
+    /// Reads are idempotent. But if a node dies before it replies to an INCR, that may have counted already. Only the
+    /// client can decide what to do.
     private static boolean isHarmlessToRepeat(String reply, Request request) {
         return reply.equals(Node.TRY_AGAIN) || reply.equals(Link.BROKEN) && !request.writes();
     }
@@ -150,8 +148,8 @@ final class Router implements AutoCloseable {
         return reply;
     }
 
-    /// Asks every node the same. If they disagree on who is a member, keys are moving, and we ask
-    /// again. So no key is missed.
+    /// Scatter-gather: asks every node. If they disagree on the membership, keys are moving, and we ask again. So no
+    /// key is missed.
     String askAll(String question, List<String> details, Function<List<String>, String> combine) {
         return insist(() -> {
             next();
@@ -193,7 +191,7 @@ final class Router implements AutoCloseable {
         };
     }
 
-    /// Sends what has been started.
+    /// Sends the buffered messages.
     void flush() {
         if (!unsent) {
             return;
@@ -204,7 +202,7 @@ final class Router implements AutoCloseable {
             try {
                 wire.flush();
             } catch (IOException e) {
-                // Whoever waits for a reply will notice.
+                // The thread that waits for a reply will notice.
             }
         }
     }
@@ -223,7 +221,7 @@ final class Router implements AutoCloseable {
             try {
                 wire.close();
             } catch (IOException e) {
-                // The other node is gone, and this was about to go, too.
+                // The connection is being discarded anyway.
             }
         }
         connections.clear();

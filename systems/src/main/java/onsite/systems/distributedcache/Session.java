@@ -16,10 +16,10 @@ import onsite.systems.blocks.redis.Refused;
 import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.Wire;
 
-/// A connection: reads a command, runs it, replies, and so on until the other side leaves. That may
-/// be a client or another node.
+/// Serves one connection, from a client or another node: reads a command, runs it, and replies, until the other side
+/// disconnects.
 final class Session implements Runnable {
-    /// What we accept besides [Commands], and how many words each takes; -2 means two or more.
+    /// The arity of the commands that we accept besides [Commands]; -2 means two or more words.
     static final Map<String, Integer> OTHER_COMMANDS = otherCommands();
 
     private static final Set<String> NEVER_QUEUED = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "RESET", "QUIT");
@@ -30,7 +30,7 @@ final class Session implements Runnable {
     /// wait for the other one to read.
     private static final int BATCH_LENGTH_MAX = 32 << 10;
 
-    /// What a command adds to a batch besides its words, roughly.
+    /// The approximate overhead per command in a batch.
     private static final int COMMAND_LENGTH = 100;
 
     private final Socket socket;
@@ -43,7 +43,7 @@ final class Session implements Runnable {
     private long startedLength;
     private boolean leaving;
 
-    /// The node at the other end, if this is the connection that its copies arrive on.
+    /// The node at the other end, if this is its replication connection.
     private Optional<Integer> member = Optional.empty();
 
     Session(Socket socket, Node node, ScheduledExecutorService timer) {
@@ -74,7 +74,7 @@ final class Session implements Runnable {
                 relief.cancel(false);
             }
         } catch (IOException | InterruptedException e) {
-            // The other side has left.
+            // The other side has disconnected.
         } finally {
             member.ifPresent(node::left);
         }

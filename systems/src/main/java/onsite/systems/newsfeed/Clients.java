@@ -8,8 +8,8 @@ import onsite.systems.blocks.http.Caller;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// A star with 1,000 fans. Out of 100 requests, 90 are fans who read their timelines, and 10 are
-/// posts by fans, whom nobody follows. If it's hot, the star writes all the posts.
+/// The news feed's load generator: a star with 1,000 fans. Out of 100 requests, 90 are fans who read their timelines,
+/// and 10 are posts by fans, whom nobody follows. In hot mode, the star writes all the posts.
 public final class Clients implements Traffic {
     public static final WarmUp WARM_UP = new WarmUp(ports -> new Clients(ports, 20));
 

@@ -9,14 +9,13 @@ import onsite.systems.blocks.resilience.Retry;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 
-/// Who follows whom, what they post, and everybody's timeline.
+/// Stores follows, posts and timelines.
 ///
-/// A post can reach a follower in two ways. **Push** (fan-out on write): we copy its id to each
-/// follower's timeline right away. That's a row per follower for each post. **Pull** (fan-out on
-/// read): followers look for it themselves. That's a lookup per followed person for each read.
+/// A post can reach a follower in two ways. **Push** (fan-out on write): we copy its id to each follower's timeline
+/// right away. That's a row per follower for each post. **Pull** (fan-out on read): followers look for it themselves.
+/// That's a lookup per followed person for each read.
 ///
-/// Each follow says which of the two applies, so an author can switch from push to pull at any
-/// time.
+/// Each follow says which of the two applies, so an author can switch from push to pull at any time.
 final class FeedStore {
     private static final Sql.Row<Post> POST = row -> new Post(row.getLong(1), row.getString(2), row.getString(3));
 
@@ -24,8 +23,8 @@ final class FeedStore {
     private final Retry retry;
     private final long celebrity;
 
-    /// @param retry repeats reads that fail. Nobody knows whether a write that failed has happened
-    /// @param celebrity how many followers it takes until an author's posts are pulled
+    /// @param retry retries failed reads only, because a failed write may have happened
+    /// @param celebrity the number of followers from which an author's posts are pulled
     FeedStore(Database database, Retry retry, long celebrity) {
         this.database = database;
         this.retry = retry;
@@ -90,8 +89,7 @@ final class FeedStore {
         });
     }
 
-    /// Makes others wait who change this author's posts or followers, until we commit. Otherwise, a
-    /// post and a new follower could miss each other.
+    /// Locks the author's row until we commit. Otherwise, a post and a new follower could miss each other.
     private static void lock(Handle db, String author) {
         countFollower(db, author, 0);
     }
@@ -138,7 +136,7 @@ final class FeedStore {
         return retry.call(() -> database.read(question));
     }
 
-    /// Somebody has started us with another `--fanout`. Only the first server does this.
+    /// Rebuilds the timelines after a start with a different `--fanout`. Only the first server does this.
     private int rebuildAfterAChange(Handle db) {
         if (db.execute("UPDATE settings SET celebrity = ? WHERE celebrity <> ?", celebrity, celebrity) == 0) {
             return 0;

@@ -7,9 +7,9 @@ import onsite.systems.blocks.http.Caller;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// 200 clients that send about the same number of requests each, or one that sends all of them.
-/// They share their connections, so that each client's requests reach all servers. A rejected
-/// request counts as failed.
+/// The rate limiter's load generator: 200 clients that send about the same number of requests each, or one that sends
+/// all of them. They share their connections, so that each client's requests reach all servers. A rejected request
+/// counts as failed.
 public final class Clients implements Traffic {
     public static final WarmUp WARM_UP = new WarmUp(Clients::new);
 

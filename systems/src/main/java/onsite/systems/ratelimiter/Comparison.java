@@ -17,7 +17,7 @@ final class Comparison {
     /// @param at when the requests come, in milliseconds
     record Requests(@Nullable String limit, @Nullable List<Long> at) {}
 
-    /// @param through when the allowed requests go on to the server behind us, in milliseconds
+    /// @param through when the allowed requests go on to the upstream server, in milliseconds
     record Result(int allowed, List<Long> through) {}
 
     private static final int REQUESTS_MAX = 10_000;

@@ -17,12 +17,12 @@ import onsite.systems.blocks.ratelimit.Decision;
 import onsite.systems.blocks.ratelimit.Limiter;
 import org.jdbi.v3.core.Handle;
 
-/// Counts in a SQLite file that all servers open. A transaction makes reading and writing one step,
-/// and the counts survive `kill -9`: a client can't get a fresh start by crashing us.
+/// Rate limit state in a SQLite file that all servers open. A transaction makes read-modify-write atomic, and the
+/// counts survive `kill -9`: a client can't get a fresh start by crashing us.
 ///
-/// Transactions take turns, so they are what limits us, not the requests. While one is running, new
-/// requests queue up, and the next transaction decides about all of them ("group commit"). The
-/// busier the server is, the less each request costs.
+/// Transactions are serialized, so they are the bottleneck, not the requests. While one is running, new requests queue
+/// up, and the next transaction decides on all of them ("group commit"). The busier the server is, the less each
+/// request costs.
 final class DatabaseCounts implements SharedCounts {
     private record Request(String key, Limiter limiter, CompletableFuture<Decision> decision) {}
 
@@ -84,7 +84,7 @@ final class DatabaseCounts implements SharedCounts {
                         row -> Map.entry(row.getString(1), read(row.getString(2))),
                         batch.stream().map(Request::key).toArray())
                 .forEach(row -> states.put(row.getKey(), row.getValue()));
-        // Look at the clock only now. We may have waited for our turn.
+        // Read the clock only now. We may have waited for the write lock.
         long now = clock.millis();
         var decisions = new ArrayList<Decision>();
         var rows = new ArrayList<List<Object>>();

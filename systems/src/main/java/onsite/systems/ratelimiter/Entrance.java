@@ -7,14 +7,14 @@ import onsite.systems.blocks.http.Response;
 import onsite.systems.blocks.ratelimit.Decision;
 import org.jspecify.annotations.Nullable;
 
-/// The two ways in: services ask `POST /check` before they do something expensive, and everything
-/// else goes through to the server behind us.
+/// The two entry points: services call `POST /check` before they do something expensive, and all other requests are
+/// proxied to the upstream server.
 final class Entrance {
-    /// @param key who wants to do something, such as a user, an address or an API key
-    /// @param path where; the rules may depend on it
+    /// @param key the client, such as a user, an address or an API key
+    /// @param path the requested path; the rules may depend on it
     record Question(@Nullable String key, @Nullable String path) {}
 
-    /// @param waitMillis a leaky bucket wants the caller to hold the request back for this long
+    /// @param waitMillis how long a leaky bucket wants the caller to delay the request
     record Answer(boolean allowed, long remaining, long retryAfterMillis, long waitMillis) {}
 
     private static final int KEY_LENGTH_MAX = 200;
@@ -54,8 +54,8 @@ final class Entrance {
         }
     }
 
-    /// Also tells the client how it is doing, so that a polite one slows down before it's rejected.
-    /// See draft-ietf-httpapi-ratelimit-headers.
+    /// Also sets the RateLimit headers, so that a polite client slows down before it's rejected. See
+    /// draft-ietf-httpapi-ratelimit-headers.
     private Decision decide(Context http, String path, String client) {
         Rules.Rule rule = rules.find(path, client);
         Decision decision = gate.decide(rule.countsOf(client), rule.limiter());

@@ -7,12 +7,11 @@ import onsite.systems.blocks.ratelimit.Decision;
 import onsite.systems.blocks.ratelimit.Limiter;
 import onsite.systems.blocks.resilience.Outage;
 
-/// Decides about each request. All servers share their counts, because a client's requests reach
-/// every one of them.
+/// Allows or rejects each request. All servers share their counts, because a client's requests reach every one of them.
 ///
-/// The shared counts cost a round trip per request, except for the clients that send the most: once
-/// we know that a client has to wait 5 seconds, nobody needs to ask again for 5 seconds. So the
-/// attack that the limiter is there for costs it next to nothing.
+/// The shared counts cost a round trip per request, except for the clients that send the most: once we know that a
+/// client has to wait 5 seconds, we cache the rejection for 5 seconds. So the attack that the limiter is there for
+/// costs it next to nothing.
 final class Gate {
     private static final int BLOCKED_MAX = 100_000;
 
@@ -52,8 +51,8 @@ final class Gate {
                 outage.succeeded();
                 return decision;
             } catch (SharedCounts.Unreachable e) {
-                // Rejecting everybody would turn our failure into an outage, and letting everybody
-                // in would invite one. So each server keeps to the limit on its own for a while.
+                // Failing closed would turn our failure into an outage, and failing open would invite one. So each
+                // server enforces the limit locally for a while.
                 outage.failed(e);
             }
         }

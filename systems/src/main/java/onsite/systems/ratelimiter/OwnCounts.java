@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import onsite.systems.blocks.ratelimit.Decision;
 import onsite.systems.blocks.ratelimit.Limiter;
 
-/// What this server alone knows about each client. It takes well under a microsecond, and no
-/// network. But three servers that each allow 100 requests allow 300.
+/// Rate limit state in this server's memory. A decision takes well under a microsecond, and no network. But three
+/// servers that each allow 100 requests allow 300.
 final class OwnCounts {
     private static final int CLIENTS_MAX = 100_000;
 

@@ -21,13 +21,12 @@ import java.util.concurrent.TimeUnit;
 import onsite.systems.blocks.http.JsonServer;
 import onsite.systems.blocks.http.Response;
 
-/// Hands requests on to the server behind us. No thread waits meanwhile, so a slow server behind us
-/// doesn't make us slow for everybody else.
+/// Forwards requests to the upstream server. It's non-blocking, so a slow upstream doesn't slow down our other
+/// requests.
 final class Proxy {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /// These describe one connection, not the message (RFC 9110, section 7.6.1), or are ours to
-    /// set.
+    /// Hop-by-hop headers (RFC 9110, section 7.6.1), and those that we set ourselves.
     private static final Set<String> NOT_FORWARDED = Set.of(
             "connection",
             "content-length",
@@ -48,8 +47,8 @@ final class Proxy {
 
     private final Optional<String> upstream;
 
-    /// @param upstream the server behind us, such as `http://localhost:3000`. Without one, we reply
-    ///   ourselves, so that you can try out the limits.
+    /// @param upstream the server behind us, such as `http://localhost:3000`. Without one, we reply ourselves, so that
+    ///     you can try out the limits.
     Proxy(Optional<String> upstream) {
         this.upstream = upstream;
     }

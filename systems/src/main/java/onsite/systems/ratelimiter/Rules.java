@@ -9,7 +9,7 @@ import java.util.Optional;
 import onsite.systems.blocks.ratelimit.Limit;
 import onsite.systems.blocks.ratelimit.Limiter;
 
-/// Who may do what, and how often. The first rule that matches a request applies.
+/// The rate limit rules, by path and client. The first rule that matches a request applies.
 record Rules(List<Rule> rules) {
     /// One line of the file, such as `/login * 5/1m sliding-window`.
     ///
@@ -34,7 +34,7 @@ record Rules(List<Rule> rules) {
             return here && (client.equals(ANY) || client.equals(requestedBy));
         }
 
-        /// Where to count this client's requests. A changed rule starts from 0.
+        /// The key for this client's counts. It includes the rule, so a changed rule starts from 0.
         String countsOf(String requestedBy) {
             return String.join(" ", path, client, limit, algorithm, requestedBy);
         }

@@ -3,20 +3,20 @@ package onsite.systems.ratelimiter;
 import onsite.systems.blocks.ratelimit.Decision;
 import onsite.systems.blocks.ratelimit.Limiter;
 
-/// What all servers together know about each client.
+/// Rate limit state that all servers share.
 interface SharedCounts extends AutoCloseable {
-    /// The servers can't share anything right now.
+    /// The shared store is unreachable.
     final class Unreachable extends Exception {
         Unreachable(Throwable cause) {
             super(cause);
         }
     }
 
-    /// Reads what is known about a client, decides, and remembers an allowed request, all as one
-    /// step. If another server could read in between, both would give away the last free place.
+    /// Atomically reads a client's state, decides, and records an allowed request. If another server could read in
+    /// between, both would give away the last permit.
     Decision decide(String key, Limiter limiter) throws Unreachable;
 
-    /// Makes each decision take this much longer, to see what happens.
+    /// Injects this much latency into each decision.
     void slowDown(int millis);
 
     @Override

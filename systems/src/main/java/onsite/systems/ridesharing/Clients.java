@@ -11,7 +11,7 @@ import onsite.systems.blocks.http.Caller;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// A city where 10,000 drivers start their day. Out of 100 requests, 90 are drivers who send their
+/// The ride-sharing load generator: a city with 10,000 drivers. Out of 100 requests, 90 are drivers who send their
 /// location, 6 are riders who look at the map, 2 order a ride, and 2 end one.
 ///
 /// A rider whose driver is already on the way to somebody else counts as a failed request.

@@ -5,8 +5,8 @@ import onsite.systems.blocks.database.GroupCommit;
 import onsite.systems.blocks.http.Response;
 import onsite.systems.blocks.spatial.Position;
 
-/// Knows where drivers are. Each of them sends a location every few seconds, which makes this the
-/// busiest part of the system by far. So locations share transactions.
+/// Tracks drivers' locations. Each driver sends one every few seconds, which makes this the busiest part of the system
+/// by far. So locations use group commit.
 final class Drivers {
     record Nearby(String id, double lat, double lon, long meters) {}
 

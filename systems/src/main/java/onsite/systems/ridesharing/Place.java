@@ -4,9 +4,9 @@ import io.javalin.http.BadRequestResponse;
 import onsite.systems.blocks.spatial.Position;
 import org.jspecify.annotations.Nullable;
 
-/// A place as callers send it. They forget a number, or mix up the two.
+/// Unvalidated coordinates from a request: callers forget a number, or swap the two.
 record Place(@Nullable Double lat, @Nullable Double lon) {
-    /// @param name what the caller calls it, for the sentence about a mistake
+    /// @param name the field's name, for the error message
     Position position(String name) {
         if (lat == null || lon == null) {
             throw new BadRequestResponse(name + " needs the numbers lat and lon.");

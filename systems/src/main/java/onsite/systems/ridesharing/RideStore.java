@@ -43,8 +43,7 @@ final class RideStore {
                         INSERT INTO drivers VALUES (?, ?, ?, ?, NULL) ON CONFLICT (id) DO UPDATE
                         SET lat = excluded.lat, lon = excluded.lon, geohash = excluded.geohash\
                         """);
-        // In the same order on all servers. Otherwise, two of them could lock a driver each and
-        // wait for the other's forever.
+        // Lock rows in the same order on all servers, to prevent deadlocks.
         var rows = drivers.stream()
                 .sorted(Comparator.comparing(Driver::id))
                 .map(driver -> List.<Object>of(driver.id(), driver.lat(), driver.lon(), Geohash.of(driver.position())))

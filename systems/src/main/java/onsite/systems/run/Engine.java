@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// The engines that replace embedded storage when a system runs with `--with real`. They listen on
-/// ports of their own, so that they never touch data of other programs.
+/// The backing services (engines) that replace embedded storage when a system runs with `--with real`. They listen on
+/// non-default ports, so that they never touch other programs' data.
 public enum Engine {
     POSTGRESQL("PostgreSQL", 7432, "jdbc:postgresql://127.0.0.1:%d/postgres?user=onsite"),
     REDIS("Redis", 7379, "redis://127.0.0.1:%d"),

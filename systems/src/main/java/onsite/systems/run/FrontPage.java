@@ -3,7 +3,7 @@ package onsite.systems.run;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.javalin.http.Handler;
 
-/// What a browser shows at a system's address: the request of its [Example], to edit and send.
+/// A system's landing page: the request of its [Example], to edit and send.
 public final class FrontPage {
     private FrontPage() {}
 

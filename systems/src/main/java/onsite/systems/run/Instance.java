@@ -15,14 +15,14 @@ import onsite.systems.blocks.database.Database;
 
 /// One server of a system. Create it first in `main`, and call [#run] last.
 public final class Instance {
-    /// What [#refuse] throws during a [WarmUp].
+    /// Thrown by [#refuse] during a [WarmUp].
     static final class Refused extends RuntimeException {
         Refused(String sentence) {
             super(sentence);
         }
     }
 
-    // How a start ended. A server prints one of these for the process that started it.
+    // Startup results. A server prints one of these for its parent process.
     static final String READY = "ready";
     static final String PORT_TAKEN = "port taken";
     static final String FAILED = "failed: ";
@@ -88,7 +88,7 @@ public final class Instance {
         return real;
     }
 
-    /// Where an engine listens. Ends this process if it isn't running.
+    /// An engine's address. Exits this process if the engine isn't running.
     public String engine(Engine engine) {
         int port = enginePorts.getOrDefault(engine, engine.port());
         if (!Engine.listens(port)) {
@@ -97,8 +97,7 @@ public final class Instance {
         return engine.address(port);
     }
 
-    /// A name for this system's data in an engine that others use, too: the same folder has the
-    /// same name.
+    /// A namespace for this system's data in a shared engine, derived from its folder.
     public String space() {
         return "onsite_" + Integer.toHexString(data.toString().hashCode());
     }
@@ -122,11 +121,10 @@ public final class Instance {
         return new Refused(sentence);
     }
 
-    /// Tells the world that this server is ready, and runs until it is stopped. During a [WarmUp],
-    /// it returns at once.
+    /// Reports that this server is ready, and runs until it is stopped. During a [WarmUp], it returns immediately.
     ///
     /// @param faults by name; each gets the number from a line such as `slow 200`
-    /// @param closing what to do for a clean stop, in this order
+    /// @param closing the steps of a clean shutdown, in order
     public void run(Map<String, IntConsumer> faults, Runnable... closing) {
         if (!options.isEmpty()) {
             throw refuse("Unknown option: --" + options.keySet().iterator().next());

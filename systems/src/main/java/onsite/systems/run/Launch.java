@@ -3,11 +3,11 @@ package onsite.systems.run;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// How to run a system.
+/// The options for running a system.
 ///
 /// @param instances the number of servers
 /// @param data a folder that exists or can be created
-/// @param real use PostgreSQL, Redis and RabbitMQ instead of what is embedded
+/// @param real use PostgreSQL, Redis and RabbitMQ instead of embedded storage
 /// @param options the system's own, such as `fanout` and `write` for `--fanout write`
 public record Launch(int port, int instances, Path data, boolean real, Map<String, String> options) {
     public static final int INSTANCES_MAX = 16;

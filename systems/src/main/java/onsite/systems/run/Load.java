@@ -14,9 +14,9 @@ import org.HdrHistogram.Recorder;
 /// stalls for a second would delay a thousand requests and look bad for only one of them. Gil Tene
 /// calls that mistake coordinated omission.
 public final class Load implements AutoCloseable {
-    /// What happened in one second. Latencies are those of requests that succeeded.
+    /// One second's statistics. Latencies are those of successful requests.
     ///
-    /// @param rejected how many of those that failed got the status 429
+    /// @param rejected how many of the failed ones got the status 429
     public record Second(long succeeded, long failed, long rejected, double medianMillis, double p99Millis) {
         /// A second without rejections.
         public Second(long succeeded, long failed, double medianMillis, double p99Millis) {
@@ -26,8 +26,8 @@ public final class Load implements AutoCloseable {
 
     private static final long SECOND = 1_000_000_000L;
 
-    /// If so many requests wait for a response, the next ones fail at once. Each may need three
-    /// open files: one here, and two in the load balancer.
+    /// Limit on requests in flight; further ones fail immediately. Each may need three file descriptors: one here, and
+    /// two in the load balancer.
     private static final int WAITING_MAX = 1000;
 
     private final Traffic traffic;
@@ -42,7 +42,7 @@ public final class Load implements AutoCloseable {
     private volatile boolean hot;
     private volatile boolean closed;
 
-    /// @param report gets each second with load once it is over
+    /// @param report receives the statistics of each second under load
     public Load(Traffic traffic, Consumer<Second> report) {
         this.traffic = traffic;
         this.report = report;
@@ -55,14 +55,14 @@ public final class Load implements AutoCloseable {
         LockSupport.unpark(clock);
     }
 
-    /// Whether everybody asks for the same thing.
+    /// Turns hot-key traffic on or off: all clients request the same thing.
     public void hot(boolean on) {
         hot = on;
     }
 
     private void run() {
-        // Virtual threads that wait for a class to be initialized keep their processor. If they all
-        // do, the one that initializes it never gets its turn. So an ordinary thread goes first.
+        // Virtual threads that wait for class initialization pin their carriers. If all carriers are pinned, the
+        // initializing thread never runs. So a platform thread sends the first request.
         request(System.nanoTime());
         long due = System.nanoTime();
         long reportAt = due + SECOND;

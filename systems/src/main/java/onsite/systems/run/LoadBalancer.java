@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Gives each new connection to the next server in turn, and skips servers that are down.
+/// A round-robin TCP load balancer that skips servers that are down.
 ///
-/// It copies bytes without understanding them ("layer 4"), so HTTP, WebSockets and uploads all
-/// work. The price: it can't send a failed request to another server. When a server dies, clients
-/// see their connection break, and have to try again.
+/// It copies bytes without parsing them ("layer 4"), so HTTP, WebSockets and uploads all work. The price: it can't
+/// retry a failed request on another server. When a server dies, clients see their connection break, and have to try
+/// again.
 ///
-/// One thread serves all connections and never waits for any of them, as in nginx. Waking up a
-/// thread for each packet costs more than copying the packet.
+/// One non-blocking event loop serves all connections, as in nginx. Waking up a thread for each packet costs more than
+/// copying the packet.
 public final class LoadBalancer implements AutoCloseable {
     private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");
     private static final int WAITING_CONNECTIONS_MAX = 1024;
@@ -77,7 +77,7 @@ public final class LoadBalancer implements AutoCloseable {
                 turn = (turn + 1) % servers.size();
             }
         } catch (IOException e) {
-            // This process has too many open files. That takes a moment to get better.
+            // Out of file descriptors. Pause until some are free.
             close(client);
             LockSupport.parkNanos(PAUSE_NANOS);
         }
@@ -89,8 +89,7 @@ public final class LoadBalancer implements AutoCloseable {
         private final SelectionKey key;
         private End other = this;
 
-        /// What the other end has sent, and this one wasn't ready for. Until it is, we read no
-        /// more.
+        /// Bytes from the other end that this one couldn't take yet. We read no more until they're sent (backpressure).
         private @Nullable ByteBuffer unsent;
 
         private boolean finished; // it has nothing more to say
@@ -199,7 +198,7 @@ public final class LoadBalancer implements AutoCloseable {
         }
     }
 
-    /// Hangs up on everybody, and returns once the port is free.
+    /// Closes all connections, and returns once the port is free.
     @Override
     public void close() {
         closed = true;

@@ -11,8 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// An engine that a test or a measurement may stop, because nobody else uses it. It has its own
-/// port, and a folder that [#close] deletes.
+/// A private engine that a test or a benchmark may stop. It has its own port, and a folder that [#close] deletes.
 public final class OwnEngine implements AutoCloseable {
     /// RabbitMQ needs three ports in a row.
     private static final int PORTS = 3;
@@ -27,7 +26,7 @@ public final class OwnEngine implements AutoCloseable {
         folder = Files.createTempDirectory("onsite-engine");
         // Started by root, an engine runs as a user of its own.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        // Below the ports that the operating system gives to outgoing connections
+        // Below the ephemeral port range.
         int first = ThreadLocalRandom.current().nextInt(14_000, 17_000);
         port = IntStream.iterate(first, each -> each + PORTS)
                 .filter(each -> IntStream.range(each, each + PORTS).allMatch(RunningSystem::isFree))
@@ -50,7 +49,7 @@ public final class OwnEngine implements AutoCloseable {
         return folder;
     }
 
-    /// What makes a system use this engine: see [Launch#options].
+    /// The option that makes a system use this engine: see [Launch#options].
     public Map<String, String> option() {
         return Map.of(engine.option(), String.valueOf(port));
     }

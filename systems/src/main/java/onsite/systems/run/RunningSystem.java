@@ -50,7 +50,7 @@ public final class RunningSystem implements AutoCloseable {
     private final List<ServerProcess> servers;
     private volatile Optional<LoadBalancer> balancer = Optional.empty();
 
-    /// The last line of each fault, for servers that start again.
+    /// The latest command for each fault, replayed to restarted servers.
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
     private RunningSystem(SystemGuide guide, Launch launch, List<Integer> ports) {
@@ -162,8 +162,7 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    /// Each system gets ten numbers of its own to begin with, below those that the operating system
-    /// gives to outgoing connections.
+    /// Each system starts with its own block of ten ports, below the ephemeral range.
     private static List<Integer> privatePorts(Launch launch, IntPredicate usable) {
         return IntStream.iterate(PRIVATE_PORTS + launch.port() % 1000 * 10, port -> port + 1)
                 .filter(usable)
@@ -221,7 +220,7 @@ public final class RunningSystem implements AutoCloseable {
         servers.forEach(server -> server.tell(line));
     }
 
-    /// What clients of this system ask for.
+    /// Creates this system's load generator.
     public Traffic traffic() {
         try {
             return Class.forName(guide.packageName() + ".Clients")

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class ServerProcess {
     private static final int STOP_SECONDS_MAX = 15;
 
-    /// Only the first of Java's two compilers. The second makes faster code, but it works on that
-    /// for minutes, in every server, on the cores that the requests need.
+    /// Only C1, the quick JIT compiler. C2 makes faster code, but it works on that for minutes, in every server, on the
+    /// cores that the requests need.
     private static final List<String> OPTIONS = List.of(
             "-XX:TieredStopAtLevel=1",
-            // While many methods wait for the compiler, Java raises the bar for more, and
-            // drops some from the queue. A busy server would stay cold for much longer.
+            // While the compile queue is long, the JVM raises its thresholds, and drops methods from the queue. A busy
+            // server would stay cold for much longer.
             "-XX:Tier3LoadFeedback=1000",
             "-XX:TieredCompileTaskTimeout=60000",
             "-XX:+UseSerialGC",
@@ -49,8 +49,8 @@ final class ServerProcess {
         command.addAll(arguments);
     }
 
-    /// `./onsite` keeps its classes loaded and linked in a cache, and SQLite unpacked. Servers have
-    /// the same class path and use many of the same libraries, so both speed up their start, too.
+    /// Passes on the launcher's AOT cache and unpacked SQLite library. Servers have the same class path and use many of
+    /// the same libraries, so both speed up their start, too.
     static List<String> inherited(List<String> ours) {
         return ours.stream()
                 .filter(option -> option.startsWith("-XX:AOTCache=") || option.startsWith("-Dorg.sqlite.lib.path="))
@@ -77,8 +77,8 @@ final class ServerProcess {
             throw failure(printed, started.onExit().join().exitValue());
         }
         ready = true;
-        // Somebody has to read the rest, or a server that prints a lot would wait for us. Not a
-        // virtual thread: reading from a process would hold its carrier, which others need.
+        // Drain the rest of the output, or a server that prints a lot would block. Not a virtual thread: reading from a
+        // process would pin its carrier.
         Thread.ofPlatform()
                 .daemon()
                 .name("server-output")

@@ -16,26 +16,26 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// What a candidate reads about a system: the `README.md` beside its source.
+/// A system's parsed documentation: the `README.md` beside its source.
 ///
-/// A system named `url-shortener` lives in the package `onsite.systems.urlshortener` and starts in
-/// its class `UrlShortener`.
+/// A system named `url-shortener` lives in the package `onsite.systems.urlshortener` and starts in its class
+/// `UrlShortener`.
 ///
 /// @param text the whole file, in Markdown
 public record SystemGuide(String slug, String text) {
-    /// A switch that breaks something.
+    /// A fault that can be injected.
     ///
-    /// @param on what to type to start it, such as `slow 200`
-    /// @param off what to type to end it, such as `slow 0`
-    /// @param part the part that it hits, such as `Database`
-    /// @param effect what's wrong with that part then, such as `+200 ms`
+    /// @param on the command that starts it, such as `slow 200`
+    /// @param off the command that ends it, such as `slow 0`
+    /// @param part the affected component, such as `Database`
+    /// @param effect its effect on that component, such as `+200 ms`
     public record Fault(String name, String on, String off, String part, String effect) {}
 
-    /// Something to try, and what happens then.
+    /// A guided experiment.
     ///
     /// @param watch what to look at, and when; in `README.md`, the line that begins with `Watch:`
-    /// @param setup what to type, such as `load 500` and `slow 200`, while all other faults are
-    ///   off; the line that begins with `Type:`. Empty if the switches can't do it
+    /// @param setup the commands, such as `load 500` and `slow 200`, to run while all other faults are off; the line
+    ///     that begins with `Type:`. Empty if the faults can't set it up
     public record Experiment(String question, String watch, String explanation, List<String> setup) {
         public Experiment {
             setup = List.copyOf(setup);
@@ -50,7 +50,7 @@ public record SystemGuide(String slug, String text) {
         }
     }
 
-    /// Each server has one of these.
+    /// The diagram components that are drawn once per server.
     public static final Set<String> ONE_PER_SERVER = Set.of("Servers", "Nodes", "Shards");
 
     private static final List<String> ALL = List.of(
@@ -115,7 +115,6 @@ public record SystemGuide(String slug, String text) {
         return packageOf(slug);
     }
 
-    /// Where its servers start.
     public String mainClass() {
         StringBuilder name = new StringBuilder();
         for (String word : slug.split("-")) {
@@ -150,7 +149,7 @@ public record SystemGuide(String slug, String text) {
         return !slug.equals("distributed-cache");
     }
 
-    /// What this system calls one of its processes: `Server` or `Node`.
+    /// The system's term for one of its processes: `Server` or `Node`.
     public String serverName() {
         return parts().stream().anyMatch(layer -> layer.contains("Nodes")) ? "Node" : "Server";
     }
@@ -159,12 +158,12 @@ public record SystemGuide(String slug, String text) {
         return text.lines().findFirst().orElseThrow().replaceFirst("^# ", "");
     }
 
-    /// The question that makes people curious.
+    /// The teaser question below the title.
     public String summary() {
         return text.lines().skip(1).filter(line -> !line.isBlank()).findFirst().orElseThrow();
     }
 
-    /// What a request passes on its way. Each layer has one or more parts side by side.
+    /// The components on the request path. Each layer has one or more side by side.
     public List<List<String>> parts() {
         return PARTS.matcher(text)
                 .results()

@@ -19,20 +19,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A dress rehearsal before a server opens its port. Each system has one: the constant `WARM_UP` of
-/// its `Clients`.
+/// Warms up the JVM before a server opens its port. Each system has one: the constant `WARM_UP` of its [Traffic] class.
 ///
-/// Java loads classes when it first needs them, and compiles what runs often, so the first requests
-/// cost many times as much as later ones. We run the server's `main` twice in the same process. The
-/// first time, it gets an empty folder and a port that nobody knows, serves a few hundred requests,
-/// and stops. Only the compiled code remains: the real server has its own data, caches and
-/// counters.
+/// Java loads classes when it first needs them, and compiles what runs often, so the first requests cost many times as
+/// much as later ones. We run the server's `main` twice in the same process. The first time, it gets an empty folder
+/// and a private port, serves a few hundred requests, and stops. Only the compiled code remains: the real server has
+/// its own data, caches and counters.
 ///
-/// The rehearsal always uses embedded storage and default options, so it reaches nothing outside.
+/// The warm-up always uses embedded storage and default options, so it reaches nothing outside.
 ///
 /// @param servers more than one, if servers call each other. Each has a folder of its own
 public record WarmUp(int servers, Cast clients) {
-    /// Clients that prepare very little, because everybody waits for them.
+    /// Creates the warm-up's clients. Keep their setup short, because it delays the start.
     public interface Cast {
         Traffic connect(List<Integer> ports) throws Exception;
     }
@@ -41,7 +39,7 @@ public record WarmUp(int servers, Cast clients) {
     /// time.
     static final String SKIP = "onsite.skipWarmUp";
 
-    /// During a rehearsal: what stops its servers.
+    /// The shutdown steps of the warm-up's servers. Bound only during a warm-up.
     static final ScopedValue<List<Runnable>> CLOSING = ScopedValue.newInstance();
 
     /// The first requests load the classes, and Java compiles a method after 200 calls.
@@ -50,7 +48,7 @@ public record WarmUp(int servers, Cast clients) {
     private static final int REQUESTS_MAX = 400;
     private static final int CALLERS = 4;
 
-    /// Including the start. On a busy machine, a lukewarm server is better than a long wait.
+    /// Including the start. On a busy machine, a partly warm server is better than a long wait.
     private static final Duration TIME_MAX = Duration.ofMillis(3_500);
 
     /// One server, which is enough for most systems.
@@ -58,8 +56,8 @@ public record WarmUp(int servers, Cast clients) {
         this(1, clients);
     }
 
-    /// Where a server's process begins. It warms up, waits for a line on its standard input, and
-    /// starts the real server. That way, all servers warm up at once and still start in order.
+    /// The entry point of a server's process. It warms up, waits for a line on its standard input, and starts the real
+    /// server. That way, all servers warm up in parallel and still start in order.
     ///
     /// @param words the server's main class, then its arguments
     public static void main(String[] words) throws Throwable {
@@ -161,7 +159,7 @@ public record WarmUp(int servers, Cast clients) {
         try {
             part.run();
         } catch (RuntimeException e) {
-            // On a busy machine, one part may run out of patience. The others still have to stop.
+            // On a busy machine, one step may time out. The others still have to run.
         }
     }
 

@@ -1,8 +1,8 @@
-/// Runs a system: starts its servers as real processes ([RunningSystem]), warms them up ([WarmUp]),
-/// spreads requests over them, adds load ([Load]) and breaks things.
+/// Runs a system: starts its servers as real processes ([RunningSystem]), warms them up ([WarmUp]), balances requests
+/// across them, generates load ([Load]) and injects faults.
 ///
-/// Systems themselves use only [Instance], [Traffic], [WarmUp], [Engine], [FrontPage],
-/// [SystemGuide] and [LoadBalancer].
+/// Systems themselves use only [Instance], [Traffic], [WarmUp], [Engine], [FrontPage], [SystemGuide] and
+/// [LoadBalancer].
 @NullMarked
 package onsite.systems.run;
 

@@ -14,8 +14,8 @@ import onsite.systems.blocks.search.Words;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// Everybody searches for two words that follow each other in some document. Before the first
-/// search, we store 2,000 documents.
+/// The search engine's load generator. It stores 2,000 documents, and then searches for two consecutive words from a
+/// random one.
 public final class Clients implements Traffic {
     public static final WarmUp WARM_UP = new WarmUp(2, ports -> new Clients(ports, JavaComments.substitutes(20)));
 
@@ -56,7 +56,7 @@ public final class Clients implements Traffic {
         var random = ThreadLocalRandom.current();
         var words = texts.get(random.nextInt(texts.size()));
         int first = random.nextInt(words.size() - 1);
-        // The most common word has the longest list of documents.
+        // The most common word has the longest posting list.
         var query = hot ? "the" : String.join(" ", words.subList(first, first + 2));
         http.get("/search?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
     }

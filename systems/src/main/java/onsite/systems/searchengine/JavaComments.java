@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import onsite.systems.run.SystemGuide;
 
-/// Real text to search: what Java's authors wrote about its classes and methods. Most JDKs bring
-/// their source along.
+/// A corpus of real text to search: the Javadoc in the JDK's source. Most JDKs include it.
 public final class JavaComments {
     private static final Path SOURCE = Path.of(System.getProperty("java.home"), "lib", "src.zip");
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*(.{100,}?)\\*/\\s*(?:@\\w+\\s*)*([^\\n{;]+)");
@@ -22,7 +21,7 @@ public final class JavaComments {
         return Files.exists(SOURCE);
     }
 
-    /// Better than nothing, and quick to read: the explanations of these systems.
+    /// A fallback corpus that is quick to read: these systems' READMEs.
     static List<Document> substitutes(int max) {
         var documents = new ArrayList<Document>();
         for (SystemGuide guide : SystemGuide.all()) {

@@ -19,11 +19,10 @@ import onsite.systems.blocks.search.Statistics;
 import onsite.systems.blocks.search.Words;
 import onsite.systems.blocks.trie.Trie;
 
-/// The documents that this server keeps.
+/// This server's shard of the documents.
 ///
-/// The truth is a log on disk. The index is in memory, and we build it again at each start. That's
-/// simple, and nothing can get out of step. The price is a slow start: about a second for every few
-/// thousand documents.
+/// The source of truth is a log on disk. The index is in memory, and we rebuild it at each start. That's simple, and
+/// the two can't diverge. The price is a slow start: about a second for every few thousand documents.
 final class OwnShard implements Shard {
     private final ObjectMapper json = new ObjectMapper();
     private final InvertedIndex index = new InvertedIndex();
@@ -46,7 +45,7 @@ final class OwnShard implements Shard {
         documents.values().forEach(this::index);
     }
 
-    /// Which server keeps a document.
+    /// The number of the shard that stores a document.
     static int numberOf(String id, int servers) {
         return Math.floorMod(id.hashCode(), servers);
     }
@@ -115,7 +114,7 @@ final class OwnShard implements Shard {
         return completions.complete(prefix);
     }
 
-    /// Makes each search take this much longer, to see what happens.
+    /// Injects this much latency into each search.
     void slowDown(int millis) {
         delay = Duration.ofMillis(millis);
     }

@@ -9,7 +9,7 @@ import onsite.systems.blocks.http.Caller;
 import onsite.systems.blocks.search.Statistics;
 import onsite.systems.blocks.trie.Trie;
 
-/// The documents that another server keeps. Each question is a request to that server.
+/// A client for another server's shard. Each method is one HTTP request.
 ///
 /// All methods throw an [UncheckedIOException] if it doesn't respond.
 final class RemoteShard implements Shard {

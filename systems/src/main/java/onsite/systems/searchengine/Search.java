@@ -22,14 +22,13 @@ import onsite.systems.blocks.search.Words;
 import onsite.systems.blocks.trie.Trie;
 import org.jspecify.annotations.Nullable;
 
-/// Makes several shards look like one index. Every server can do this.
+/// Scatter-gather search, which makes several shards look like one index. Every server can do this.
 ///
-/// A search asks all shards twice. The first time, they report how common each word is. Only with
-/// the sum of that do scores from different shards mean the same, and the best ten of each can be
-/// merged. (Elasticsearch skips the first question by default, and hopes that all shards are
-/// alike.)
+/// A search queries all shards twice. The first time, they report each word's document frequency. Only with the sums
+/// are scores from different shards comparable, so that the best ten of each can be merged. (Elasticsearch skips the
+/// first round by default, and assumes that all shards are alike.)
 final class Search {
-    /// What callers send.
+    /// The request body for storing a document.
     record NewDocument(@Nullable String title, @Nullable String text) {}
 
     /// @param partial whether a shard is missing, because it's down or too slow
@@ -114,8 +113,8 @@ final class Search {
         return Response.json(200, new Suggestions(best));
     }
 
-    /// Asks all shards at once. Those that are down or too slow are missing from the result: most
-    /// people prefer most of the results now to all of them never.
+    /// Queries all shards in parallel, and omits those that are down or too slow: partial results now beat complete
+    /// ones never.
     private <T> List<T> askAll(Function<Shard, T> question) {
         var asked = new ArrayList<Asked<T>>();
         for (int i = 0; i < shards.size(); i++) {
@@ -141,14 +140,14 @@ final class Search {
         return arrived;
     }
 
-    /// Whether to stop asking shards that fail again and again, and only try them now and then.
+    /// Turns the circuit breakers for failing shards on or off.
     void skipFailing(int on) {
         var settings = new CircuitBreaker.Settings(
                 on > 0 ? 5 : Integer.MAX_VALUE, Duration.ofSeconds(10), Duration.ofSeconds(5), 1);
         breakers = shards.stream().map(_ -> new CircuitBreaker(settings, clock)).toList();
     }
 
-    /// How long to wait for the slowest shard.
+    /// Sets the timeout for the slowest shard.
     void patience(int millis) {
         patience = Duration.ofMillis(millis);
     }

@@ -64,7 +64,7 @@ public final class SearchEngine {
         JsonServer.send(http, search.search(http.queryParam("q"), http.queryParam("limit")));
     }
 
-    /// What a [RemoteShard] asks.
+    /// Handles the requests of a [RemoteShard].
     private static void serve(Context http, OwnShard own) {
         Object answer = switch (http.pathParam("method")) {
             case "put" -> {

@@ -5,9 +5,9 @@ import onsite.systems.blocks.search.Query;
 import onsite.systems.blocks.search.Statistics;
 import onsite.systems.blocks.trie.Trie;
 
-/// One part of the documents. Each server keeps one, and asks the others for theirs.
+/// A partition of the documents. Each server stores one, and queries the others remotely.
 interface Shard extends AutoCloseable {
-    /// @param collection what all shards together know about the words of the query
+    /// @param collection all shards' combined statistics for the words of the query
     record Question(Query query, Statistics collection, int limit) {}
 
     record Hit(String id, String title, double score, String snippet) {}
@@ -15,7 +15,7 @@ interface Shard extends AutoCloseable {
     /// @param total how many documents match, of which `hits` are the best
     record Results(int total, List<Hit> hits) {}
 
-    /// Adds a document, or replaces the one with the same id. It's safe once this returns.
+    /// Adds a document, or replaces the one with the same id. It's in the log once this returns.
     void put(Document document);
 
     Statistics statistics(List<String> words);

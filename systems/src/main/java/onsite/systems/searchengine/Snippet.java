@@ -7,11 +7,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.systems.blocks.search.Words;
 
-/// Finds the part of a text that shows why it was found: the 30 words with the most different words
-/// of the query.
+/// Finds the snippet to show for a hit: the 30-word window with the most distinct words of the query.
 ///
-/// Splitting ten texts into words takes far longer than finding them. So we do that once, when a
-/// document arrives, and pay with 12 bytes of memory for each word.
+/// Tokenizing ten texts takes far longer than finding them. So we do that once, when a document arrives, and pay with
+/// 12 bytes of memory for each word.
 final class Snippet {
     private static final int LENGTH = 30;
     private static final int CONTEXT = 5;
@@ -30,7 +29,7 @@ final class Snippet {
         ends = found.stream().mapToInt(MatchResult::end).toArray();
     }
 
-    /// As the index spells them.
+    /// The text's words, normalized as in the index.
     List<String> words() {
         return words;
     }

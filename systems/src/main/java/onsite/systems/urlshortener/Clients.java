@@ -12,8 +12,8 @@ import onsite.systems.blocks.http.Caller;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// Out of 100 requests, 98 click one of 100 popular links, 1 creates a link, and 1 is the first
-/// click on a new link.
+/// The URL shortener's load generator. Out of 100 requests, 98 click one of 100 popular links, 1 creates a link, and 1
+/// is the first click on a new link.
 public final class Clients implements Traffic {
     public static final WarmUp WARM_UP = new WarmUp(ports -> new Clients(ports, 5));
 

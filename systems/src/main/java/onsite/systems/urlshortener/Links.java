@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates short links and reports their clicks.
 final class Links {
-    /// What a caller sends. Everything but the URL is optional.
+    /// The request body. Everything but the URL is optional.
     ///
     /// @param expiresIn in seconds
     record Request(

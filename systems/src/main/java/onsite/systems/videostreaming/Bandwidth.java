@@ -7,16 +7,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The bits a second that a viewer needs for a rendition, measured from its files. The rate that we
-/// asked ffmpeg for won't do: sound, packaging and busy scenes come on top, and a player that
-/// believed it would stall.
+/// The bit rate that a viewer needs for a rendition, measured from its files. The rate that we asked ffmpeg for won't
+/// do: audio, container overhead and busy scenes come on top, and a player that believed it would stall.
 record Bandwidth(long peak, long average) {
     record Piece(double seconds, long bytes) {}
 
     private static final Pattern PIECE = Pattern.compile("#EXTINF:([\\d.]+),\\R(.+)");
     private static final Pattern TARGET = Pattern.compile("#EXT-X-TARGETDURATION:(\\d+)");
 
-    /// @param rendition the folder with `index.m3u8` and its pieces
+    /// @param rendition the folder with `index.m3u8` and its segments
     static Bandwidth measure(Path rendition) {
         try {
             String playlist = Files.readString(rendition.resolve("index.m3u8"));
@@ -33,8 +32,8 @@ record Bandwidth(long peak, long average) {
         }
     }
 
-    /// The peak is the highest rate of any run of pieces that lasts 0.5 to 1.5 times the target
-    /// duration (RFC 8216, section 4.1). So a last piece of one frame doesn't count on its own.
+    /// The peak is the highest rate of any run of segments that lasts 0.5 to 1.5 times the target duration (RFC 8216,
+    /// section 4.1). So a last segment of one frame doesn't count on its own.
     static Bandwidth of(List<Piece> pieces, int targetSeconds) {
         long average = rate(pieces);
         long peak = average;

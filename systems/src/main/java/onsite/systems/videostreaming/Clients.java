@@ -13,8 +13,8 @@ import onsite.systems.blocks.http.Caller;
 import onsite.systems.run.Traffic;
 import onsite.systems.run.WarmUp;
 
-/// Viewers of a video of one minute. Each request fetches one piece of two seconds, in one of three
-/// renditions. Most viewers leave early, so the first pieces are the popular ones.
+/// The video service's load generator: viewers of a one-minute video. Each request fetches one two-second segment, in
+/// one of three renditions. Most viewers leave early, so the first segments are the popular ones.
 public final class Clients implements Traffic {
     public static final WarmUp WARM_UP = new WarmUp(Uploader::begin);
 

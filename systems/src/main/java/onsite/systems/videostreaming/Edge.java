@@ -9,15 +9,15 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import onsite.systems.blocks.cache.Cache;
 
-/// What a CDN's server near the viewers does: it keeps what they watch, and fetches the rest from
-/// the origin, which may be an ocean away.
+/// A CDN edge cache: it keeps what nearby viewers watch, and fetches the rest from the origin, which may be an ocean
+/// away.
 ///
-/// A rendition's files never change, so a copy is never stale. When a million people start a video
-/// at once, one of them fetches it.
+/// A rendition's files never change, so a copy is never stale. When a million people start a video at once, only one
+/// request goes to the origin.
 final class Edge {
     record Statistics(long requests, long fetched, double hitRate) {}
 
-    /// Pieces of two seconds; with 700 KB for a large one, this is at most 70 MB.
+    /// In two-second segments; with 700 KB for a large one, this is at most 70 MB.
     static final int CAPACITY = 100;
 
     private final Path origin;
@@ -63,7 +63,7 @@ final class Edge {
         fetched.reset();
     }
 
-    /// How long each request to the origin takes.
+    /// Sets the latency of each request to the origin.
     void moveAway(int millis) {
         distanceMillis = millis;
     }

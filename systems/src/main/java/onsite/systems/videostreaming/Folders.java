@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Where the bytes are: a folder for each video, with its uploaded parts and its renditions. All
-/// servers share it. In a data center, it would be an object store such as S3.
+/// The storage layout: a folder for each video, with its uploaded parts and its renditions. All servers share it. In a
+/// data center, it would be an object store such as S3.
 record Folders(Path data) {
     Path video(String id) {
         return data.resolve("videos").resolve(id);

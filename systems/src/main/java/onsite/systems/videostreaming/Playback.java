@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import onsite.systems.blocks.cache.Cache;
 import onsite.systems.blocks.queue.JobQueue;
 
-/// Streams videos with HLS: a master playlist names the renditions, each of them has a playlist of
-/// its pieces, and a piece is an ordinary file. The player decides what to fetch next, so the
-/// server remembers nothing about viewers, and any cache on the way can help.
+/// Streams videos with HLS: a master playlist names the renditions, each of them has a playlist of its segments, and a
+/// segment is an ordinary file. The player decides what to fetch next, so the server is stateless, and any cache on the
+/// way can help.
 final class Playback {
     private static final String PLAYLIST = "application/vnd.apple.mpegurl";
 

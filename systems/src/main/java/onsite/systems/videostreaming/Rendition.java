@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import onsite.systems.blocks.queue.JobQueue;
 
-/// The same video for different connections. The player switches between them as the network gets
-/// better or worse.
+/// One encoding of a video, at a given resolution and bit rate. The player switches between renditions as the network
+/// gets better or worse.
 enum Rendition {
     LOW(240, 400),
     MEDIUM(480, 1_200),

@@ -14,12 +14,11 @@ import onsite.systems.blocks.queue.JobQueue;
 import onsite.systems.blocks.resilience.Outage;
 import onsite.systems.blocks.resilience.Unavailable;
 
-/// Turns uploads into something that plays everywhere, one rendition at a time. ffmpeg cuts each
-/// into pieces of two seconds and writes a playlist of them (HLS).
+/// Transcodes uploads into a format that plays everywhere, one rendition at a time. ffmpeg cuts each into two-second
+/// segments and writes a playlist of them (HLS).
 ///
-/// Any server may take any job, and may die at any moment. So each attempt works in a folder of its
-/// own, which gets the rendition's name when it is complete. If two attempts finish, the first one
-/// wins.
+/// Any server may take any job, and may die at any moment. So each attempt works in a folder of its own, which is
+/// atomically renamed to the rendition's name when it is complete. If two attempts finish, the first one wins.
 final class Transcoder implements AutoCloseable {
     private static final Duration IDLE_PAUSE = Duration.ofMillis(250);
     private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);

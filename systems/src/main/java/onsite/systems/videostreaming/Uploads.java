@@ -11,8 +11,8 @@ import onsite.systems.blocks.http.Response;
 import onsite.systems.blocks.queue.JobQueue;
 import org.jspecify.annotations.Nullable;
 
-/// Takes videos in parts, so that a broken connection costs one part and not the whole upload.
-/// Parts may come in any order, several at once, and twice.
+/// Multipart uploads, so that a broken connection costs one part and not the whole upload. Parts may come in any order,
+/// in parallel, and twice.
 final class Uploads {
     record Request(@Nullable String name, long size) {}
 
@@ -63,7 +63,7 @@ final class Uploads {
         if (!queue.jobs(id).isEmpty()) {
             return Response.error(409, "This video is complete.");
         }
-        // Half a part must never look like a whole one. A file appears under its name all at once.
+        // A partial file must never look like a whole part, so write a temporary file and rename it atomically.
         Path parts = Files.createDirectories(folders.parts(id));
         Path unfinished = Files.createTempFile(folders.video(id), "part", "");
         Files.write(unfinished, bytes);
@@ -72,7 +72,7 @@ final class Uploads {
         return Response.empty();
     }
 
-    /// Nothing happens the second time, so clients can repeat it until they get an answer.
+    /// Idempotent, so clients can retry until they get a response.
     Response complete(String id) throws IOException {
         var video = store.find(id);
         if (video.isEmpty()) {
@@ -96,7 +96,7 @@ final class Uploads {
         return store.find(id).map(video -> Response.json(200, describe(video))).orElse(UNKNOWN);
     }
 
-    // The jobs say how far a video is. A column for it could contradict them after a crash.
+    // A video's state is derived from its jobs. A separate column could contradict them after a crash.
     private Description describe(Video video) {
         var jobs = queue.jobs(video.id());
         String state = "ready";

@@ -11,10 +11,10 @@ import onsite.simulation.run.Report;
 import onsite.simulation.run.Run;
 import onsite.simulation.run.Visits;
 
-/// The component that is closest to limiting an architecture. It only does if it [#isFull].
+/// The component that is closest to saturation. It only limits the architecture if it [#isFull].
 ///
 /// @param phase the part of the run that shows it
-/// @param visits what happened at the component in that part
+/// @param visits the component's statistics in that phase
 /// @param capacity requests per second that the component can serve
 /// @param group the component, and those that share its load
 public record Bottleneck(Component component, Report phase, Visits visits, double capacity, Group group) {
@@ -23,7 +23,7 @@ public record Bottleneck(Component component, Report phase, Visits visits, doubl
     /// Seconds.
     private static final double NOTICEABLE = 0.1;
 
-    /// Looks at the worst part of the run, or at the busiest one if the objective was met.
+    /// Examines the first phase that missed the objective, or the busiest one if none did.
     public static Bottleneck of(Run run) {
         Report phase = run.misses().stream()
                 .map(Miss::phase)
@@ -39,7 +39,7 @@ public record Bottleneck(Component component, Report phase, Visits visits, doubl
                 component, phase, phase.component(component.name()), capacity, Group.of(now, phase, component.name()));
     }
 
-    /// Whether it was busy all the time.
+    /// Whether it's saturated: over 95% utilization.
     public boolean isFull() {
         return group.busy() > FULL;
     }
@@ -51,9 +51,8 @@ public record Bottleneck(Component component, Report phase, Visits visits, doubl
                 .orElse(0);
     }
 
-    /// A full component may only wait for another full one that it calls, so the last of them
-    /// counts. If none is full, it's the one where most requests fail, where they wait for longest,
-    /// or the busiest.
+    /// A saturated component may just be waiting for another one that it calls, so the one furthest downstream counts.
+    /// If none is saturated, picks by most failures, then longest wait, then highest utilization.
     private static Component find(Architecture now, Report phase) {
         List<Component> callersFirst = Demand.of(now).callersFirst();
         Optional<Component> last = callersFirst.reversed().stream()
@@ -70,7 +69,7 @@ public record Bottleneck(Component component, Report phase, Visits visits, doubl
                 .orElseThrow());
     }
 
-    /// The mean wait in seconds, or 0 if nobody would notice it.
+    /// The mean wait in seconds, or 0 if it's negligible.
     private static double noticeable(Visits visits) {
         double wait = visits.meanWait().value();
         return wait < NOTICEABLE ? 0 : wait;

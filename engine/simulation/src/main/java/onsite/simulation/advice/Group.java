@@ -9,11 +9,10 @@ import onsite.simulation.design.Step;
 import onsite.simulation.run.Report;
 import onsite.simulation.run.Visits;
 
-/// Components that fill up together. A balancer sends requests to the others while one is busy, so
-/// that one isn't full before all are. Any other component is a group of its own.
+/// Components behind one least-busy balancer, which saturate together. Any other component is a group of its own.
 ///
-/// @param busy the share of all their servers that were busy
-/// @param offered what that share would be if they turned nobody away
+/// @param busy the utilization of all their servers
+/// @param offered what that utilization would be without rejections
 public record Group(List<String> names, double busy, double offered) {
     public Group {
         names = List.copyOf(names);

@@ -9,11 +9,11 @@ import onsite.simulation.design.Change;
 import onsite.simulation.design.Load;
 import onsite.simulation.run.Run;
 
-/// What fills up first as the load grows, found by running the architecture with more load.
-/// Arithmetic would be wrong for servers that wait for others, and for caches that store keys.
+/// The first component to saturate as the load grows, found by simulating higher loads. Arithmetic would be wrong for
+/// servers that block on others, and for caches that store keys.
 ///
-/// @param group how busy it is under the present load
-/// @param factor the multiple of the load at which it was full, to one decimal
+/// @param group its utilization under the current load
+/// @param factor the multiple of the load at which it saturated, to one decimal
 public record Headroom(Group group, double factor) {
     private static final double FULL = 0.98;
     private static final double FACTOR_MAX = 100;
@@ -32,7 +32,7 @@ public record Headroom(Group group, double factor) {
         if (!steady || bottleneck.isFull()) {
             return Optional.empty();
         }
-        // In tenths: the highest load that had room, and the lowest that didn't.
+        // In tenths: the highest load without saturation, and the lowest with it.
         long room = 10;
         long full = Long.MAX_VALUE;
         Optional<Headroom> found = Optional.empty();
@@ -59,7 +59,7 @@ public record Headroom(Group group, double factor) {
         return full - room <= Math.max(1, room / 12);
     }
 
-    /// Of two full components, the one that's called holds up the other.
+    /// Of two saturated components, the callee is the bottleneck.
     private static Group busiest(Architecture now, double factor) {
         Run run = Trial.brief(more(now, factor));
         Bottleneck bottleneck = Bottleneck.of(run);

@@ -15,11 +15,11 @@ import onsite.simulation.run.Report;
 import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
 
-/// A small change after which an architecture meets its objective. Resized components keep some
-/// headroom, so slightly fewer servers might also meet it.
+/// A small change that makes an architecture meet its objective. Resized components keep some headroom, so slightly
+/// fewer servers might also do.
 ///
 /// @param changes in words, such as `posts: 74 servers instead of 32`
-/// @param run how it went with these changes
+/// @param run the simulation with these changes
 public record Remedy(List<String> changes, Run run) {
     /// More changes than these aren't small.
     private static final int COMPONENTS_MAX = 6;
@@ -30,7 +30,7 @@ public record Remedy(List<String> changes, Run run) {
     private static final double GROWTH = 1.5;
     private static final double BUSY_MAX = 0.95;
 
-    /// What a file allows.
+    /// The limit for a design file.
     private static final int SERVERS_MAX = 900_000;
 
     public Remedy {
@@ -93,16 +93,16 @@ public record Remedy(List<String> changes, Run run) {
             run = Trial.run(now);
         }
         for (String name : grown) {
-            // It may have grown for nothing.
+            // Binary search back down, since it may have grown more than needed.
             now = smallest(now, name, old.component(name).machines() - 1);
         }
         return Optional.of(now);
     }
 
-    /// Takes machines away until it fits the budget, starting with what costs most.
+    /// Removes machines until the design fits the budget, most expensive first.
     ///
-    /// @param enough meets the objective, whatever it costs
-    /// @param words for the changes that aren't about servers
+    /// @param enough meets the objective, at any cost
+    /// @param words describe the changes that aren't about servers
     private static Optional<Remedy> affordable(Architecture old, Architecture enough, List<String> words) {
         Architecture now = enough;
         double budget = old.budget().orElse(Double.POSITIVE_INFINITY);
@@ -132,7 +132,7 @@ public record Remedy(List<String> changes, Run run) {
                 .orElseGet(() -> Bottleneck.of(run).component().name());
     }
 
-    /// A short run may get fewer requests by chance, so arithmetic counts too, where it's exact.
+    /// A short run may get fewer requests by chance, so this also checks the calculated load, where that's exact.
     private static boolean isTight(Run run, String name) {
         Report last = run.phases().getLast();
         Architecture end = run.architecture().at(last.from());
@@ -163,7 +163,7 @@ public record Remedy(List<String> changes, Run run) {
         return withMachines(enough, enough.component(name), plenty);
     }
 
-    /// A full run has more time to fail than a trial, and may need a bit more.
+    /// Confirms with a full run, which has more time to fail than a trial, and may need a few more machines.
     private static Optional<Remedy> confirmed(Architecture old, Architecture found, List<String> words) {
         Architecture now = found;
         double budget = old.budget().orElse(Double.POSITIVE_INFINITY);

@@ -12,9 +12,9 @@ import onsite.simulation.run.Visits;
 
 /// The component at which slow requests spend the most time. It isn't necessarily busy.
 ///
-/// @param calls how many follow each other in one request, on average
-/// @param waiting seconds until a call gets a server, on average
-/// @param working seconds of its own work for a call, on average
+/// @param calls the mean number of sequential calls per request
+/// @param waiting the mean queueing time per call, in seconds
+/// @param working the mean service time per call, in seconds
 public record Slowest(String component, double calls, double waiting, double working) {
     /// A call made by a smaller share of requests doesn't show up in the p99.
     private static final double RARE = 0.01;
@@ -28,7 +28,7 @@ public record Slowest(String component, double calls, double waiting, double wor
         return demand.callersFirst().stream()
                 .map(each -> {
                     Visits visits = miss.phase().component(each.name());
-                    // Arithmetic doesn't know what a cache with keys holds back.
+                    // The calculated rate ignores the hits of a cache with keys.
                     double calls = Math.min(demand.rate(each.name()) / planned, visits.arrivalRate() / sent);
                     double waiting =
                             visits.throughput() == 0 ? 0 : visits.meanWait().value();
@@ -54,7 +54,7 @@ public record Slowest(String component, double calls, double waiting, double wor
         return Math.min(seconds(), patience) * (calls < RARE ? calls : Math.max(1, calls));
     }
 
-    /// Only the requests that missed, and only the calls that add to their time.
+    /// Keeps only the kind of request that missed its objective, and the calls on its critical path.
     private static Architecture way(Architecture now, Miss miss) {
         boolean background = miss.measure() == Miss.Measure.DONE || miss.measure() == Miss.Measure.BACKLOG;
         var components = new LinkedHashMap<>(now.components());

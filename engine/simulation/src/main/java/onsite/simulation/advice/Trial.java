@@ -9,10 +9,10 @@ import onsite.simulation.design.Load;
 import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
 
-/// A shorter run, to try out many changes. It uses other random numbers than the real one, so that
-/// no change helps by luck.
+/// A shortened simulation, for trying many changes. It uses another seed than the real one, so that no change helps by
+/// luck.
 final class Trial {
-    /// Requests to components: less than a second.
+    /// The budget of component visits, which take under a second to simulate.
     private static final double VISITS = 1e6;
 
     private static final double SECONDS_BEFORE = 10;
@@ -20,7 +20,7 @@ final class Trial {
 
     private Trial() {}
 
-    /// Just long enough to see how busy everything is under a steady load.
+    /// Just long enough to measure utilization under a steady load.
     static Run brief(Architecture steady) {
         double seconds =
                 Math.min(steady.duration(), VISITS / 3 / Demand.of(steady).total());
@@ -41,7 +41,7 @@ final class Trial {
                 .anyMatch(each -> each.cache().orElse(null) instanceof Cache.Keys);
     }
 
-    /// Leaves out most of the time in which nothing happens.
+    /// Skips most of the time between events.
     static Run run(Architecture architecture) {
         Architecture whole = architecture.withSeed(architecture.seed() + 1);
         double enough = VISITS / Demand.of(whole).total();

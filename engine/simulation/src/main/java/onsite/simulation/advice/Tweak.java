@@ -17,9 +17,9 @@ import onsite.simulation.design.Settings;
 import onsite.simulation.run.Miss;
 import onsite.simulation.run.Run;
 
-/// A change of settings, which costs nothing.
+/// A configuration change that costs no money.
 ///
-/// @param words name the parts that it changes
+/// @param words the description, which names the affected components
 record Tweak(String words, UnaryOperator<Architecture> change) {
     /// Seconds.
     private static final double SHORT = 0.1;
@@ -27,14 +27,14 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
     private static final int RETRIES = 2;
     private static final int QUEUE = 100;
 
-    /// What takes load off an architecture.
+    /// Tweaks that reduce load.
     static List<Tweak> relieving(Architecture old) {
         return Stream.of(noRetries(old), loadingOnce(old), shorterTimeouts(old))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    /// What saves requests that failed although there was room for them.
+    /// Tweaks that rescue requests which failed despite spare capacity.
     static List<Tweak> forgiving(Run run) {
         return run.misses().stream()
                 .filter(miss -> miss.measure() == Miss.Measure.ERRORS)
@@ -68,7 +68,7 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
         return old.cache().orElse(null) instanceof Cache.Keys keys ? old.with(keys.coalesced()) : old;
     }
 
-    /// For answers that callers can do without.
+    /// Shortens the timeouts of optional calls.
     private static Optional<Tweak> shorterTimeouts(Architecture old) {
         return ofCalls(
                 old,
@@ -92,7 +92,7 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
                 longer::appliedTo);
     }
 
-    /// As long as the objective allows, or a second if it doesn't say.
+    /// Raises timeouts to the objective's latency limit, or to a second if it has none.
     private static Optional<Tweak> longerTimeouts(Architecture now, Miss miss) {
         double allowed = miss.request().objective().slowest();
         double seconds = Double.isInfinite(allowed) ? 1 : allowed;

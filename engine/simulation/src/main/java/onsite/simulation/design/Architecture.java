@@ -57,7 +57,7 @@ public record Architecture(
         return new Architecture(requests, components, events, warmup, duration, seed, Optional.empty());
     }
 
-    /// With another patience of clients and components.
+    /// A copy with the timeout and retry policy of every client and call changed.
     public Architecture withPatience(UnaryOperator<Patience> change) {
         var changed = new LinkedHashMap<>(components);
         changed.replaceAll((_, each) -> each.withPatience(change));
@@ -73,7 +73,7 @@ public record Architecture(
                 budget);
     }
 
-    /// As it is at some time of the run, if nothing else happens.
+    /// A snapshot with the events applied that are active at that time.
     ///
     /// @param seconds after the warm-up
     public Architecture at(double seconds) {
@@ -90,15 +90,14 @@ public record Architecture(
                 case Change.Traffic load ->
                     traffic.replaceAll(kind -> load.isFor(kind.name()) ? kind.times(load.factor()) : kind);
                 case Change.Flush _, Change.Jobs _ -> {
-                    // These are over at once.
+                    // These are instantaneous.
                 }
             }
         }
         return new Architecture(traffic, now, List.of(), warmup, duration, seed, budget);
     }
 
-    /// Whether a longer run only has more of the same: no events, no waves, and no cache that fills
-    /// up.
+    /// Whether it's stationary: no events, no waves, and no cache that fills up.
     public boolean isSteady() {
         return events.isEmpty()
                 && requests.stream().allMatch(kind -> kind.load() instanceof Load.Open open && open.isSteady())

@@ -22,7 +22,7 @@ public final class ArchitectureFile {
     private static final double WARMUP = 60;
     private static final double DURATION = 600;
 
-    /// About a minute on a usual machine.
+    /// About a minute of simulation on a typical machine.
     private static final double VISITS_MAX = 5e8;
 
     private static final int KINDS_MAX = 64;
@@ -40,13 +40,13 @@ public final class ArchitectureFile {
 
     private record Mistake(int line, String sentence) {}
 
-    /// @return empty if there is any mistake
+    /// @return empty if there is any error
     public static Optional<Architecture> read(String text, Mistakes mistakes) {
         return sketch(text, List.of(), mistakes);
     }
 
-    /// Reads only which components there are, what calls what, and where requests enter. The caller
-    /// decides about load, speeds and events, so the text can omit them.
+    /// Reads only the topology: the components, their calls, and where requests enter. The caller supplies load, speeds
+    /// and events, so the text can omit them.
     ///
     /// @param kinds the names of the kinds of request; each gets one request a second
     public static Optional<Architecture> sketch(String text, List<String> kinds, Mistakes mistakes) {
@@ -161,7 +161,7 @@ public final class ArchitectureFile {
         return load.map(value -> Map.of(RequestKind.ONLY, value)).orElse(kinds);
     }
 
-    /// Follows the calls, and reports each one that leads back to where a request came from.
+    /// Reports each call that closes a cycle.
     private static void refuseCycles(List<CallReader.Arrow> arrows) {
         Map<String, List<CallReader.Arrow>> from =
                 arrows.stream().collect(Collectors.groupingBy(CallReader.Arrow::from));

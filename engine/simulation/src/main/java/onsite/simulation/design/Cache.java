@@ -1,17 +1,16 @@
 package onsite.simulation.design;
 
-/// How a cache decides whether it has a value.
+/// How a simulated cache decides between hit and miss.
 public sealed interface Cache {
-    /// A fixed share of hits.
+    /// A fixed hit rate.
     record Hits(double share) implements Cache {}
 
-    /// Stores values by key, and evicts the one that wasn't used for the longest time (LRU).
+    /// An LRU cache with explicit keys.
     ///
     /// @param keys how many keys there are
     /// @param capacity how many of them fit
-    /// @param skew the exponent of Zipf's law: 0 if all keys are equally popular, 1 for most
-    ///   websites
-    /// @param expires seconds until a value has to be loaded again
+    /// @param skew the Zipf exponent: 0 if all keys are equally popular, 1 for most websites
+    /// @param expires the TTL in seconds
     /// @param coalesce load a missing value once, however many requests wait for it
     record Keys(int keys, int capacity, double skew, double expires, boolean coalesce) implements Cache {
         public Keys coalesced() {

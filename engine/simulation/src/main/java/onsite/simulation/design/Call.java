@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// A call of another component.
+/// A call to another component.
 ///
 /// @param kinds the kinds of request that make this call; empty for all
-/// @param share the chance that it happens
-/// @param times how often it's repeated; one after another, unless it's `parallel` or nobody waits
+/// @param share the probability that it happens
+/// @param times how often it's repeated; sequentially, unless it's `parallel` or asynchronous
 /// @param parallel start the next call at the same time
-/// @param waits whether the caller waits for the answer
-/// @param write go on to what's behind a cache, even if the cache has the value
-/// @param delay how long the call is on its way, such as the lag of a replica
+/// @param waits whether it's synchronous
+/// @param write write through a cache, even on a hit
+/// @param delay the time in transit, such as a replica's lag
 public record Call(
         String to,
         Set<String> kinds,

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.catalog.yaml.YamlValue;
 
-/// Reads what a component calls.
+/// Parses a component's calls.
 final class CallReader {
     static final String PATIENCE = "timeout retries backoff jitter budget breaker fallback required";
     private static final String CALL = "to for share times parallel wait write delay choose balance " + PATIENCE;
@@ -18,10 +18,10 @@ final class CallReader {
     private final Set<String> components;
     private final Set<String> kinds;
 
-    /// Who calls whom, in the order of the file.
+    /// The call graph's edges, in file order.
     private final List<Arrow> arrows = new ArrayList<>();
 
-    /// @param value where it says so
+    /// @param value its place in the file
     record Arrow(String from, String to, YamlValue value) {}
 
     CallReader(Set<String> components, Set<String> kinds) {

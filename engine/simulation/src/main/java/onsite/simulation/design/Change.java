@@ -2,20 +2,20 @@ package onsite.simulation.design;
 
 import java.util.Set;
 
-/// Something that happens during a run.
+/// A scheduled event during a run.
 public sealed interface Change {
     /// Seconds after the warm-up.
     double at();
 
-    /// Seconds until everything is as before; infinite if it stays.
+    /// Seconds until it's reverted; infinite if it's permanent.
     double lasts();
 
-    /// The same, some seconds earlier.
+    /// A copy that happens this many seconds earlier.
     Change earlier(double seconds);
 
-    /// Changes a component.
+    /// Changes a component's settings.
     ///
-    /// @param what for people, such as `hits: 0`
+    /// @param what a description, such as `hits: 0`
     record Setting(double at, double lasts, String component, Settings settings, String what) implements Change {
         @Override
         public Change earlier(double seconds) {
@@ -36,7 +36,7 @@ public sealed interface Change {
         }
     }
 
-    /// Gives a component additional requests, which nobody waits for.
+    /// Injects a batch of background jobs into a component.
     record Jobs(double at, String component, int count) implements Change {
         @Override
         public double lasts() {

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 /// @param servers how many requests it serves at once, on all machines together
 /// @param slots how many of them one machine serves
 /// @param queue how many requests can wait; more are rejected
-/// @param blocking keep the server while waiting for calls
-/// @param shed reject requests that have waited for more than these seconds
-/// @param errors the share of requests that fail at once
+/// @param blocking hold the server while waiting for calls
+/// @param shed reject requests that have waited longer than this many seconds
+/// @param errors the share of requests that fail immediately
 /// @param cache empty if this isn't a cache
-/// @param misses what a cache does if it doesn't have the value
+/// @param misses a cache's calls on a miss
 /// @param dollars what one machine costs per month, if that's known
 public record Component(
         String name,

@@ -19,7 +19,7 @@ final class ComponentReader {
     private final CallReader calls;
     private final boolean isSketch;
 
-    /// @param isSketch whether speeds and hits are somebody else's decision
+    /// @param isSketch whether the caller supplies speeds and hit rates
     ComponentReader(CallReader calls, boolean isSketch) {
         this.calls = calls;
         this.isSketch = isSketch;
@@ -110,7 +110,7 @@ final class ComponentReader {
                 keys.flag("coalesce", false)));
     }
 
-    /// What an event changes.
+    /// Parses the settings that an event changes.
     static Settings settings(YamlValue value, Component component) {
         Keys keys = Keys.of(value, SETTINGS);
         if (keys.has("hits") && component.cache().isEmpty()) {

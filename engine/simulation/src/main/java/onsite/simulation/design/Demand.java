@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// How many requests reach each component if nothing fails: the arithmetic to do in an interview
-/// before anything runs. It ignores retries, and caches with keys count as empty.
+/// The offered load on each component if nothing fails: the back-of-the-envelope arithmetic of an interview. It ignores
+/// retries, and caches with keys count as empty.
 public final class Demand {
     private final Architecture architecture;
     private final List<Component> order;
     private final SequencedMap<String, Double> rates = new LinkedHashMap<>();
 
-    /// By who makes them.
+    /// Keyed by identity, because different callers may make equal calls.
     private final IdentityHashMap<Call, Double> calls = new IdentityHashMap<>();
 
     private Demand(Architecture architecture) {
@@ -42,7 +42,7 @@ public final class Demand {
         return calls.getOrDefault(call, 0.0);
     }
 
-    /// Every component that gets requests, after all that call it.
+    /// Every component that gets requests, in topological order.
     public List<Component> callersFirst() {
         return order;
     }
@@ -52,7 +52,7 @@ public final class Demand {
         return rates.values().stream().mapToDouble(rate -> rate).sum();
     }
 
-    /// How many servers would be busy if there were enough. More than there are is too much.
+    /// The offered load: how many servers would be busy if there were enough. More than it has means overload.
     public double busyServers(Component component) {
         return rate(component.name()) * component.service().mean();
     }

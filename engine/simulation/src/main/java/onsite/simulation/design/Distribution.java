@@ -2,7 +2,7 @@ package onsite.simulation.design;
 
 import java.util.random.RandomGenerator;
 
-/// How long something takes, in seconds.
+/// A probability distribution of durations, in seconds.
 public sealed interface Distribution {
     double sample(RandomGenerator random);
 
@@ -96,11 +96,10 @@ public sealed interface Distribution {
         }
     }
 
-    /// A mix of short and long exponential times. Both kinds add the same amount to the mean
-    /// ("balanced means").
+    /// A mix of short and long exponential times. Both kinds add the same amount to the mean ("balanced means").
     ///
     /// @param variation at least 1
-    /// @param shortShare how many times are short
+    /// @param shortShare the probability of a short time
     record Hyperexponential(double mean, double variation, double shortShare) implements Distribution {
         public Hyperexponential(double mean, double variation) {
             this(mean, variation, (1 + Math.sqrt((variation - 1) / (variation + 1))) / 2);

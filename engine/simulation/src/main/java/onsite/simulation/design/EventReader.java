@@ -7,7 +7,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import onsite.catalog.yaml.YamlValue;
 
-/// Reads what happens during a run.
+/// Parses a run's scheduled events.
 final class EventReader {
     private static final List<String> ACTIONS = List.of("set", "add", "load", "flush");
     private static final String KEYS = "at lasts component for " + String.join(" ", ACTIONS);
@@ -18,7 +18,7 @@ final class EventReader {
     private final Set<String> kinds;
     private final double duration;
 
-    /// @param components those without a mistake
+    /// @param components the valid ones
     /// @param names of all components
     EventReader(SequencedMap<String, Component> components, Set<String> names, Set<String> kinds, double duration) {
         this.names = names;

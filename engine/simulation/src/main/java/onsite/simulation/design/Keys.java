@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 import onsite.catalog.text.Wording;
 import onsite.catalog.yaml.YamlValue;
 
-/// The keys of one mapping in a file. Whatever has a mistake counts as missing, and the mistake is
-/// reported.
+/// Typed access to one YAML mapping. An invalid value is reported, and then treated as missing.
 record Keys(Map<String, YamlValue> values) {
     /// @param known all keys that may occur, separated by spaces
     static Keys of(YamlValue value, String known) {
@@ -58,19 +57,19 @@ record Keys(Map<String, YamlValue> values) {
         return read(key, usual, Units::seconds);
     }
 
-    /// The elements of a list, or a single value that stands for one.
+    /// The elements of a list; a single value counts as a list of one.
     List<YamlValue> list(String key) {
         return at(key).map(YamlValue::elements).orElse(List.of());
     }
 
-    /// Words that have to be among the known ones.
+    /// Reads a list of names, and reports unknown ones.
     Set<String> words(String key, Set<String> known, String what) {
         return list(key).stream()
                 .flatMap(value -> known(value, known, what).stream())
                 .collect(Collectors.toSet());
     }
 
-    /// A word that has to be among the known ones.
+    /// Reads a name, and reports it if it's unknown.
     static Optional<String> known(YamlValue value, Set<String> known, String what) {
         Optional<String> word = value.text();
         if (word.isPresent() && !known.contains(word.get())) {

@@ -2,8 +2,7 @@ package onsite.simulation.design;
 
 import java.util.Locale;
 
-/// What a component is. This decides its price, and its speed if the file doesn't give one. All
-/// numbers are round ones for practice.
+/// A component's type, which sets its price and its default speed. All numbers are round ones for practice.
 public enum Kind {
     BALANCER(2, 50, 0.1),
     SERVICE(4, 75, 2),
@@ -21,7 +20,7 @@ public enum Kind {
     STORAGE(32, 500, 30),
     /// Connections or threads, which cost nothing.
     POOL(1, 0, 0),
-    /// Somebody else's service.
+    /// A third-party service.
     EXTERNAL(1, 0, 50);
 
     private final int slots;
@@ -34,22 +33,22 @@ public enum Kind {
         this.millis = millis;
     }
 
-    /// How many requests one machine serves at once, unless the file says so.
+    /// The default number of requests that one machine serves at once.
     public int slots() {
         return slots;
     }
 
-    /// What a machine costs per month.
+    /// The monthly price of one machine.
     public double dollars() {
         return dollars;
     }
 
-    /// How long a request takes, unless the file says so.
+    /// The default service time.
     public Distribution service() {
         return millis == 0 ? Distribution.Constant.ZERO : new Distribution.Exponential(millis / 1_000);
     }
 
-    /// As in a file.
+    /// Its name in a design file.
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -2,9 +2,9 @@ package onsite.simulation.design;
 
 import java.util.Optional;
 
-/// Who sends requests, and when.
+/// The arrival process of requests.
 public sealed interface Load {
-    /// Requests arrive at some rate, however slow the answers are.
+    /// Open loop: requests arrive at a given rate, however slow the responses are.
     ///
     /// @param rate requests per second
     /// @param poisson at random times; otherwise, at equal intervals
@@ -42,19 +42,19 @@ public sealed interface Load {
         }
     }
 
-    /// From the usual rate to the peak and back, as every day.
+    /// A sinusoidal load, from the base rate to the peak and back, like a daily cycle.
     ///
     /// @param peak requests per second
     /// @param period seconds
     record Wave(double peak, double period) {}
 
-    /// Another rate at the end of every interval.
+    /// A different rate at the end of every interval.
     ///
     /// @param rate requests per second
     /// @param every seconds
     /// @param lasts seconds
     record Burst(double rate, double every, double lasts) {}
 
-    /// Each user waits for the answer, thinks, and sends the next request.
+    /// Closed loop: each user waits for the response, thinks, and sends the next request.
     record Closed(int users, Distribution think) implements Load {}
 }

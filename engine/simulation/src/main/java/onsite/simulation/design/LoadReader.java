@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import onsite.catalog.text.Wording;
 import onsite.catalog.yaml.YamlValue;
 
-/// Reads who sends requests, and what they expect.
+/// Parses the load and the objectives.
 final class LoadReader {
     private static final String KEYS =
             "rate arrivals peak period burst users think entry objective " + CallReader.PATIENCE;

@@ -4,12 +4,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// What users expect. Limits that a file leaves out are infinite.
+/// A service level objective. Limits that a file leaves out are infinite.
 ///
 /// @param latency seconds by percentile, such as 99 → 0.5
 /// @param errors the share of requests that may fail
-/// @param done seconds in which 99% of requests have finished everything they started, including
-///   calls that nobody waits for
+/// @param done seconds in which 99% of requests have finished everything they started, including asynchronous calls
 public record Objective(SequencedMap<Double, Double> latency, double errors, double done) {
     /// Without an objective, an architecture just has to keep up.
     public static final double USUAL_ERRORS = 0.001;
@@ -21,7 +20,7 @@ public record Objective(SequencedMap<Double, Double> latency, double errors, dou
         latency = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(latency));
     }
 
-    /// The slowest answer that still helps anyone.
+    /// The highest latency limit; slower responses don't count as goodput.
     public double slowest() {
         return latency.values().stream().mapToDouble(x -> x).max().orElse(Double.POSITIVE_INFINITY);
     }

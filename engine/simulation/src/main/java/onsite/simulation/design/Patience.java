@@ -2,14 +2,14 @@ package onsite.simulation.design;
 
 import java.util.Optional;
 
-/// What a caller does about slow and failed calls.
+/// A call's policy for timeouts, retries, circuit breaking and fallback.
 ///
-/// @param timeout seconds until it gives up; the work goes on without it
-/// @param retries how often it tries again
+/// @param timeout seconds until the caller gives up; the callee's work goes on
+/// @param retries the maximum number of retries
 /// @param backoff seconds before the first retry; doubles with each further one
 /// @param jitter wait for a random part of that time
-/// @param budget retries for each first attempt, such as 0.1; infinite if there's no limit
-/// @param fallback the component to ask if all attempts failed
+/// @param budget retries per first attempt, such as 0.1; infinite if there's no limit
+/// @param fallback the component to call if all attempts failed
 /// @param required whether the caller fails if the call fails
 public record Patience(
         double timeout,
@@ -20,15 +20,15 @@ public record Patience(
         Optional<Breaker> breaker,
         Optional<String> fallback,
         boolean required) {
-    /// Waits forever, and never tries again.
+    /// No timeout and no retries.
     public static final Patience ENDLESS = new Patience(
             Double.POSITIVE_INFINITY, 0, 0, false, Double.POSITIVE_INFINITY, Optional.empty(), Optional.empty(), true);
 
-    /// Fails calls at once while too many fail anyway.
+    /// Circuit breaker settings.
     ///
-    /// @param failures the share of failed calls that opens it
-    /// @param calls how many calls it looks at
-    /// @param pause seconds until it lets one call through, to see whether it can close
+    /// @param failures the failure rate that opens it
+    /// @param calls the window size
+    /// @param pause seconds until it lets one probe through, to see whether it can close
     public record Breaker(double failures, int calls, double pause) {}
 
     public Patience within(double seconds) {

@@ -1,9 +1,9 @@
 package onsite.simulation.design;
 
-/// Requests that have their own load, path and objective.
+/// A class of requests with its own load, path and objective.
 ///
 /// @param entry the component that they reach first
-/// @param patience what clients do about slow and failed requests
+/// @param patience the clients' timeout and retry policy
 public record RequestKind(String name, Load load, String entry, Patience patience, Objective objective) {
     /// The name if a file describes only one kind.
     public static final String ONLY = "requests";

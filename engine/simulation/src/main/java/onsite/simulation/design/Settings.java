@@ -2,10 +2,10 @@ package onsite.simulation.design;
 
 import java.util.Optional;
 
-/// What can change about a component during a run. Empty values stay as they are.
+/// Overrides for a component during a run. Empty values stay as they are.
 ///
-/// @param hits the share of hits of a cache
-/// @param errors the share of requests that fail at once
+/// @param hits a cache's hit rate
+/// @param errors the share of requests that fail immediately
 public record Settings(
         Optional<Double> hits,
         Optional<Integer> servers,

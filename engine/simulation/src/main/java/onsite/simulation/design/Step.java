@@ -3,7 +3,7 @@ package onsite.simulation.design;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// What a component does next after its own work.
+/// One step of a component's downstream calls, after its own work.
 public sealed interface Step permits Call, Step.Choice {
     /// Every call that this step can make.
     List<Call> calls();

@@ -115,7 +115,7 @@ final class Units {
         return (int) number;
     }
 
-    /// A number that may well be in the thousands, where `1.000` can mean two things.
+    /// Parses a number that may be in the thousands, and rejects the ambiguous `1.000`.
     private static double amount(String text) {
         if (DOT_OR_THOUSANDS.matcher(text).matches()) {
             String thousands = text.replace(".", "");

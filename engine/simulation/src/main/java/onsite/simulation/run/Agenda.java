@@ -4,20 +4,19 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The events to come, earliest first: a heap in which each node has four children, because that's
-/// half as deep as a binary one, and all four are in the same cache line.
+/// The pending events, earliest first: a 4-ary heap, because that's half as deep as a binary one, and all four children
+/// are in the same cache line.
 final class Agenda {
     private static final int CHILDREN = 4;
 
-    /// The bits of each time. They have the same order as times that aren't negative, and whole
-    /// numbers can be compared without branches, which a processor couldn't predict here.
+    /// The raw bits of each time. They sort like non-negative doubles, and integers can be compared without branches,
+    /// which a processor couldn't predict here.
     private long[] times = new long[1024];
 
     private @Nullable Event[] events = new Event[1024];
     private int size;
 
-    /// Whether the first event has just happened. The next one to be added takes its place, which
-    /// saves half of the work.
+    /// Whether the root event has just fired. The next event added takes its place, which saves half of the work.
     private boolean vacant;
 
     /// Seconds since the start of the run.
@@ -57,7 +56,7 @@ final class Agenda {
         events[i] = event;
     }
 
-    /// Lets everything happen until then, unless somebody stops it.
+    /// Processes events up to this time, unless the run is stopped.
     void runUntil(double end) {
         long last = Double.doubleToRawLongBits(end);
         while (size > 0 && times[0] <= last) {
@@ -79,7 +78,7 @@ final class Agenda {
         now = end;
     }
 
-    /// Puts an event at the first place, and lets it sink to where it belongs.
+    /// Puts an event at the root, and sifts it down.
     private void sink(long time, Event event, int end) {
         int i = 0;
         int first = 1;

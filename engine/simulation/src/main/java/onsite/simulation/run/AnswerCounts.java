@@ -2,22 +2,22 @@ package onsite.simulation.run;
 
 import java.util.List;
 
-/// What clients got in some time.
+/// Client-side counters and latency histograms for one time window.
 final class AnswerCounts {
     long sent;
     long failed;
 
-    /// Successful, and as fast as the objective demands.
+    /// Successful requests within the objective's latency.
     long good;
 
-    /// Of successful requests.
+    /// The latency of successful requests.
     final Histogram latency;
 
-    /// Until everything that successful requests started has ended. It's the same object as
-    /// `latency` if they never start anything that nobody waits for.
+    /// The time until all work of a successful request has ended. The same object as `latency` if there are no
+    /// asynchronous calls.
     final Histogram done;
 
-    /// Requests that were answered, but whose further work failed.
+    /// Requests that succeeded, but whose asynchronous work failed.
     long lost;
 
     static AnswerCounts start(boolean background) {

@@ -7,12 +7,12 @@ import onsite.simulation.design.Objective;
 import onsite.simulation.design.RequestKind;
 import onsite.simulation.run.Miss.Measure;
 
-/// What clients got.
+/// Client-side statistics: throughput, latency and errors.
 public final class Answers {
-    /// The share of requests that may be on their way in the end.
+    /// The share of requests that may still be in flight at the end.
     private static final double UNFINISHED = 0.01;
 
-    /// After this many of the longest service times, it shows whether there are enough servers.
+    /// It takes this many of the longest service times to see whether there are enough servers.
     private static final int SETTLING = 3;
 
     private final List<AnswerCounts> parts;
@@ -58,26 +58,26 @@ public final class Answers {
         return latency.total() + failed;
     }
 
-    /// Of successful requests, in seconds.
+    /// The mean latency of successful requests, in seconds.
     public Estimate meanLatency() {
         return Estimate.ratio(parts, part -> part.latency.sum(), part -> part.latency.total());
     }
 
-    /// Of successful requests, in seconds.
+    /// A latency percentile of successful requests, in seconds.
     ///
     /// @param percentile such as 99
     public Estimate latency(double percentile) {
         double share = percentile / 100;
         double value = latency.quantile(share);
-        // How many requests are faster is a simple ratio. Its interval becomes one of seconds.
+        // The share of faster requests is a simple ratio. Map its confidence interval to seconds.
         Estimate faster = Estimate.ratio(parts, part -> part.latency.atMost(value), part -> part.latency.total());
         double margin = faster.high() - faster.value();
         return new Estimate(
                 value, latency.quantile(Math.max(0, share - margin)), latency.quantile(Math.min(1, share + margin)));
     }
 
-    /// Seconds until successful requests have finished everything they started, including calls
-    /// that nobody waits for; infinite if that many failed.
+    /// Seconds until successful requests have finished everything they started, including asynchronous calls; infinite
+    /// if too many failed to reach the percentile.
     ///
     /// @param percentile such as 99
     public double done(double percentile) {
@@ -85,7 +85,7 @@ public final class Answers {
         return share > 1 ? Double.POSITIVE_INFINITY : done.quantile(share);
     }
 
-    /// Whether requests were finished as fast as they arrived. Otherwise, they piled up somewhere.
+    /// Whether requests finished as fast as they arrived, without a growing backlog.
     public boolean keepsUp() {
         return sentCount() - finished() <= tolerated();
     }

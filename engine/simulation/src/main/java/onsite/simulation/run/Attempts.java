@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes calls that may time out, be tried again, or fall back to another component.
 final class Attempts {
-    /// Retries that a limited budget saves up while nothing fails.
+    /// The number of retries that a limited budget can accumulate.
     private static final double SAVED = 10;
 
     private final World world;
@@ -53,7 +53,7 @@ final class Attempts {
         private boolean started;
         private boolean settled;
 
-        /// By the circuit breaker.
+        /// Whether the circuit breaker rejected it.
         private boolean refused;
 
         Attempt(Caller caller, Request request, int number) {
@@ -62,7 +62,7 @@ final class Attempts {
             this.number = number;
         }
 
-        /// Starts it, and later gives it up.
+        /// Starts the attempt the first time, and times it out the second time.
         @Override
         void happen() {
             if (refused) {

@@ -1,6 +1,6 @@
 package onsite.simulation.run;
 
-/// Whoever waits for a call to end.
+/// A callback for the end of a call.
 interface Caller {
     void ended(boolean ok);
 }

@@ -4,9 +4,9 @@ import onsite.simulation.design.Distribution;
 import onsite.simulation.design.Load;
 import onsite.simulation.design.RequestKind;
 
-/// Sends requests of one kind, and measures the answers.
+/// Sends requests of one kind, and measures the responses.
 final class Client {
-    /// From 0.
+    /// The zero-based index of its kind of request.
     final int number;
 
     final String name;
@@ -17,12 +17,12 @@ final class Client {
     private final double slowest;
     private final boolean background;
 
-    /// Changes during the run.
+    /// The load multiplier, which events change.
     private double factor = 1;
 
     private AnswerCounts counts;
 
-    /// @param background whether there are calls that nobody waits for
+    /// @param background whether there are asynchronous calls
     Client(World world, RequestKind kind, int number, Link entry, boolean background) {
         this.world = world;
         this.number = number;
@@ -78,7 +78,7 @@ final class Client {
         }
     }
 
-    /// What has happened since the last time.
+    /// Returns the counters since the last call, and resets them.
     AnswerCounts counted() {
         AnswerCounts past = counts.compact();
         counts = AnswerCounts.start(background);
@@ -112,8 +112,7 @@ final class Client {
                     this);
         }
 
-        /// Random arrivals are drawn at the highest rate. Some of them don't happen at other times
-        /// ("thinning").
+        /// Thinning: draws Poisson arrivals at the peak rate, and drops some while the rate is lower.
         @Override
         void happen() {
             if (steady || !open.poisson() || world.random.nextDouble() * rateMax < open.rateAt(world.clock())) {

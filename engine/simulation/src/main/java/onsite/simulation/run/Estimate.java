@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// A measured number, with the interval that contains the true one in 99 of 100 runs.
+/// A measured value with its 99% confidence interval.
 public record Estimate(double value, double low, double high) {
     /// Fewer batches make the interval unreliable.
     private static final int BATCHES_MIN = 10;
@@ -19,7 +19,7 @@ public record Estimate(double value, double low, double high) {
         return new Estimate(value, value - margin, value + margin);
     }
 
-    /// The sum of one thing by the sum of another, such as seconds by requests.
+    /// A ratio of two sums, such as seconds per request.
     static <T> Estimate ratio(List<T> parts, ToDoubleFunction<T> above, ToDoubleFunction<T> below) {
         List<double[]> batches = new ArrayList<>();
         double sumAbove = 0;
@@ -36,8 +36,7 @@ public record Estimate(double value, double low, double high) {
         return plusMinus(sumAbove / sumBelow, margin(batches, sumAbove / sumBelow, sumBelow));
     }
 
-    /// Uses batch means. A queue that was long a second ago is still long, so neighbors are merged
-    /// until they hardly depend on each other.
+    /// Uses batch means. Consecutive batches are correlated, so neighbors are merged until they're nearly independent.
     private static double margin(List<double[]> batches, double ratio, double sumBelow) {
         int count = batches.size();
         if (count < 2) {

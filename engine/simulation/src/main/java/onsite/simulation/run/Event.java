@@ -1,6 +1,6 @@
 package onsite.simulation.run;
 
-/// Something that happens at some time.
+/// A scheduled simulation event.
 abstract class Event {
     abstract void happen();
 }

@@ -105,7 +105,7 @@ final class Histogram {
         return most;
     }
 
-    /// How many times were at most this long.
+    /// The number of samples at or below this value.
     double atMost(double seconds) {
         if (seconds >= most) {
             return total;

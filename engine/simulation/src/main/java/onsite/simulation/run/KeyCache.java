@@ -4,13 +4,12 @@ import java.util.Arrays;
 import onsite.simulation.design.Cache;
 import org.jspecify.annotations.Nullable;
 
-/// Which values are in a cache: a list from the key that was used last to the one that is evicted
-/// next.
+/// A simulated LRU cache: a linked list from the most recently used key to the next one to evict.
 final class KeyCache {
     enum Answer {
         HIT,
         MISS,
-        /// Somebody else already loads this value.
+        /// Another request is already loading this value.
         LOADING
     }
 
@@ -23,14 +22,14 @@ final class KeyCache {
     /// When each value was loaded; negative infinity if it isn't there.
     private final double[] loaded;
 
-    // The list: the last element of each array belongs to no key, and connects both ends.
+    // A circular doubly linked list; the last element of each array is the sentinel.
     private final int[] newer;
     private final int[] older;
     private final int end;
 
     private int size;
 
-    /// The visits that wait for each key, if values are loaded once.
+    /// The visits that wait for each key, if loads are coalesced.
     private final @Nullable Visit[] loading;
 
     KeyCache(World world, Cache.Keys rule) {
@@ -108,7 +107,7 @@ final class KeyCache {
         loaded[key] = world.agenda.now;
     }
 
-    /// Makes it the newest.
+    /// Makes a key the most recently used.
     private void link(int key) {
         int last = older[end];
         older[key] = last;

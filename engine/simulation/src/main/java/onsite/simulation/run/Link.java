@@ -53,9 +53,9 @@ final class Link extends Route {
         return (kinds >>> request.client.number & 1) != 0;
     }
 
-    /// Makes the call as often as it's repeated.
+    /// Makes the call, with all its repetitions.
     ///
-    /// @param caller is told of the end of each of [#callsAtOnce] calls
+    /// @param caller is notified at the end of each of [#callsAtOnce] calls
     void start(Caller caller, Request request) {
         if (callsAtOnce < times) {
             new Repeated(this, caller, request, times).ended(true);
@@ -74,7 +74,7 @@ final class Link extends Route {
         }
     }
 
-    /// Sends a single request, which is neither repeated nor given up.
+    /// Sends a single request, without retries or a timeout.
     void send(Station station, Caller caller, Request request) {
         double on = delayed ? delay.sample(world.random) : 0;
         var visit = new Visit(station, caller, request, write, world.agenda.now + on);
@@ -86,7 +86,7 @@ final class Link extends Route {
         }
     }
 
-    /// Calls that follow each other.
+    /// Sequential repetitions of a call.
     private static final class Repeated implements Caller {
         private final Link link;
         private final Caller caller;

@@ -2,7 +2,7 @@ package onsite.simulation.run;
 
 import onsite.simulation.design.RequestKind;
 
-/// A limit of an objective that a run didn't keep.
+/// A limit of an objective that a run violated.
 ///
 /// @param phase the part of the run between two events
 /// @param request the kind of request

@@ -2,10 +2,10 @@ package onsite.simulation.run;
 
 import java.util.random.RandomGenerator;
 
-/// Draws keys by Zipf's law: the key at place k is asked for in proportion to 1/k^skew.
+/// Samples keys from a Zipf distribution: the key of rank k has a probability proportional to 1/k^skew.
 ///
-/// Uses Walker's alias method, in Vose's version: each column of equal width belongs to one key,
-/// and its upper part to another one. So a draw takes constant time.
+/// Uses Walker's alias method, in Vose's version: each column of equal width belongs to one key, and its upper part to
+/// another one. So a sample takes constant time.
 final class Popularity {
     private final double[] ownPart;
     private final int[] alias;

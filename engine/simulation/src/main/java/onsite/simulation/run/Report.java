@@ -3,7 +3,7 @@ package onsite.simulation.run;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// What happened in a part of a run.
+/// The statistics of one part of a run.
 ///
 /// @param from seconds after the warm-up
 /// @param to seconds after the warm-up

@@ -2,7 +2,7 @@ package onsite.simulation.run;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a client sent, with everything that followed from it.
+/// A client's request, with all the work that it triggers.
 final class Request implements Caller {
     final Client client;
     final double began;
@@ -21,7 +21,7 @@ final class Request implements Caller {
         }
     }
 
-    /// Is told of the end of calls that nobody waits for.
+    /// Registers asynchronous calls, and returns their callback.
     Caller background(int calls) {
         if (background == null) {
             background = new Background();
@@ -35,7 +35,7 @@ final class Request implements Caller {
         private boolean answered;
         private boolean failed;
 
-        /// Asked once, when the client gets its answer.
+        /// Called once, when the client gets its response.
         boolean isDone() {
             answered = true;
             return open == 0;

@@ -2,7 +2,7 @@ package onsite.simulation.run;
 
 import org.jspecify.annotations.Nullable;
 
-/// A step of what a component does after its own work.
+/// One step of a component's downstream calls.
 abstract class Route {
     static final Route[] NONE = {};
 

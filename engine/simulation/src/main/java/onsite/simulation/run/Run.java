@@ -8,7 +8,7 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Change;
 import onsite.simulation.design.RequestKind;
 
-/// What a simulation measured.
+/// The result of a simulation.
 public final class Run {
     private final Architecture architecture;
     private final List<Window> windows;
@@ -35,7 +35,7 @@ public final class Run {
         return events;
     }
 
-    /// Whether it ended early, because too many requests were waiting or there was too much to do.
+    /// Whether it was aborted, because of too many requests in flight or too many events.
     public boolean stopped() {
         return stopped;
     }
@@ -94,7 +94,7 @@ public final class Run {
                 .orElse(true);
     }
 
-    /// Every limit that wasn't kept, before or after an event.
+    /// Every violated limit, in any phase.
     public List<Miss> misses() {
         List<Miss> misses = new ArrayList<>();
         for (Report phase : phases()) {

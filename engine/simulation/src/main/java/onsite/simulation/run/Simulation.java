@@ -17,7 +17,7 @@ import onsite.simulation.design.Step;
 
 /// Runs an architecture event by event. The same architecture and seed always give the same result.
 public final class Simulation {
-    /// How many parts of a run are counted on their own.
+    /// The number of time windows that are measured separately.
     private static final int WINDOWS = 60;
 
     private final Architecture architecture;

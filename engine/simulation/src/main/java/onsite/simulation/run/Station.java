@@ -9,7 +9,7 @@ import onsite.simulation.design.Distribution;
 import onsite.simulation.design.Settings;
 import org.jspecify.annotations.Nullable;
 
-/// A component at work: its servers, and the visits that wait for one.
+/// A component at runtime: its servers, and the queue of visits that wait for one.
 final class Station {
     final World world;
     private final Component component;
@@ -19,14 +19,14 @@ final class Station {
     private final boolean blocking;
     private final double shed;
 
-    // As the component is now.
+    // The current settings.
     private int servers;
     private int queueMax;
     private Distribution service;
     private double errors;
     private boolean caches;
 
-    /// Only counts if `keys` doesn't decide.
+    /// The fixed hit rate, used unless `keys` decides.
     private double hits;
 
     private boolean keysDecide;
@@ -93,7 +93,7 @@ final class Station {
         }
     }
 
-    /// Those that are served or wait.
+    /// The number of requests in service or in the queue.
     int requests() {
         return busy + queue.size();
     }
@@ -132,7 +132,7 @@ final class Station {
         world.agenda.after(service.sample(world.random), visit);
     }
 
-    /// Its service has ended.
+    /// Called when a visit's service ends.
     void served(Visit visit) {
         if (!blocking) {
             release();
@@ -154,7 +154,7 @@ final class Station {
         }
     }
 
-    /// All its calls have ended.
+    /// Called when all of a visit's calls have ended.
     void left(Visit visit, boolean ok) {
         if (blocking) {
             release();
@@ -164,7 +164,7 @@ final class Station {
         }
     }
 
-    /// Gives the server to whoever has waited longest.
+    /// Frees a server, or gives it to the oldest visit in the queue.
     private void release() {
         if (queue.isEmpty() || busy > servers) {
             busy(-1);
@@ -187,7 +187,7 @@ final class Station {
         start(next);
     }
 
-    /// What has happened since the last time.
+    /// Returns the counters since the last call, and resets them.
     VisitCounts counted() {
         busy(0);
         VisitCounts past = counts;

@@ -15,7 +15,7 @@ final class Visit extends Event implements Caller {
     private Route[] route = Route.NONE;
     private int position;
 
-    /// Calls that it waits for.
+    /// The number of outstanding synchronous calls.
     private int open;
 
     private boolean failed;
@@ -35,8 +35,8 @@ final class Visit extends Event implements Caller {
         this.since = since;
     }
 
-    /// Fails without having been served. This takes an event of its own, because a caller that
-    /// tries again at once would otherwise never return.
+    /// Fails without being served. Uses a separate event, because a caller that retries immediately would otherwise
+    /// recurse forever.
     void refuse() {
         failed = true;
         station.world.agenda.after(0, this);

@@ -1,26 +1,26 @@
 package onsite.simulation.run;
 
-/// What happened at a component in some time.
+/// A component's counters for one time window.
 final class VisitCounts {
     long arrived;
 
     /// Visits that got a server.
     long started;
 
-    /// Because the queue was full, or they had waited for too long.
+    /// Visits rejected because the queue was full, or shed after waiting too long.
     long rejected;
 
-    /// Because of errors.
+    /// Visits that failed because of the component's error rate.
     long failed;
 
-    /// Calls whose caller gave up waiting.
+    /// Calls that timed out.
     long timedOut;
 
     double waitSeconds;
 
-    /// Of all servers together.
+    /// Busy time, summed over all servers.
     double busySeconds;
 
-    /// What `busySeconds` would be if all servers had been busy.
+    /// Available time, summed over all servers.
     double serverSeconds;
 }

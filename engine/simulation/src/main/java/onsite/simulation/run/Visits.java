@@ -2,7 +2,7 @@ package onsite.simulation.run;
 
 import java.util.List;
 
-/// What happened at one component.
+/// One component's statistics: throughput, utilization, waits and failures.
 public final class Visits {
     private final List<VisitCounts> parts;
     private final double seconds;
@@ -39,27 +39,27 @@ public final class Visits {
         return all.serverSeconds == 0 ? 1 : all.busySeconds / all.serverSeconds;
     }
 
-    /// Requests that were turned away, because the queue was full or they had waited too long.
+    /// Requests that were rejected, because the queue was full or they had waited too long.
     public long rejected() {
         return all.rejected;
     }
 
-    /// Requests per second that failed here, because of errors or because they were turned away.
+    /// Requests per second that failed here, from errors or rejections.
     public double refused() {
         return (all.rejected + all.failed) / seconds;
     }
 
-    /// Calls per second whose caller gave up waiting.
+    /// Calls per second that timed out.
     public double timedOut() {
         return all.timedOut / seconds;
     }
 
-    /// How many more requests waited for a server in the end than at first.
+    /// How much the queue grew.
     long piledUp() {
         return Math.max(0, all.arrived - all.started - all.rejected - all.failed);
     }
 
-    /// The share of requests that were turned away.
+    /// The share of requests that were rejected.
     public Estimate rejectedShare() {
         return Estimate.ratio(parts, part -> part.rejected, part -> part.arrived);
     }

@@ -2,12 +2,12 @@ package onsite.simulation.run;
 
 import java.util.SplittableRandom;
 
-/// What all parts of a run share.
+/// The state shared by a run: event queue, clock and random generator.
 final class World {
     /// Requests in the system at the same time: about 100 MB.
     private static final int VISITS_MAX = 1_000_000;
 
-    /// Minutes of work.
+    /// Several minutes of simulation.
     private static final long EVENTS_MAX = 3_000_000_000L;
 
     final Agenda agenda = new Agenda();

@@ -1,6 +1,6 @@
 package onsite.simulation.theory;
 
-/// Closed forms from queueing theory, for requests that arrive at random times.
+/// Closed forms from queueing theory, for Poisson arrivals.
 ///
 /// Rates are per second, and times are in seconds.
 public final class Queueing {

@@ -19,25 +19,25 @@ import onsite.simulation.design.Step;
 
 /// Finds the components for which a closed form exists.
 ///
-/// All formulas assume that requests arrive at random times. Behind other components, this is true
-/// if their service is exponential (Jackson), and nearly true if hardly anyone waits there. Whitt's
-/// Queueing Network Analyzer (1983) estimates how far from random arrivals are.
+/// All formulas assume Poisson arrivals. Behind other components, this holds if their service is exponential (Jackson),
+/// and nearly holds if they have hardly any queue. Whitt's Queueing Network Analyzer (1983) estimates how far from
+/// Poisson the arrivals are.
 public final class Theory {
     /// How far the variation of arrivals may be from 1. The wait is then off by half as much.
     private static final double NEARLY_RANDOM = 0.05;
 
-    /// A full queue rejects what's too much, however requests arrive.
+    /// A looser tolerance under overload: a full queue rejects the excess, however requests arrive.
     private static final double NEARLY_RANDOM_IF_FULL = 0.25;
 
     private static final double FEW = 1e-3;
 
-    /// Longer ones would take too long to sum up.
+    /// Longer queues would take too long to sum over.
     private static final int QUEUE_MAX = 1_000_000;
 
     private final Architecture architecture;
     private final Demand demand;
 
-    /// How far arrivals are from random; missing if they are random or nobody arrives.
+    /// How far arrivals are from Poisson; missing if they're Poisson, or if there are none.
     private final Map<String, Double> distance = new HashMap<>();
 
     /// Components whose arrivals no formula describes.
@@ -126,7 +126,7 @@ public final class Theory {
         return Optional.empty();
     }
 
-    /// Finds out how requests leave a component, and arrive at those that it calls.
+    /// Propagates a component's departure process to the components that it calls.
     private void follow(Component from) {
         double busy = Math.min(1, demand.busyServers(from) / from.servers());
         // Whitt (1983), equation 39, as a distance from 1.
@@ -175,8 +175,7 @@ public final class Theory {
         }
     }
 
-    /// Calls that run side by side may meet again at another component. They don't arrive there
-    /// independently of each other.
+    /// Parallel calls may converge on another component, where their arrivals aren't independent.
     private void meet(Component from) {
         Map<String, Double> sum = new HashMap<>();
         Map<String, Double> most = new HashMap<>();

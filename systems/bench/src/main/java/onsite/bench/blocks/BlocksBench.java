@@ -21,8 +21,8 @@ public final class BlocksBench {
 
     private BlocksBench() {}
 
-    /// @param words the root of the repository, then perhaps a word such as `Trie`: it runs only
-    ///   benchmarks with this word in their names, and leaves the document alone
+    /// @param words the repository's root, then an optional filter such as `Trie`, which runs only matching benchmarks
+    ///     and doesn't update the document
     public static void main(String[] words) throws Exception {
         String machine = Report.machine();
         String chosen = words.length > 1 ? words[1] : "";

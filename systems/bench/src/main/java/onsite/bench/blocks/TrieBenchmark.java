@@ -6,7 +6,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/// Knows all words of 2,000 documents.
+/// Holds all words of 2,000 documents.
 @State(Scope.Benchmark)
 public class TrieBenchmark {
     private static final int LETTERS_TYPED = 3;

@@ -1,7 +1,7 @@
-/// Measures what one call of a building block costs, with JMH.
+/// JMH benchmarks for single calls to the building blocks.
 ///
-/// A class `TrieBenchmark` describes the block "trie". Each method is one row of the table, so its
-/// name says what it measures.
+/// A class `TrieBenchmark` describes the block "trie". Each method is one row of the table, so its name says what it
+/// measures.
 @NullMarked
 package onsite.bench.blocks;
 

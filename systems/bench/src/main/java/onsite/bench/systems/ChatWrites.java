@@ -60,7 +60,7 @@ final class ChatWrites implements Writes {
                 missing.remove(nextFrame().path("seq").asText());
             }
         } catch (IOException e) {
-            // That was all.
+            // No more messages.
         }
         return missing.size();
     }

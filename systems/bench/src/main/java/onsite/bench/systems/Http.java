@@ -9,7 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/// JSON over HTTP, from the client's side.
+/// A JSON-over-HTTP client.
 final class Http {
     static final ObjectMapper JSON = new ObjectMapper();
 

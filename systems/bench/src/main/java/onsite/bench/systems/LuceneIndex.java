@@ -19,8 +19,7 @@ import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 
-/// Lucene with its defaults, for one thread. It reads its files through memory, which is faster
-/// than keeping them on the heap.
+/// Lucene with its defaults, for one thread. It memory-maps its files, which is faster than keeping them on the heap.
 final class LuceneIndex implements AutoCloseable {
     private final StandardAnalyzer analyzer = new StandardAnalyzer();
     private final QueryParser parser = new QueryParser("text", analyzer);

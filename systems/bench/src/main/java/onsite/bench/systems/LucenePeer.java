@@ -14,8 +14,8 @@ import org.apache.lucene.queryparser.classic.ParseException;
 
 /// Searches the same 12,000 documents with our index and with Lucene.
 final class LucenePeer {
-    /// @param text only words. Both split it the same way: Lucene wouldn't split java.util, and
-    ///   this is about the ranking
+    /// @param text pre-tokenized, so that both split it the same way: Lucene wouldn't split java.util, and this
+    ///     compares the ranking
     record Text(String id, String text) {}
 
     private static final int DOCUMENTS = 12_000;

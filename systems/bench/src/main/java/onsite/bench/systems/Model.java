@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Locale;
 import onsite.systems.run.Traffic;
 
-/// An architecture file for `onsite design simulate`, with numbers from a running system.
+/// Generates an architecture file for `onsite design simulate` from measurements of a running system.
 ///
-/// All processes share the cores of one machine. A request is passed from thread to thread, and
-/// each one needs a core for a short time. So requests take turns at `cores`. The rest of their
-/// time they wait for something else, such as a timer or the network.
+/// All processes share the cores of one machine. A request is passed from thread to thread, and each one needs a core
+/// for a short time. So requests share the component `cores` in time slices. The rest of their time they wait for
+/// something else, such as a timer or the network.
 record Model(List<Kind> kinds, int cores) {
-    /// How long a thread keeps a core.
+    /// The length of a time slice.
     private static final double TURN_MILLIS = 0.02;
 
     /// The 99th percentile of the normal distribution, in standard deviations.
     private static final double Z99 = 2.326;
 
-    /// Processor time can be longer than the request, because some of it is spent in parallel. This
-    /// share of the median counts at most.
+    /// CPU time can exceed the latency, because some of it is spent in parallel. At most this share of the median
+    /// counts as sequential.
     private static final double BUSY_MAX = 0.9;
 
     /// One kind of request.
@@ -69,8 +69,8 @@ record Model(List<Kind> kinds, int cores) {
         kinds = List.copyOf(kinds);
     }
 
-    /// The same kinds of request with as much processor time as keeps all cores busy at full speed.
-    /// A busy server wakes up less often than one with little to do, so it needs less per request.
+    /// Scales the CPU times so that all cores are busy at full speed. A busy server wakes up less often than an idle
+    /// one, so it needs less per request.
     Model calibrated(double fullSpeed) {
         double measured =
                 kinds.stream().mapToDouble(kind -> kind.share * kind.cpuMillis).sum();

@@ -18,12 +18,11 @@ import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.Traffic;
 
-/// One system during an outage, with two clients: a typical one, and one that writes and keeps
-/// every receipt.
+/// One system during an outage, with two clients: a typical one, and one that records every acknowledged write.
 final class OutageRun implements AutoCloseable {
     /// One request, with times from [System#nanoTime].
     ///
-    /// @param answered false if its time includes the resending that a client does on its own
+    /// @param answered false if its time includes the client's automatic resends
     record Call(long sent, long ended, boolean succeeded, boolean answered) {}
 
     @FunctionalInterface

@@ -21,7 +21,7 @@ public final class OutagesBench {
     private static final Duration AFTER = Duration.ofSeconds(15);
     private static final int SECONDS = 60;
 
-    /// The search engine uses none of them.
+    /// The systems that use each engine. The search engine uses none.
     private static final Map<Engine, List<String>> USERS = Map.of(
             Engine.POSTGRESQL,
             List.of("url-shortener", "news-feed", "chat", "video-streaming", "ride-sharing"),
@@ -40,8 +40,8 @@ public final class OutagesBench {
         this.down = down;
     }
 
-    /// @param arguments the project's folder, a file that gets a copy of our standard error, and
-    ///   perhaps the only engine to stop, and for how many seconds
+    /// @param arguments the project's folder, a file that gets a copy of our standard error, and optionally the only
+    ///     engine to stop, and for how many seconds
     public static void main(String[] arguments) throws Exception {
         List<Engine> chosen = List.of(Engine.values());
         int seconds = SECONDS;

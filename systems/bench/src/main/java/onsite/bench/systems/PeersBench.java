@@ -7,7 +7,7 @@ import java.nio.file.Path;
 public final class PeersBench {
     private PeersBench() {}
 
-    /// @param words the root of the repository. After any further word, it only prints the tables.
+    /// @param words the repository's root. With any further argument, it only prints the tables.
     public static void main(String[] words) throws Exception {
         String machine = Report.machine();
         String report = String.join("\n\n", RedisPeer.compare(), LucenePeer.compare(), RingBalance.compare(), machine);

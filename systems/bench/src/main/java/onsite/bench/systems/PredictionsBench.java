@@ -26,7 +26,7 @@ public final class PredictionsBench {
 
     private static final int SLOW_MILLIS = 200;
 
-    /// One of ten requests of the news feed's `Clients`.
+    /// The share of posts among the requests of the news feed's load generator.
     private static final double POSTS = 0.1;
 
     private final Path root;
@@ -39,8 +39,8 @@ public final class PredictionsBench {
         this.seconds = seconds;
     }
 
-    /// @param words the root of the repository, then perhaps how many seconds to measure each load:
-    ///   then it leaves the document alone
+    /// @param words the repository's root, then optionally the seconds to measure each load, in which case it doesn't
+    ///     update the document
     public static void main(String[] words) throws Exception {
         String machine = Report.machine();
         boolean trial = words.length > 1;

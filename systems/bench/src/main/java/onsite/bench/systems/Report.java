@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A document with results. Each program writes the part between its own two comments.
+/// Updates the results document. Each benchmark replaces the part between its own two marker comments.
 public final class Report {
     private static final MathContext TWO_DIGITS = new MathContext(2);
 
@@ -34,7 +34,7 @@ public final class Report {
         return old.replaceFirst(Matcher.quoteReplacement(begin + text + "\n" + end));
     }
 
-    /// Call it first: later, the load is our own.
+    /// Describes the machine. Call it first, before the benchmark raises the load average.
     public static String machine() {
         return String.format(
                 Locale.ROOT,
@@ -45,7 +45,7 @@ public final class Report {
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /// Two digits. The others would be different next time.
+    /// Rounds to two significant digits; the rest is noise.
     public static String rounded(double number) {
         var digits = new BigDecimal(number).round(TWO_DIGITS);
         return String.format(Locale.ROOT, "%,." + Math.max(0, digits.scale()) + "f", digits);

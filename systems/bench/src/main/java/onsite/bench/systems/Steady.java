@@ -7,7 +7,7 @@ import onsite.systems.run.Load;
 import onsite.systems.run.Traffic;
 import org.HdrHistogram.Histogram;
 
-/// What clients saw at a steady rate.
+/// Client-side measurements at a steady request rate.
 ///
 /// @param throughput successful requests a second
 /// @param latencies in nanoseconds
@@ -35,7 +35,7 @@ record Steady(double throughput, Histogram latencies, double busyCores) {
         }
     }
 
-    /// Of this process and its servers.
+    /// The CPU time of this process and its servers.
     static Duration cpuTime() {
         var self = ProcessHandle.current();
         return self.descendants()

@@ -74,7 +74,7 @@ final class SystemRun implements AutoCloseable {
         return Map.of("rules", rules.toString(), "limit", "100000/1s", "algorithm", "token-bucket");
     }
 
-    /// Finds ports in a row, below those that the operating system gives to outgoing connections.
+    /// Finds consecutive free ports, below the ephemeral range.
     static int freePorts() {
         return IntStream.iterate(18_000, port -> port + SERVERS)
                 .filter(first -> IntStream.range(first, first + SERVERS).allMatch(RunningSystem::isFree))
@@ -82,8 +82,8 @@ final class SystemRun implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /// Finds out how many requests a second get through, then sends half as many and kills a
-    /// server. Meanwhile, somebody writes and keeps every receipt.
+    /// Measures the maximum throughput, then sends half that load and kills a server. Meanwhile, a client records every
+    /// acknowledged write.
     Measured measure() throws Exception {
         warmUp(traffic);
         Duration cpuBefore = Steady.cpuTime();
@@ -100,7 +100,7 @@ final class SystemRun implements AutoCloseable {
                     try {
                         receipts.add(writes.write());
                     } catch (Exception e) {
-                        // Nobody promised anything.
+                        // The write wasn't acknowledged, so it may be lost.
                     }
                 };
                 var _ = writer.scheduleWithFixedDelay(write, 0, WRITE_MILLIS, TimeUnit.MILLISECONDS);
@@ -134,8 +134,7 @@ final class SystemRun implements AutoCloseable {
         }
     }
 
-    /// Warms up the system, and then measures it with callers who send the next request as soon as
-    /// they have the response to the last one.
+    /// Warms up the system, then measures its closed-loop throughput.
     ///
     /// @return successful requests a second
     static double fullSpeed(Traffic traffic) {
@@ -150,7 +149,7 @@ final class SystemRun implements AutoCloseable {
         }
     }
 
-    /// Sends requests until so many have succeeded, or the time is up.
+    /// Sends requests until this many have succeeded, or the time is up.
     ///
     /// @return how many succeeded in time
     private static long send(Traffic traffic, long requests, Duration time) {
@@ -175,7 +174,7 @@ final class SystemRun implements AutoCloseable {
         return succeeded.get();
     }
 
-    /// The first second after which everything is as fast as before, or nearly so.
+    /// Describes how long latency, throughput and errors took to return to about their earlier levels.
     static String recovery(List<Load.Second> before, List<Load.Second> after) {
         double slowest =
                 before.stream().mapToDouble(Load.Second::p99Millis).max().orElseThrow();

@@ -30,9 +30,8 @@ public final class SystemsBench {
         this.root = root;
     }
 
-    /// @param words the root of the repository, then what to measure: names of systems, and
-    ///   `embedded` or `real`. Without any, it measures everything, and only then it writes the
-    ///   document.
+    /// @param words the repository's root, then what to measure: names of systems, and `embedded` or `real`. Without
+    ///     any, it measures everything, and only then updates the document.
     public static void main(String[] words) throws Exception {
         var names = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
         boolean embedded = names.contains(EMBEDDED) || !names.contains(REAL);

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/// What the video service does apart from serving pieces: it takes uploads, converts them, and
-/// keeps what's popular near the viewers.
+/// Measures the video service's upload speed, transcoding time and edge cache hit rate.
 final class VideoWork {
     private static final int UPLOAD_PARTS = 100;
     private static final int SECONDS = 10;
@@ -67,7 +66,7 @@ final class VideoWork {
         }
     }
 
-    /// Of all edges together.
+    /// The hit rate of all edge caches together.
     private static double hitRate(List<Integer> servers) throws IOException, InterruptedException {
         double requests = 0;
         double fetched = 0;

@@ -7,21 +7,21 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// What somebody stores in a system, to look for it after a crash.
+/// Writes data to a system, and checks after a crash that the acknowledged writes survived.
 interface Writes extends AutoCloseable {
     /// How many requests of the client `counted` may get through the rate limiter.
     int LIMIT = 300;
 
-    /// Returns once the system has acknowledged something new.
+    /// Returns once the system has acknowledged a new write.
     ///
-    /// @return how to find it again
+    /// @return a receipt for looking it up
     /// @throws Exception if the system didn't acknowledge it
     String write() throws Exception;
 
     /// Whether it's still there.
     boolean has(String receipt) throws Exception;
 
-    /// How many of these are gone.
+    /// Counts the acknowledged writes that are gone.
     default long lost(List<String> receipts) throws Exception {
         long lost = 0;
         for (String receipt : receipts) {
@@ -116,7 +116,7 @@ interface Writes extends AutoCloseable {
         }
     }
 
-    /// A limiter promises the opposite: not one more than [#LIMIT].
+    /// A rate limiter promises the opposite: no more than [#LIMIT] requests get through.
     record Permits(Http http) implements Writes {
         @Override
         public String write() throws Exception {

@@ -1,6 +1,5 @@
-/// Measures the systems from the outside: load, a killed server, and what was lost. Also compares
-/// the building blocks that have well-known peers with those, and simulated designs with running
-/// systems.
+/// Black-box benchmarks of the systems: throughput, a killed server, and lost writes. Also compares building blocks
+/// with well-known equivalents, and simulated designs with running systems.
 @NullMarked
 package onsite.bench.systems;
 

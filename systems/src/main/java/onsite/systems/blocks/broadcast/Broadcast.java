@@ -2,13 +2,13 @@ package onsite.systems.blocks.broadcast;
 
 import java.util.function.Consumer;
 
-/// Sends short texts to the other servers. Fast, but a text can get lost, so use it for hints only:
-/// whoever needs to be sure looks in the database.
+/// Sends short messages to the other servers. Fast, but a message can get lost, so use it for hints only: the database
+/// is the source of truth.
 public interface Broadcast extends AutoCloseable {
-    /// Never waits for the others.
+    /// Never blocks on the receivers.
     void send(String text);
 
-    /// @param hear gets what the other servers send, one text at a time
+    /// @param hear receives the other servers' messages, one at a time
     void listen(Consumer<String> hear);
 
     @Override

@@ -6,8 +6,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import onsite.systems.blocks.database.Redis;
 
-/// Redis pub/sub. Servers don't need to know each other, only Redis. It keeps nothing: a server
-/// that is away misses what was said.
+/// Redis pub/sub. Servers don't need to know each other, only Redis. It stores nothing: a disconnected server misses
+/// messages.
 public final class RedisBroadcast implements Broadcast {
     private final Redis redis;
     private final RedisPubSubAsyncCommands<String, String> publishing;

@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/// One UDP packet for each of the other servers. There is no connection to set up and none to
-/// repair after a crash. The price: when a server is too busy to read, the operating system drops
-/// packets without a word.
+/// Sends one UDP packet to each of the other servers. There is no connection to set up, and none to repair after a
+/// crash. The price: when a server is too busy to read, the operating system silently drops packets.
 public final class UdpBroadcast implements Broadcast {
     private static final int BYTES_MAX = 65_507; // what fits into one packet
     private static final long PAUSE_NANOS = 100_000_000;

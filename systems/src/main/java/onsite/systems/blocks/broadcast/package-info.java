@@ -1,4 +1,4 @@
-/// Hints to all servers at once, over UDP or Redis, without a promise that they arrive.
+/// Best-effort broadcast to all servers, over UDP or Redis.
 @NullMarked
 package onsite.systems.blocks.broadcast;
 

@@ -8,11 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/// Keeps the most recently used values (LRU). When a thousand callers miss the same key at once,
-/// one of them loads it and the others wait for that load ("single flight").
+/// An LRU cache. When a thousand callers miss the same key at once, one of them loads it and the others wait for that
+/// load ("single flight").
 ///
-/// It remembers values, never their absence: another server may create the missing one next. A hit
-/// costs a hash lookup under a lock that all callers share.
+/// It never caches a key's absence: another server may create the value next. A hit costs a hash lookup under a lock
+/// that all callers share.
 public final class Cache<K, V> {
     private final Map<K, V> recent = Collections.synchronizedMap(
             new LinkedHashMap<>(16, 0.75f, true) { // true: order by last use
@@ -28,7 +28,7 @@ public final class Cache<K, V> {
         this.capacity = capacity;
     }
 
-    /// @param load finds a value that isn't here; empty if there is none
+    /// @param load loads a value on a miss; empty if there is none
     public Optional<V> get(K key, Function<K, Optional<V>> load) {
         var cached = Optional.ofNullable(recent.get(key));
         return cached.isPresent() ? cached : loadOnce(key, load);
@@ -38,11 +38,11 @@ public final class Cache<K, V> {
         var mine = new CompletableFuture<Optional<V>>();
         var theirs = flights.putIfAbsent(key, mine);
         if (theirs != null) {
-            // Their load may have begun before the value was written. Found nothing? Look again.
+            // Their load may have begun before the value was written, so retry if it found nothing.
             return theirs.join().or(() -> load.apply(key));
         }
         try {
-            // Another flight may have landed between our miss and our takeoff.
+            // Another load may have finished between our miss and now.
             var value = Optional.ofNullable(recent.get(key)).or(() -> load.apply(key));
             value.ifPresent(found -> recent.put(key, found));
             mine.complete(value);
@@ -55,7 +55,7 @@ public final class Cache<K, V> {
         }
     }
 
-    /// Empties the cache. From now on it holds this many values; 0 turns it off.
+    /// Clears the cache and sets its capacity; 0 turns it off.
     public void reset(int newCapacity) {
         capacity = newCapacity;
         recent.clear();

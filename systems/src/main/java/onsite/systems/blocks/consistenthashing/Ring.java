@@ -7,17 +7,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Decides which nodes keep a key. Nodes and keys have positions on a ring, and a key belongs to
-/// the next node clockwise. When a node leaves, only its own keys move. With `hash % n`, nearly all
-/// of them would.
+/// Consistent hashing: decides which nodes store a key. Nodes and keys have positions on a ring, and a key belongs to
+/// the next node clockwise. When a node leaves, only its own keys move. With `hash % n`, nearly all of them would.
 ///
-/// One position per node would be unfair: some would own a large arc, others almost nothing. So
-/// each node gets 128 of them, and its share is usually within 10% of the average. Finding a key's
-/// node is a binary search. The idea is from Karger et al., "Consistent Hashing and Random Trees"
-/// (1997).
+/// One position per node would be uneven: some would own a large arc, others almost nothing. So each node gets 128
+/// positions (virtual nodes), and its share is usually within 10% of the average. Finding a key's node is a binary
+/// search. The idea is from Karger et al., "Consistent Hashing and Random Trees" (1997).
 ///
-/// A ring never changes: [#with] and [#without] return new ones. Every process that knows the same
-/// nodes builds the same ring.
+/// A ring is immutable: [#with] and [#without] return new ones. Every process that knows the same nodes builds the same
+/// ring.
 public final class Ring {
     public static final int POSITIONS = 128;
 
@@ -30,7 +28,7 @@ public final class Ring {
         this(nodes, POSITIONS);
     }
 
-    /// With few positions, you can see how unfair it gets.
+    /// Sets the number of virtual nodes. With few, you can see how uneven the shares get.
     public Ring(Collection<Integer> nodes, int positionsEach) {
         this.nodes = new TreeSet<>(nodes);
         this.positionsEach = positionsEach;
@@ -63,8 +61,8 @@ public final class Ring {
         return owners[next(key)];
     }
 
-    /// The first nodes clockwise from a key: its owner, then those that keep copies. There are
-    /// fewer if the ring has fewer.
+    /// The first distinct nodes clockwise from a key: its owner, then its replicas. Returns fewer if the ring has
+    /// fewer.
     public List<Integer> owners(String key, int count) {
         var found = new ArrayList<Integer>(count);
         int first = next(key);

@@ -1,5 +1,4 @@
-/// A ring with virtual nodes: spreads keys over servers so that few of them move when a server
-/// comes or goes.
+/// A hash ring with virtual nodes: spreads keys over servers so that few of them move when a server joins or leaves.
 @NullMarked
 package onsite.systems.blocks.consistenthashing;
 

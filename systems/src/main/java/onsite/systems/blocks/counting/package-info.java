@@ -1,4 +1,4 @@
-/// Counters that many requests increase, and that are saved once a second.
+/// Counters that many requests increment in memory, and that are flushed once a second.
 @NullMarked
 package onsite.systems.blocks.counting;
 

@@ -51,7 +51,7 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /// @param schema keeps the tables apart from those of others; it is created if it doesn't exist
+    /// @param schema separates the tables from other systems'; created if it doesn't exist
     public static Database postgres(String url, String schema) {
         var database = new Database(url + "&currentSchema=" + schema, Optional.empty());
         database.write(db -> db.execute("CREATE SCHEMA IF NOT EXISTS " + schema));
@@ -63,7 +63,7 @@ public final class Database implements AutoCloseable {
         return jdbi;
     }
 
-    /// Reads. Each statement sees its own moment.
+    /// Runs queries without a transaction, so each statement sees its own snapshot.
     ///
     /// @throws Unavailable within a second if PostgreSQL is down
     public <T> T read(HandleCallback<T, RuntimeException> question) {
@@ -89,21 +89,20 @@ public final class Database implements AutoCloseable {
         });
     }
 
-    /// Runs a transaction. All of it happens, or nothing.
+    /// Runs a transaction, atomically.
     ///
-    /// @throws Unavailable if PostgreSQL is down. If it went down just now, all of it may have
-    ///   happened.
+    /// @throws Unavailable if PostgreSQL is down. If it went down just now, the transaction may have committed.
     public <T> T write(HandleCallback<T, RuntimeException> change) {
         return read(db ->
                 oneWriter.isEmpty() ? db.inTransaction(change) : oneWriter.get().write(db, change));
     }
 
-    /// Makes every query and transaction take this much longer, to see what happens.
+    /// Injects this much latency into every query and transaction.
     public void slowDown(int millis) {
         delay = Duration.ofMillis(millis);
     }
 
-    /// Loses so many of 100 queries and transactions on their way to the database.
+    /// Injects connection failures into this percentage of queries and transactions.
     public void lose(int percent) {
         lostPercent = percent;
     }

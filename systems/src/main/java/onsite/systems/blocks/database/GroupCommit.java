@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 
 /// Writes the values of many callers in one transaction ("group commit").
 ///
-/// While one batch is being written, everybody else's values gather for the next one. So batches
-/// grow when the database gets slow, and nobody waits for a timer when it isn't. A caller returns
-/// once its value is stored: unlike a buffer that is saved later, this loses nothing in a crash.
+/// While one batch is being written, new values queue up for the next one. So batches grow when the database gets slow,
+/// and nobody waits for a timer when it isn't. A caller returns once its value is stored: unlike a write-behind buffer,
+/// this loses nothing in a crash.
 ///
 /// The price: if one value can't be stored, its whole batch fails.
 public final class GroupCommit<T> {
@@ -33,7 +33,7 @@ public final class GroupCommit<T> {
         queue.add(mine);
         writing.lock();
         try {
-            // Whoever gets here first writes for everybody who waits. The others find it done.
+            // The first thread to get the lock writes for all waiting ones. The others find their value stored.
             if (!mine.stored.isDone()) {
                 writeAll();
             }

@@ -12,12 +12,11 @@ import java.util.concurrent.CompletionException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 
-/// Takes turns writing to SQLite, which allows one writer at a time.
+/// Serializes writes to SQLite, which allows one writer at a time.
 ///
-/// SQLite lets the others sleep and retry, so on a busy server, some would never get their turn.
-/// Here, processes wait for a file lock instead: the operating system wakes them up, and frees the
-/// lock if its owner is killed. All threads of a process that are waiting then share one commit.
-/// Each change has a savepoint, so one that fails doesn't take the others with it.
+/// SQLite makes other writers sleep and retry, so on a busy server, some would starve. Here, processes wait for a file
+/// lock instead: the operating system wakes them up, and frees the lock if its owner is killed. All waiting threads of
+/// a process then share one commit. Each change has a savepoint, so one that fails doesn't roll back the others.
 final class OneWriter implements AutoCloseable {
     private record Change<T>(Handle db, HandleCallback<T, RuntimeException> work, CompletableFuture<T> result) {
         void run(Handle shared) {

@@ -11,12 +11,12 @@ import onsite.systems.blocks.resilience.Outage;
 import onsite.systems.blocks.resilience.Unavailable;
 import org.jdbi.v3.core.ConnectionFactory;
 
-/// Hands out connections to PostgreSQL, and tells "busy" from "down". A pool alone makes callers
-/// wait in both cases. That's right if all connections are in use. But if the server is down, every
-/// thread would soon be waiting, even those that could have answered from a cache.
+/// A PostgreSQL connection pool with a circuit breaker, which distinguishes "busy" from "down". A pool alone makes
+/// callers wait in both cases. That's right if all connections are in use. But if the server is down, every thread
+/// would soon be waiting, even those that could have answered from a cache.
 ///
-/// So the first caller waits a quarter of a second, and then everybody fails at once. Twice a
-/// second, one caller may check whether PostgreSQL is back.
+/// So the first caller waits a quarter of a second, and then all callers fail fast. Twice a second, one caller may
+/// probe whether PostgreSQL is back.
 final class PostgresPool implements ConnectionFactory {
     static final String DOWN = "The database is down. Try again in a moment.";
 

@@ -10,8 +10,8 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.sqlite.SQLiteConnection;
 
-/// Keeps the statements that each SQLite connection has used last, because parsing and planning a
-/// simple query takes longer than running it. PostgreSQL's driver does this on its own.
+/// An LRU cache of prepared statements for each SQLite connection, because parsing and planning a simple query takes
+/// longer than running it. PostgreSQL's driver does this on its own.
 final class PreparedStatements {
     interface Use<T> {
         T with(PreparedStatement statement) throws SQLException;

@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import onsite.systems.blocks.resilience.Outage;
 
-/// A Redis client that fails at once while Redis is down, and is back within a second after it.
+/// A Redis client that fails fast while Redis is down, and reconnects within a second of its return.
 ///
-/// Lettuce's defaults do neither: they collect commands in memory until the connection returns, and
-/// pause for up to 30 seconds between attempts.
+/// Lettuce's defaults do neither: they buffer commands in memory until the connection returns, and pause for up to 30
+/// seconds between attempts.
 public final class Redis implements AutoCloseable {
     /// Lettuce stops its threads along with the last client. Each attempt to connect that failed
     /// shortly before would then log a stack trace, because its timeout has no thread to run on.
@@ -33,7 +33,7 @@ public final class Redis implements AutoCloseable {
         }
     }
 
-    /// Threads for any number of clients, which try to connect again at least twice a second.
+    /// Threads shared by all clients, which try to reconnect at least twice a second.
     public static final ClientResources RESOURCES = ClientResources.builder()
             .eventLoopGroupProvider(new LastingThreads())
             .reconnectDelay(Delay.exponential(Duration.ofMillis(10), Duration.ofMillis(500), 2, TimeUnit.MILLISECONDS))

@@ -1,5 +1,5 @@
-/// One set of SQL for SQLite and PostgreSQL, many writes in one transaction, and connections to
-/// PostgreSQL and Redis that fail at once while the server is down.
+/// One set of SQL for SQLite and PostgreSQL, group commit, and connections to PostgreSQL and Redis that fail fast while
+/// the server is down.
 @NullMarked
 package onsite.systems.blocks.database;
 

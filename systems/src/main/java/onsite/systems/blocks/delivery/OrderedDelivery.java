@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Brings one reader every message of several streams, once and in order. Messages have numbers: 1,
-/// 2, 3 and so on in each stream.
+/// Delivers every message of several streams to one reader, exactly once and in order. Messages have sequence numbers:
+/// 1, 2, 3 and so on in each stream.
 ///
-/// It remembers how far the reader is. A message that is next gets sent, an old one is ignored, and
-/// a gap is filled from storage. So it doesn't matter whether messages arrive late, twice, in the
-/// wrong order or never. Usually, this costs nothing but a comparison. Not thread-safe.
+/// It tracks the reader's position. The next message is sent, an old one is ignored, and a gap is filled from storage.
+/// So it doesn't matter whether messages arrive late, twice, out of order or never. Usually, this costs only a
+/// comparison. Not thread-safe.
 public final class OrderedDelivery<M> {
-    /// Where all messages are.
+    /// The durable store of all messages.
     public interface Storage<M> {
         /// The first messages after number `after`, up to number `last`, in order.
         List<M> read(String stream, long after, long last, int limit);
@@ -21,8 +21,8 @@ public final class OrderedDelivery<M> {
 
     private static final int PAGE = 100;
 
-    /// How long a new reader gets nothing from old streams. Otherwise, one that comes back would
-    /// get new messages before the ones it missed.
+    /// How long existing streams are held back from a new reader. Otherwise, one that reconnects would get new messages
+    /// before the ones it missed.
     private static final Duration TIME_TO_RESUME = Duration.ofSeconds(1);
 
     private static final class Position {
@@ -41,14 +41,14 @@ public final class OrderedDelivery<M> {
     private final long opened = System.nanoTime();
     private final Map<String, Position> positions = new HashMap<>();
 
-    /// @param lastNumbers of the streams that exist. Everything later is news
+    /// @param lastNumbers the last sequence number of each existing stream; later messages are new
     public OrderedDelivery(Storage<M> storage, Map<String, Long> lastNumbers, Consumer<M> reader) {
         this.storage = storage;
         this.reader = reader;
         lastNumbers.forEach((stream, last) -> positions.put(stream, new Position(last)));
     }
 
-    /// Somebody has written a message.
+    /// Delivers a newly written message, after filling any gap before it.
     public void deliver(String stream, long number, M message) {
         Position position = position(stream);
         if (number == position.sent + 1 && isLive(position)) {
@@ -59,7 +59,7 @@ public final class OrderedDelivery<M> {
         }
     }
 
-    /// The stream has messages up to number `last`. Usually, the reader has them all.
+    /// Catches the reader up if the stream's last number is beyond its position. Usually, it isn't.
     public void checkFor(String stream, long last) {
         Position position = position(stream);
         if (last > position.sent && isLive(position)) {
@@ -67,10 +67,10 @@ public final class OrderedDelivery<M> {
         }
     }
 
-    /// The reader has everything up to this number from earlier.
+    /// Resumes a stream for a reader that already has everything up to this number.
     public void resume(String stream, long number) {
         Position position = position(stream);
-        // It may have got new messages from us already. Don't send those again.
+        // It may have received new messages from us already. Don't send those again.
         sendAll(stream, number, position.start);
         position.start = Math.min(position.start, number);
         position.resumed = true;

@@ -1,4 +1,4 @@
-/// Delivers every message once and in order, although messages get lost on the way.
+/// Exactly-once, in-order delivery over a lossy channel.
 @NullMarked
 package onsite.systems.blocks.delivery;
 

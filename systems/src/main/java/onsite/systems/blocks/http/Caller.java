@@ -18,13 +18,13 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpParser;
 import org.eclipse.jetty.http.HttpVersion;
 
-/// Sends HTTP requests to a port of this machine over a pool of connections. Thread-safe.
+/// A blocking HTTP client for a local port, with a connection pool. Thread-safe.
 ///
-/// The calling thread writes the request and reads the response. Java's `HttpClient` hands each
-/// request from thread to thread, which takes more CPU time than our servers need to answer it.
+/// The calling thread writes the request and reads the response. Java's `HttpClient` hands each request from thread to
+/// thread, which takes more CPU time than our servers need to answer it.
 ///
-/// A load balancer picks a server for each connection, not for each request. So we take turns on
-/// several connections, and replace old ones: that's how a server that comes back gets its share.
+/// A load balancer picks a server for each connection, not for each request. So we rotate through several connections,
+/// and replace old ones: that's how a restarted server gets its share.
 public final class Caller implements AutoCloseable {
     /// The status 429: the server works, but this client has sent too many requests.
     public static final class Rejected extends IOException {
@@ -52,7 +52,7 @@ public final class Caller implements AutoCloseable {
         return send("GET", path, new byte[0], headers);
     }
 
-    /// Like [#send], with a text.
+    /// Like [#send], with a string body.
     public byte[] send(String method, String path, String body) throws IOException {
         return send(method, path, body.getBytes(StandardCharsets.UTF_8));
     }
@@ -76,8 +76,8 @@ public final class Caller implements AutoCloseable {
         try {
             answer = exchange(request);
         } catch (IOException e) {
-            // The server may have died halfway. Reading twice does no harm, so browsers try once
-            // more. Nobody knows whether a write has happened.
+            // The server may have died halfway. A GET is idempotent, so retry once, as browsers do. A write may or may
+            // not have happened.
             if (!method.equals("GET") || e instanceof SocketTimeoutException) {
                 throw e;
             }
@@ -119,7 +119,7 @@ public final class Caller implements AutoCloseable {
         return new Connection();
     }
 
-    /// Requests that are under way finish first.
+    /// Lets in-flight requests finish first.
     @Override
     public void close() {
         closed = true;
@@ -178,7 +178,7 @@ public final class Caller implements AutoCloseable {
         }
     }
 
-    /// What Jetty's parser finds in a response. `false` tells it to go on.
+    /// Collects a response from Jetty's parser. Returning `false` tells the parser to continue.
     private static final class Answer implements HttpParser.ResponseHandler {
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
         private int status;

@@ -20,10 +20,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import onsite.systems.blocks.resilience.Unavailable;
 
-/// An HTTP server on the loopback interface. Whatever goes wrong in a route, callers get `{"error":
-/// …}`.
+/// An HTTP server on the loopback interface. Any error in a route becomes `{"error": …}`.
 public final class JsonServer {
-    /// Accepts `5` only where a number belongs, and `"5"` only where a text does.
+    /// Strict types: accepts `5` only for a number, and `"5"` only for a string.
     private static final ObjectMapper JSON = JsonMapper.builder()
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -44,7 +43,7 @@ public final class JsonServer {
 
     private JsonServer() {}
 
-    /// Starts it. [Javalin#stop] finishes the requests that have begun.
+    /// Starts the server. [Javalin#stop] lets in-flight requests finish.
     public static Javalin start(int port, Consumer<RoutesConfig> routes) {
         return Javalin.create(config -> {
                     config.startup.showJavalinBanner = false;

@@ -8,11 +8,11 @@ import java.util.concurrent.locks.LockSupport;
 import onsite.systems.blocks.resilience.Backoff;
 import org.jspecify.annotations.Nullable;
 
-/// A client's WebSocket that connects again when it breaks. Each new connection begins with a
-/// greeting, which can say what the last one missed.
+/// A client WebSocket that reconnects when it breaks. Each new connection begins with a greeting, which can ask for
+/// what the last one missed.
 ///
-/// When a server dies, all its clients notice at once. So each waits for a random time, or together
-/// they would overwhelm the next server.
+/// When a server dies, all its clients notice at once. So each waits a random time, or the thundering herd would
+/// overwhelm the next server.
 public abstract class LastingSocket implements AutoCloseable {
     private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500), new Random());
     private final int port;
@@ -28,10 +28,10 @@ public abstract class LastingSocket implements AutoCloseable {
         this.path = path;
     }
 
-    /// What to send first on a new connection. Nothing arrives before it's sent.
+    /// The messages to send first on a new connection. Nothing is received before they're sent.
     protected abstract List<String> greeting();
 
-    /// Gets each text, in order, and only from the latest connection.
+    /// Receives each message, in order, and only from the latest connection.
     protected abstract void receive(String text);
 
     /// Returns once there is a connection, or after [#close].
@@ -50,14 +50,14 @@ public abstract class LastingSocket implements AutoCloseable {
         }
     }
 
-    /// Sends a text, if there is a connection. It may get lost.
+    /// Sends a message if there is a connection. It may get lost.
     protected final synchronized void send(String text) {
         TextSocket socket = line;
         if (socket != null) {
             try {
                 socket.send(text);
             } catch (IOException e) {
-                // The line is dead. Its listener will notice, and connect again.
+                // The connection is dead. Its listener will notice, and reconnect.
             }
         }
     }
@@ -71,7 +71,7 @@ public abstract class LastingSocket implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            // Even before the first attempt: a server may accept us and hang up, again and again.
+            // Back off even before the first attempt: a server may keep accepting and then disconnecting.
             LockSupport.parkNanos(backoff.pause(1).toNanos());
             connect();
         }

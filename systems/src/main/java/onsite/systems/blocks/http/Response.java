@@ -2,7 +2,7 @@ package onsite.systems.blocks.http;
 
 import java.util.Optional;
 
-/// What a caller gets back. The body becomes JSON.
+/// An HTTP response. The body becomes JSON.
 public record Response(int status, Optional<Object> body, Optional<String> location) {
     /// The body of every error.
     public record Problem(String error) {}
@@ -16,7 +16,7 @@ public record Response(int status, Optional<Object> body, Optional<String> locat
         return json(status, new Problem(sentence));
     }
 
-    /// Success, with nothing to say.
+    /// 204 No Content.
     public static Response empty() {
         return new Response(204, Optional.empty(), Optional.empty());
     }

@@ -12,11 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// A client's WebSocket (RFC 6455) to a port of this machine, for texts. One thread reads, and any
-/// may send.
+/// A minimal WebSocket client (RFC 6455) for text messages to a local port. One thread reads, and any may send.
 ///
-/// Like [Caller], it exists because Java's own client takes too much CPU time away from the
-/// servers. It trusts its server, so don't use it for others.
+/// Like [Caller], it exists because Java's own client takes too much CPU time away from the servers. It trusts its
+/// server, so don't use it for others.
 final class TextSocket implements AutoCloseable {
     private static final int TEXT = 1;
     private static final int CLOSE = 8;
@@ -43,7 +42,7 @@ final class TextSocket implements AutoCloseable {
         }
     }
 
-    /// An HTTP request that asks to switch protocols (§4.1)
+    /// Sends the HTTP upgrade request (§4.1).
     private void shakeHands(int port, String path) throws IOException {
         String request = String.join(
                 "\r\n",

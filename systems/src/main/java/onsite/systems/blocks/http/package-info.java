@@ -1,4 +1,4 @@
-/// JSON over HTTP, a cheap client, and a WebSocket that connects again.
+/// JSON over HTTP, a lightweight client, and a WebSocket that reconnects.
 @NullMarked
 package onsite.systems.blocks.http;
 

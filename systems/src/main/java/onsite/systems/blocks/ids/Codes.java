@@ -5,13 +5,12 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Issues codes of up to eight letters and digits. Two servers never issue the same one, and nobody
-/// can guess the next one from the last.
+/// Issues short codes of up to eight letters and digits. Two servers never issue the same one, and nobody can guess the
+/// next one from the last.
 ///
-/// Server 1 counts 17, 33, 49 and so on, server 2 counts 18, 34, 50: no overlap, no talking.
-/// Counting is easy to guess, so we shuffle. A Feistel network maps each 40-bit id to a different
-/// 40-bit number, in an order that only the key reveals. We use ten rounds, like FF1 (NIST SP
-/// 800-38G), because the halves are small.
+/// Server 1 counts 17, 33, 49 and so on, server 2 counts 18, 34, 50: no overlap, no coordination. A counter is easy to
+/// guess, so we permute it. A Feistel network maps each 40-bit id to a different 40-bit number, in an order that only
+/// the key reveals. We use ten rounds, like FF1 (NIST SP 800-38G), because the halves are small.
 public final class Codes {
     /// @param id the counter behind it; store it, so that the next start can continue
     public record Code(long id, String text) {}

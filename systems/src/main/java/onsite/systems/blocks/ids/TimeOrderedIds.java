@@ -4,11 +4,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/// Issues numbers that grow with time, so that sorting by id sorts by age. Two servers never issue
-/// the same one, and they don't talk to each other. The idea comes from Twitter's Snowflake.
+/// Issues increasing ids, so that sorting by id sorts by age. Two servers never issue the same one, and they need no
+/// coordination. The idea comes from Twitter's Snowflake.
 ///
-/// The lowest 4 bits are the server, and the rest is the time in microseconds. The order across
-/// servers is only as good as their clocks.
+/// The lowest 4 bits are the server, and the rest is the time in microseconds. The order across servers is only as good
+/// as their clocks.
 public final class TimeOrderedIds {
     private static final int SERVER_BITS = 4;
 

@@ -1,5 +1,4 @@
-/// Ids that many servers issue without talking to each other: codes that nobody can guess, and ids
-/// that sort by time.
+/// Ids that many servers issue without coordination: unguessable codes, and time-ordered ids.
 @NullMarked
 package onsite.systems.blocks.ids;
 

@@ -11,12 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
-/// A file of lines that only grows. Read it again after a crash, and you know everything that
-/// happened.
+/// An append-only file of lines. Replay it after a crash to rebuild your state.
 ///
-/// An appended line survives `kill -9`, because the operating system has it. It may not survive a
-/// power cut: for that, call [FileChannel#force] after each line, and wait for the disk. Kafka
-/// skips that, too, and relies on copies on other machines instead.
+/// An appended line survives `kill -9`, because it's in the operating system's page cache. It may not survive a power
+/// loss: for that, call [FileChannel#force] after each line, and wait for the disk. Kafka skips that, too, and relies
+/// on replicas on other machines instead.
 public final class Log implements AutoCloseable {
     private final FileChannel file;
 
@@ -28,7 +27,7 @@ public final class Log implements AutoCloseable {
         file = FileChannel.open(path, StandardOpenOption.APPEND);
     }
 
-    /// A crash may have left half a line at the end. Nobody was told that it's safe, so drop it.
+    /// A crash may have left a partial line at the end. It was never acknowledged, so drop it.
     private static long endOfLastLine(RandomAccessFile file) throws IOException {
         long end = file.length();
         while (end > 0) {
@@ -41,7 +40,7 @@ public final class Log implements AutoCloseable {
         return 0;
     }
 
-    /// Returns once the line is safe.
+    /// Returns once the operating system has the line.
     ///
     /// @param line without line breaks
     public synchronized void append(String line) {

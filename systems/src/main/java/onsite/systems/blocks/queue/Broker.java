@@ -19,14 +19,12 @@ import java.util.concurrent.TimeoutException;
 import onsite.systems.blocks.resilience.Outage;
 import org.jspecify.annotations.Nullable;
 
-/// One worker's connection to a queue in RabbitMQ. While RabbitMQ is down, messages get lost and
-/// none arrive, but nothing throws. The worker connects again when it asks for a message, at most
-/// once a second.
+/// One worker's connection to a RabbitMQ queue. While RabbitMQ is down, sent messages get lost and none arrive, but
+/// nothing throws. The worker reconnects when it polls, at most once a second.
 ///
-/// We don't use the client library's recovery: it ignores a channel that RabbitMQ has closed, and
-/// ours would stay dead for good.
+/// We don't use the client library's recovery: it ignores a channel that RabbitMQ has closed, so ours would stay dead.
 ///
-/// Any thread may [#send]. The other methods are the worker's.
+/// Any thread may [#send]. Only the worker's thread may call the other methods.
 final class Broker implements AutoCloseable {
     private static final Duration CONNECT_PAUSE = Duration.ofSeconds(1);
     private static final Duration JUST = Duration.ofSeconds(10);
@@ -42,7 +40,7 @@ final class Broker implements AutoCloseable {
     private volatile @Nullable Channel channel;
     private Instant failedAt = Instant.MIN;
 
-    /// RabbitMQ's number for the message that we hold. It ends with the channel.
+    /// The delivery tag of the unacknowledged message. It's only valid on this channel.
     private Optional<Long> held = Optional.empty();
 
     Broker(String address, String queue, Clock clock) {
@@ -87,7 +85,7 @@ final class Broker implements AutoCloseable {
         return clock.instant().isBefore(failedAt.plus(JUST));
     }
 
-    /// Doesn't wait for RabbitMQ.
+    /// Publishes without waiting for a confirmation.
     void send(String correlationId, String text) {
         Channel open = channel;
         if (open != null) {
@@ -103,7 +101,7 @@ final class Broker implements AutoCloseable {
         }
     }
 
-    /// We hold the message until [#acknowledge] or [#giveBack].
+    /// Polls for a message, which stays unacknowledged until [#acknowledge] or [#giveBack].
     Optional<GetResponse> receive() {
         if (channel == null && !clock.instant().isBefore(failedAt.plus(CONNECT_PAUSE))) {
             connect();
@@ -122,12 +120,12 @@ final class Broker implements AutoCloseable {
         }
     }
 
-    /// Deletes the message that we hold, if any.
+    /// Acknowledges the current message, if any, which deletes it.
     void acknowledge() {
         release(true);
     }
 
-    /// Puts the message that we hold, if any, back into the queue.
+    /// Requeues the current message, if any.
     void giveBack() {
         release(false);
     }

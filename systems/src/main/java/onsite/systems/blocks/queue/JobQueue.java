@@ -8,17 +8,17 @@ import java.util.Optional;
 import onsite.systems.blocks.database.Database;
 import org.jdbi.v3.core.mapper.reflect.ConstructorMapper;
 
-/// A queue of jobs in a database table. A job whose worker dies goes to another one.
+/// A job queue in a database table. A job whose worker dies goes to another one.
 ///
-/// A worker doesn't remove a job, it leases it, and renews the lease while it works. If the worker
-/// dies, the lease runs out and the job is free again. So a job may run twice, but never zero times
-/// ("at least once"): workers must be able to repeat what they do.
+/// A worker doesn't remove a job: it leases it, and renews the lease while it works. If the worker dies, the lease
+/// expires and the job is free again. So a job may run twice, but never zero times ("at least once"): jobs must be
+/// idempotent.
 ///
-/// A worker that was only slow may come back after somebody took over. The number of the attempt
-/// tells the two apart, and the old one can't finish the job any more ("fencing token", Kleppmann).
+/// A worker that was only slow may come back after another one took over. The attempt number tells the two apart, and
+/// the old one can't finish the job anymore ("fencing token", Kleppmann).
 ///
-/// Workers ask for work instead of being told. That costs a query now and then when idle. A table
-/// is enough for hundreds of jobs a second, and you can look into it.
+/// Workers poll for jobs, which costs an occasional query when idle. A table is enough for hundreds of jobs a second,
+/// and you can inspect it with SQL.
 public class JobQueue implements AutoCloseable {
     /// @param batch the jobs that were added together
     /// @param attempt 0 if nobody has begun it yet
@@ -38,7 +38,7 @@ public class JobQueue implements AutoCloseable {
     private final Database database;
     private final Clock clock;
 
-    /// @param clock all workers need about the same time
+    /// @param clock must be roughly in sync on all workers
     public JobQueue(Database database, Clock clock) {
         this.database = database;
         this.clock = clock;
@@ -64,19 +64,19 @@ public class JobQueue implements AutoCloseable {
                 .list());
     }
 
-    /// Begins a job, if there is one. From now on, it's leased to this worker.
+    /// Leases the next job to this worker, if there is one.
     public Optional<Job> take() {
         var next = next();
         if (next.isPresent() && next.get().attempt == ATTEMPTS_MAX) {
             finish(next.get(), State.FAILED);
             return Optional.empty();
         }
-        // Another worker may have seen the same job. The attempt lets only one of them have it.
+        // Another worker may have seen the same job. The compare-and-set on the attempt lets only one win.
         return next.filter(job -> update(job, State.OPEN, job.attempt + 1))
                 .map(job -> new Job(job.batch, job.name, job.state, job.attempt + 1));
     }
 
-    /// The oldest job that nobody works on.
+    /// The oldest open job without a lease.
     Optional<Job> next() {
         return database.read(
                 db -> db.select("""
@@ -85,7 +85,7 @@ public class JobQueue implements AutoCloseable {
                                 """, clock.millis()).mapTo(Job.class).findOne());
     }
 
-    /// Call this every few seconds. Returns false if another worker has taken over.
+    /// Extends the lease; call it every few seconds. Returns false if another worker has taken over.
     public boolean renew(Job job) {
         return update(job, State.OPEN, job.attempt);
     }
@@ -110,7 +110,7 @@ public class JobQueue implements AutoCloseable {
                         job.attempt));
     }
 
-    /// Gives back what nobody has finished.
+    /// Releases unfinished jobs. Here, their leases just expire.
     @Override
     public void close() {}
 }

@@ -9,14 +9,13 @@ import java.util.Collection;
 import java.util.Optional;
 import onsite.systems.blocks.database.Database;
 
-/// A [JobQueue] whose jobs are handed out by RabbitMQ, with the table as a safety net.
+/// A [JobQueue] whose jobs are delivered by RabbitMQ, with the table as a safety net.
 ///
-/// RabbitMQ keeps a message until its worker acknowledges it. If the worker dies, its connection
-/// breaks, and another worker gets the message at once instead of when a lease runs out.
+/// RabbitMQ keeps a message until its worker acknowledges it. If the worker dies, its connection breaks, and another
+/// worker gets the message immediately instead of when a lease expires.
 ///
-/// The price is a second place that knows about a job, and no transaction covers both. So we write
-/// to the table first, and idle workers look there every few seconds for jobs without a message. If
-/// RabbitMQ is down, the table does all the work.
+/// The price is a dual write: no transaction covers both the table and RabbitMQ. So we write to the table first, and
+/// idle workers poll it every few seconds for jobs without a message. If RabbitMQ is down, the table does all the work.
 ///
 /// Many threads may add jobs, but only one may work: each worker needs its own queue object.
 public final class RabbitJobQueue extends JobQueue {
@@ -74,7 +73,7 @@ public final class RabbitJobQueue extends JobQueue {
         return forgotten;
     }
 
-    /// Empty if somebody finished it and died before saying so, or if somebody still works on it.
+    /// Empty if a worker finished the job and died before acknowledging it, or is still working on it.
     private Optional<Job> jobOf(GetResponse message) {
         String name = new String(message.getBody(), StandardCharsets.UTF_8);
         // After a restart, RabbitMQ delivers everything again, although no worker has died.
@@ -106,7 +105,7 @@ public final class RabbitJobQueue extends JobQueue {
         return broker.isUp();
     }
 
-    /// RabbitMQ gives what we haven't finished to another worker.
+    /// RabbitMQ redelivers our unacknowledged message to another worker.
     @Override
     public void close() {
         broker.close();

@@ -1,4 +1,4 @@
-/// Jobs that go to another worker if the first one dies, in a table or with RabbitMQ.
+/// Job queues that redeliver a job if its worker dies, in a table or with RabbitMQ.
 @NullMarked
 package onsite.systems.blocks.queue;
 

@@ -2,12 +2,12 @@ package onsite.systems.blocks.ratelimit;
 
 import java.util.List;
 
-/// What a [Limiter] says about one request.
+/// A [Limiter]'s decision on one request.
 ///
 /// @param remaining how many more requests the client could send right now
 /// @param retryAfterMillis when to try again; 0 if this request is allowed
-/// @param waitMillis how long to hold back an allowed request, to smooth out a burst
-/// @param state what to remember about the client; a rejected request changes nothing
+/// @param waitMillis how long to delay an allowed request, to smooth out a burst
+/// @param state the client's new state to store; a rejected request changes nothing
 public record Decision(boolean allowed, long remaining, long retryAfterMillis, long waitMillis, List<Long> state) {
     public Decision {
         state = List.copyOf(state);

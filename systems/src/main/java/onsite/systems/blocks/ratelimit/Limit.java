@@ -8,14 +8,14 @@ public record Limit(int requests, long periodMillis) {
     private static final Pattern TEXT = Pattern.compile("(\\d{1,6})/(\\d{1,5})(ms|s|m|h)");
     private static final long DAY = 86_400_000;
 
-    /// @throws IllegalArgumentException with a sentence for whoever typed it
+    /// @throws IllegalArgumentException with a user-facing message
     public Limit {
         if (requests < 1 || periodMillis < 1 || periodMillis > DAY) {
             throw new IllegalArgumentException("A limit allows at least 1 request, in a period of up to 24h.");
         }
     }
 
-    /// @throws IllegalArgumentException with a sentence for whoever typed it
+    /// @throws IllegalArgumentException with a user-facing message
     public static Limit parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {

@@ -10,9 +10,9 @@ import java.util.List;
 public record TokenBucket(Limit limit) implements Limiter {
     @Override
     public Decision decide(List<Long> state, long now) {
-        // We store what is missing from a full bucket, not what is in it. And we count in parts of
-        // a token: with as many parts as the period has milliseconds, each millisecond brings back
-        // exactly `requests` parts. No fractions, so no rounding errors that add up.
+        // We store the deficit from a full bucket, not its content. And we count in parts of a token: with as many
+        // parts as the period has milliseconds, each millisecond refills exactly `requests` parts. No fractions, so no
+        // rounding errors that add up.
         long token = limit.periodMillis();
         long full = limit.requests() * token;
         long missing = 0;

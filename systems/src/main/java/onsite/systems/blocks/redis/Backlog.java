@@ -11,11 +11,11 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A socket's input, which a second thread can read ahead.
+/// A socket's input stream, which a second thread can read ahead to prevent a pipelining deadlock.
 ///
-/// Many clients send a whole pipeline before they read the first reply. Once the socket's buffers
-/// are full, both sides would wait for the other one to read, forever. So while our write is stuck,
-/// [#relieve] takes what the client sends and keeps it for later.
+/// Many clients send a whole pipeline before they read the first reply. Once the socket's buffers are full, both sides
+/// would wait forever for the other one to read. So while our write is blocked, [#relieve] buffers what the client
+/// sends.
 final class Backlog extends InputStream {
     private static final int BYTES_MAX = 64 << 20;
 

@@ -7,23 +7,23 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A command that runs, with what most commands do.
+/// One execution of a command, with the key operations that most commands need.
 ///
 /// @param words such as `SET`, `name` and `Ada`
 /// @param now in milliseconds since 1970
-/// @param resp3 whether the client said `HELLO 3`; then scores are numbers, not strings
+/// @param resp3 whether the client sent `HELLO 3`; then scores are numbers, not strings
 /// @param changed collects the keys that the command has changed
 record Call(Store store, List<String> words, long now, boolean resp3, Set<String> changed) {
     Call(Store store, List<String> words, long now, boolean resp3) {
         this(store, words, now, resp3, new LinkedHashSet<>());
     }
 
-    /// The same call, but about another key.
+    /// The same call for another key.
     Call about(String key) {
         return new Call(store, List.of(words.getFirst(), key), now, resp3, changed);
     }
 
-    /// For each word after the name, the call about that key.
+    /// One call per argument, with that argument as its key.
     List<Call> each() {
         return from(1).stream().map(this::about).toList();
     }
@@ -47,7 +47,7 @@ record Call(Store store, List<String> words, long now, boolean resp3, Set<String
         return words.subList(index, words.size());
     }
 
-    /// A word that isn't case-sensitive; empty if there are fewer words.
+    /// An argument in uppercase; empty if there are too few.
     String option(int index) {
         return index < words.size() ? words.get(index).toUpperCase(Locale.ROOT) : "";
     }
@@ -79,7 +79,7 @@ record Call(Store store, List<String> words, long now, boolean resp3, Set<String
         return value(String.class);
     }
 
-    /// An empty one if the key doesn't exist. Call [#keep] after a change.
+    /// The key's container, or a new empty one if the key doesn't exist. Call [#keep] after a change.
     <T extends Container> T container(Class<T> type, Supplier<T> empty) {
         T found = value(type);
         return found == null ? empty.get() : found;
@@ -97,7 +97,7 @@ record Call(Store store, List<String> words, long now, boolean resp3, Set<String
         return exists() ? store.expiresAt(key()) : Store.NEVER;
     }
 
-    /// Stores a changed value. The key still expires when it did before.
+    /// Stores a changed value, and keeps the key's TTL.
     void keep(Object value) {
         put(value, expiresAt());
     }

@@ -14,18 +14,18 @@ import onsite.systems.blocks.redis.Ranges.By;
 /// The commands that work on keys, which transactions and scripts may use. To add one, add a line
 /// here, and its name to `distributedcache/redis.md`.
 public final class Commands {
-    /// Which words are keys.
+    /// Which arguments are keys.
     private enum KeysAt {
         NONE,
         FIRST,
         FIRST_TWO,
         ALL,
         EVERY_OTHER,
-        /// The third word says how many follow.
+        /// The third word is the number of keys that follow.
         COUNTED
     }
 
-    /// @param words how many it takes, with its name; -3 means three or more
+    /// @param words the arity, including the name; -3 means three or more
     private record Command(int words, KeysAt keys, boolean writes, Function<Call, String> body) {}
 
     private static final Map<String, Command> ALL = new HashMap<>();
@@ -192,7 +192,7 @@ public final class Commands {
         checkCount(words, command.words);
     }
 
-    /// @param expected with the name; -3 means three or more
+    /// @param expected the arity, including the name; -3 means three or more
     public static void checkCount(List<String> words, int expected) {
         if (expected < 0 ? words.size() < -expected : words.size() != expected) {
             throw Refused.wrongNumber(words.getFirst().toLowerCase(Locale.ROOT));

@@ -4,12 +4,12 @@ import java.util.stream.Stream;
 
 /// A value with several elements. A key whose container is empty doesn't exist.
 sealed interface Container permits SortedSet, Hashes.Hash, Lists.Items, Sets.Members {
-    /// What `TYPE` calls it.
+    /// The name that `TYPE` reports.
     String type();
 
     int size();
 
-    /// The memory that it needs, roughly.
+    /// The approximate memory use.
     long bytes();
 
     /// The words of a command that creates it.

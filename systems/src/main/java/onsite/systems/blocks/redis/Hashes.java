@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /// Commands on hashes: small maps under one key, such as the fields of a user.
 final class Hashes {
     static final class Hash implements Container {
-        /// What Java needs for a field besides its name and value, roughly.
+        /// The approximate JVM overhead per field.
         private static final int OVERHEAD_BYTES = 130;
 
         private final Map<String, String> fields = new LinkedHashMap<>();

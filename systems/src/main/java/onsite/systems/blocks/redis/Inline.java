@@ -5,7 +5,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/// Splits a command that somebody typed by hand, such as `SET name "Ada Lovelace"`.
+/// Splits an inline command, as typed by hand: `SET name "Ada Lovelace"`.
 public final class Inline {
     private Inline() {}
 

@@ -30,7 +30,7 @@ final class Keys {
     }
 
     /// @param unit 1000 for seconds
-    /// @param since now for the time that's left, 0 for the time when it expires
+    /// @param since now for the remaining TTL, 0 for the absolute expiry time
     static String expiry(Call call, int unit, long since) {
         if (!call.exists()) {
             return Reply.number(-2);

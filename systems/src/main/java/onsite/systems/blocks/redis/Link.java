@@ -9,19 +9,18 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// A connection to a server that speaks RESP. Many threads share it, and their commands arrive in
-/// the order in which they were sent.
+/// A pipelined connection to a RESP server. Many threads share it, and their commands arrive in the order in which they
+/// were sent.
 ///
-/// [#send] only queues a command, so it's fast enough to call while holding a lock. Whoever waits
-/// for a reply sends the whole queue first. Under load, one packet carries the commands of many
-/// threads.
+/// [#send] only queues a command, so it's fast enough to call while holding a lock. A thread that waits for a reply
+/// flushes the whole queue first. Under load, one packet carries the commands of many threads.
 public final class Link implements AutoCloseable {
-    /// What comes back if the other side died before it replied.
+    /// The reply if the other side died before it replied.
     public static final String BROKEN = Reply.error("ERR the node died before it replied");
 
     /// A reply that will arrive.
     public record Pending(Link link, CompletableFuture<String> reply) {
-        /// Waits for it, or for [#BROKEN].
+        /// Waits for the reply, or for [#BROKEN].
         public String await() {
             link.flush();
             return reply.join();
@@ -87,7 +86,7 @@ public final class Link implements AutoCloseable {
         try {
             wire.close();
         } catch (IOException e) {
-            // The other side is gone, and this was about to go, too.
+            // The connection is being discarded anyway.
         }
     }
 }

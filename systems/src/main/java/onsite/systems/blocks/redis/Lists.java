@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// Commands on lists, for queues and timelines. Both ends cost O(1), and position n costs O(n).
 final class Lists {
     static final class Items implements Container {
-        /// What Java needs for an item besides its text, roughly.
+        /// The approximate JVM overhead per item.
         private static final int OVERHEAD_BYTES = 50;
 
         private final Deque<String> all = new ArrayDeque<>();

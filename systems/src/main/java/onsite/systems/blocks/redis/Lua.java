@@ -38,7 +38,7 @@ public final class Lua implements AutoCloseable {
 
     /// Calls a function of `sandbox.lua`, and returns its reply.
     ///
-    /// @param requests replies to what the script asks for, such as `redis`, `GET` and `name`
+    /// @param requests handles the script's callbacks, such as `redis`, `GET` and `name`
     public String call(String function, List<String> arguments, Function<List<String>, String> requests) {
         host = requests;
         try {

@@ -18,7 +18,7 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /// Empty unless the text is the one way to write a 64-bit number, so not `007` or `-0`.
+    /// Empty unless the text is a canonical 64-bit integer, so not `007` or `-0`.
     public static OptionalLong whole(String text) {
         try {
             long number = Long.parseLong(text);

@@ -119,7 +119,7 @@ final class Rankings {
                 .orElse(call.bulk(null));
     }
 
-    /// @param paired whether RESP 3 has pairs here; otherwise, names and scores take turns
+    /// @param paired whether RESP 3 returns pairs here; otherwise, names and scores alternate
     static String withScores(Call call, List<Member> members, boolean paired) {
         var replies = new ArrayList<String>();
         for (Member member : members) {

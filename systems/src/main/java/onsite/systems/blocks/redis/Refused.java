@@ -1,6 +1,6 @@
 package onsite.systems.blocks.redis;
 
-/// The client's mistake. The message starts with a code that clients know, such as `ERR`.
+/// A client error. The message starts with a Redis error code, such as `ERR`.
 public final class Refused extends RuntimeException {
     public Refused(String message) {
         super(message, null, false, false);

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// What goes back to a client, in RESP. The first character says what follows.
+/// Encodes and decodes RESP replies. The first character gives the type.
 public final class Reply {
     public static final String OK = "+OK\r\n";
 
     private Reply() {}
 
-    /// @param sentence starts with a code that clients know, such as `ERR`
+    /// @param sentence starts with a Redis error code, such as `ERR`
     public static String error(String sentence) {
         return "-" + sentence.replace('\r', ' ').replace('\n', ' ') + "\r\n";
     }
@@ -23,7 +23,7 @@ public final class Reply {
         return "$" + value.length() + "\r\n" + value + "\r\n";
     }
 
-    /// Stands for a value that doesn't exist.
+    /// The null reply.
     public static String none(boolean resp3) {
         return resp3 ? "_\r\n" : "$-1\r\n";
     }
@@ -32,7 +32,7 @@ public final class Reply {
         return "*" + replies.size() + "\r\n" + String.join("", replies);
     }
 
-    /// @param facts names and values in turns. Before RESP 3, there were only arrays
+    /// @param facts alternating names and values. Before RESP 3, there were only arrays
     public static String map(boolean resp3, String... facts) {
         return (resp3 ? "%" + facts.length / 2 : "*" + facts.length) + "\r\n" + String.join("", facts);
     }
@@ -42,7 +42,7 @@ public final class Reply {
         return Long.parseLong(reply, 1, reply.length() - 2, 10);
     }
 
-    /// Stands for an array that doesn't exist.
+    /// The null array.
     public static String noArray(boolean resp3) {
         return resp3 ? "_\r\n" : "*-1\r\n";
     }

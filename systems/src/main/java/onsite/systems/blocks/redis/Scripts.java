@@ -12,11 +12,11 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The scripts that a server knows, and the interpreter that runs them, one at a time. Thread-safe.
+/// The Lua script cache, and the interpreter that runs scripts one at a time. Thread-safe.
 public final class Scripts {
     static final String UNKNOWN = Reply.error("NOSCRIPT No matching script. Please use EVAL.");
 
-    /// Clients send a script again when they hear that we don't know it.
+    /// Evicting is safe: clients resend a script after `NOSCRIPT`.
     private static final int BYTES_MAX = 16 << 20;
 
     private static final int OVERHEAD_BYTES = 200;
@@ -28,7 +28,7 @@ public final class Scripts {
     /// Loaded by the first script, so that other clients don't pay for it.
     private @Nullable Lua lua;
 
-    /// The name of a script.
+    /// A script's id.
     public static String sha1(String source) {
         try {
             byte[] text = source.getBytes(StandardCharsets.ISO_8859_1);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// Commands on sets.
 final class Sets {
     static final class Members implements Container {
-        /// What Java needs for a member besides its name, roughly.
+        /// The approximate JVM overhead per member.
         private static final int OVERHEAD_BYTES = 90;
 
         private final Set<String> names = new LinkedHashSet<>();

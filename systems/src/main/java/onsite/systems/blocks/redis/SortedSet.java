@@ -24,7 +24,7 @@ final class SortedSet implements Container {
         }
     }
 
-    /// What Java needs for a member besides its name, roughly.
+    /// The approximate JVM overhead per member.
     private static final int OVERHEAD_BYTES = 170;
 
     private final Map<String, Double> scores = new HashMap<>();

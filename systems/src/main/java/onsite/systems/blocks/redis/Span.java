@@ -1,8 +1,8 @@
 package onsite.systems.blocks.redis;
 
-/// Positions in a list or a ranking.
+/// A range of positions in a list or a sorted set.
 ///
-/// @param to the position after the last one
+/// @param to exclusive
 record Span(int from, int to) {
     /// @param last is included; -1 is the last position
     static Span of(long first, long last, int size) {

@@ -10,12 +10,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keys and values in memory. It knows how much it holds and which keys nobody has used for long.
+/// The in-memory key-value store, with memory accounting and approximate LRU.
 ///
-/// The keys are in 4,096 slots, by hash. `SCAN` walks through them slot by slot: a key never
-/// changes its slot, so no key is missed, whatever else comes and goes meanwhile. Each slot orders
-/// its keys by last use. To evict one, we compare the oldest of five random slots, which finds a
-/// very old key without ordering all of them. Redis samples five keys for the same reason.
+/// The keys are hashed into 4,096 slots. `SCAN` walks through them slot by slot: a key never changes its slot, so no
+/// key is missed, whatever else is added or removed meanwhile. Each slot orders its keys by last use. To evict one, we
+/// compare the oldest of five random slots, which finds a very old key without ordering all of them. Redis samples five
+/// keys for the same reason.
 ///
 /// Not thread-safe. Times are in milliseconds since 1970.
 public final class Store {
@@ -37,7 +37,7 @@ public final class Store {
     public static final int SLOTS = 4096;
     static final long NEVER = Long.MAX_VALUE;
 
-    /// What Java needs for a key besides its text and value, roughly.
+    /// The approximate JVM overhead per key.
     private static final int OVERHEAD_BYTES = 180;
 
     private static final int SAMPLES = 5;
@@ -104,11 +104,11 @@ public final class Store {
         size += before == null ? 1 : 0;
     }
 
-    /// A text that changes whenever the key does. `WATCH` notes it and `EXEC` compares it, so
-    /// nobody has to remember who watches what.
+    /// A version that changes whenever the key does. `WATCH` notes it and `EXEC` compares it, so the store needn't
+    /// track watchers.
     ///
-    /// A missing key leaves no trace of having existed in between. Its slot stands in for it, so a
-    /// new key in the same slot causes a false alarm.
+    /// A deleted key leaves no trace, so its slot's version stands in for it. A new key in the same slot therefore
+    /// causes a false conflict.
     public String version(String key, long now) {
         Entry entry = slot(key).get(key);
         return entry == null || entry.expiresAt <= now
@@ -116,7 +116,7 @@ public final class Store {
                 : generation + " " + entry.changedAt;
     }
 
-    /// Changes the [#version] of every key. Call it when keys have been elsewhere.
+    /// Changes the [#version] of every key. Call it when keys may have changed on another node.
     public void renewVersions() {
         generation++;
     }
@@ -150,12 +150,12 @@ public final class Store {
         return size;
     }
 
-    /// The memory that keys and values need, roughly.
+    /// The approximate memory use of keys and values.
     public long bytes() {
         return bytes;
     }
 
-    /// @param from a slot
+    /// @param from the first slot
     /// @param to the slot after the last one
     public Stream<String> keys(int from, int to) {
         return slots.subList(from, to).stream().flatMap(slot -> slot.keySet().stream());
@@ -174,7 +174,7 @@ public final class Store {
         return found;
     }
 
-    /// A key that nobody has used for long. The store can't be empty.
+    /// An approximately least recently used key. The store must not be empty.
     public String oldest() {
         String oldest = "";
         long usedAt = Long.MAX_VALUE;

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Runs commands and scripts at one instant, and notes what they change.
+/// Runs commands and scripts at one timestamp, and records their changes.
 ///
-/// The time is an argument. A copy on another node repeats the changes at the same time, so a key
-/// that had expired here has expired there, too.
+/// The time is an argument. A replica replays the changes with the same timestamp, so a key that had expired here has
+/// expired there, too.
 public final class Transaction {
     private static final Set<String> NOT_IN_SCRIPTS = Set.of("EVAL", "EVALSHA", "WATCH");
 
@@ -63,8 +63,8 @@ public final class Transaction {
         return run(words, false);
     }
 
-    /// Commands that have the same effect on another store. Each has one key, its second word. A
-    /// script isn't among them, only what it did.
+    /// The commands that replicate this transaction to another store. Each has one key, its second word. Scripts are
+    /// replicated by their effects.
     public List<List<String>> changes() {
         return changes;
     }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /// Redis values are bytes. Here they are strings in Latin-1, which has exactly one character for
 /// each byte. Java stores these in one byte each, too.
 public final class Wire implements Closeable {
-    /// The other side sent something that we can't accept. The message is an error for it.
+    /// A request that we can't accept. The message is the error reply.
     public static final class BadRequest extends IOException {
         private final boolean fatal;
 
@@ -41,7 +41,7 @@ public final class Wire implements Closeable {
 
     public static final int COMMAND_BYTES_MAX = 16 << 20;
 
-    /// What Java needs for a word besides its text, roughly.
+    /// The approximate JVM overhead per argument.
     private static final int WORD_BYTES = 48;
 
     private static final int BULK_BYTES_MAX = 512 << 20;
@@ -69,21 +69,20 @@ public final class Wire implements Closeable {
             try {
                 close();
             } catch (IOException again) {
-                // Whoever writes will notice.
+                // The writing thread will notice.
             }
         }
     }
 
-    /// Whether the other side has sent more than we have read. Then our replies can wait and travel
-    /// together, which makes pipelines fast.
+    /// Whether more input is waiting. Then our replies can be batched, which makes pipelines fast.
     public boolean hasMore() throws IOException {
         return in.available() > 0;
     }
 
     /// Waits for the next command.
     ///
-    /// @param trusted by its first word, whether a command may have any size
-    /// @return its words; there are none in an empty line
+    /// @param trusted tests the first word: whether the command is exempt from the size limit
+    /// @return its words; none for an empty line
     /// @throws EOFException if the other side has closed the connection
     public List<String> readCommand(Predicate<String> trusted) throws IOException {
         String line = readLine();

@@ -7,15 +7,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/// Stops calls to something that keeps failing. Callers don't wait for nothing, and it gets time to
-/// recover.
+/// Stops calls to a dependency that keeps failing. Callers fail fast, and the dependency gets time to recover.
 ///
-/// The circuit is **closed** as long as calls succeed. After several failures within a short time,
-/// it **opens**, and nobody may call. After a pause it's **half-open**: a few callers may try. If
-/// they all succeed, it closes. If one fails, it opens again.
+/// The circuit is **closed** as long as calls succeed. After several failures within a short time, it **opens**, and
+/// rejects all calls. After a pause it's **half-open**: a few callers may try. If they all succeed, it closes. If one
+/// fails, it opens again.
 ///
-/// The price: for a moment after the other side has recovered, callers still do without it. The
-/// idea is from Michael Nygard's "Release It!" (2007). Thread-safe.
+/// The price: calls are still rejected for a moment after the dependency has recovered. The idea is from Michael
+/// Nygard's "Release It!" (2007). Thread-safe.
 public final class CircuitBreaker {
     /// @param failures how many open the circuit if they happen within `window`
     /// @param pause how long it stays open
@@ -40,7 +39,7 @@ public final class CircuitBreaker {
             end(phase, true);
         }
 
-        /// It broke, or took too long.
+        /// Reports an error or a timeout.
         public void failed() {
             end(phase, false);
         }
@@ -61,7 +60,7 @@ public final class CircuitBreaker {
         since = clock.instant();
     }
 
-    /// Asks for permission to call. Empty if it's better not to.
+    /// Asks for permission to call. Empty if the circuit is open, or all trial calls are taken.
     public synchronized Optional<Call> begin() {
         // This also replaces trials that never report how they ended.
         if (state != State.CLOSED && !clock.instant().isBefore(since.plus(settings.pause))) {

@@ -4,13 +4,11 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Repeats calls that fail, after a pause ([Backoff]). Use it only for calls that may happen twice,
-/// such as reads.
+/// Retries failed calls after a pause ([Backoff]). Use it only for idempotent calls, such as reads.
 ///
-/// A **budget** keeps retries from making things worse. When everything fails, three attempts per
-/// call would triple the load on a server that's already in trouble. So ten calls earn one retry,
-/// and a few can be saved up. See "Handling Overload" in Google's book about reliability (2016).
-/// Thread-safe.
+/// A **budget** keeps retries from making things worse. When everything fails, three attempts per call would triple the
+/// load on a server that's already in trouble. So ten calls earn one retry, and a few can be saved up. See "Handling
+/// Overload" in Google's Site Reliability Engineering (2016). Thread-safe.
 public final class Retry {
     private static final double RETRIES_PER_CALL = 0.1;
     private static final double SAVED_MAX = 10;
@@ -55,7 +53,7 @@ public final class Retry {
         return true;
     }
 
-    /// From now on, each call gets this many retries.
+    /// Sets the maximum number of retries per call.
     public void limit(int retries) {
         retriesMax = retries;
     }

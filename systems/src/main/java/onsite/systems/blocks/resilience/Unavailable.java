@@ -3,8 +3,8 @@ package onsite.systems.blocks.resilience;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Something that we need is down or too busy. The same request may work in a moment, so clients
-/// get a 503 with this exception's sentence.
+/// A dependency is down or overloaded. The same request may work in a moment, so clients get a 503 with this
+/// exception's message.
 public final class Unavailable extends RuntimeException {
     public Unavailable(String sentence) {
         // No stack trace: during an outage, every request ends here, and we know why.

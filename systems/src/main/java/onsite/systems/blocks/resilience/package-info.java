@@ -1,5 +1,5 @@
-/// Calls that may fail: circuit breaker, retry with backoff and jitter, and what clients and the
-/// log hear about an outage.
+/// Handling calls that may fail: circuit breaker, retry with backoff and jitter, and reporting an outage to clients and
+/// the log.
 @NullMarked
 package onsite.systems.blocks.resilience;
 

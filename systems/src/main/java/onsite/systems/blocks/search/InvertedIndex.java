@@ -35,8 +35,8 @@ public final class InvertedIndex {
         }
     }
 
-    /// After a few occurrences, more of the same hardly matters (`K1`). Long documents have more
-    /// words of every kind, so they need more for the same score (`B`). Both are Lucene's defaults.
+    /// BM25's term frequency saturation (`K1`): after a few occurrences, more hardly matter. And its length
+    /// normalization (`B`): long documents need more occurrences for the same score. Both are Lucene's defaults.
     private static final double K1 = 1.2;
 
     private static final double B = 0.75;
@@ -50,7 +50,7 @@ public final class InvertedIndex {
     /// The number of words in each document; 0 for an old version.
     private int[] lengths = new int[1_024];
 
-    /// In all documents and old versions.
+    /// The total word count, including old versions.
     private long words;
 
     /// Adds a document, or replaces the one with the same id.
@@ -108,8 +108,8 @@ public final class InvertedIndex {
         postings.values().removeIf(list -> list.documents() == 0);
     }
 
-    /// What this index knows about some words. Like Lucene, it counts old versions, too: to leave
-    /// them out, we'd have to look up all their words.
+    /// This index's statistics for some words. Like Lucene, it counts old versions, too: to leave them out, we'd have
+    /// to look up all their words.
     public Statistics statistics(List<String> query) {
         lock.readLock().lock();
         try {

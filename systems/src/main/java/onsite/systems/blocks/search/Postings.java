@@ -2,11 +2,10 @@ package onsite.systems.blocks.search;
 
 import java.util.Arrays;
 
-/// Where one word occurs: in which documents, and at which positions.
+/// One word's posting list: the documents and positions where it occurs.
 ///
-/// It's one array of numbers, `document, count, position, position, … document, count, …`, sorted
-/// by document. Objects would need several times the memory, and the processor reads an array in
-/// one go.
+/// It's one array of numbers, `document, count, position, position, … document, count, …`, sorted by document. Objects
+/// would need several times the memory, and the processor reads an array sequentially.
 final class Postings {
     /// Gets each document with the number of times that the word occurs there.
     interface Visitor {

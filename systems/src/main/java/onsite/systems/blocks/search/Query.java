@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// What to look for. A document needs only one of the parts, and ranks higher with more of them.
+/// A search query. A document needs to match only one of the phrases, and ranks higher with more of them.
 ///
-/// @param phrases words that have to follow each other; most phrases have one word
+/// @param phrases each is a run of consecutive words; most have just one
 public record Query(List<List<String>> phrases) {
     private static final Pattern PART = Pattern.compile("\"([^\"]*)\"|[^\"\\s]+");
 

@@ -3,11 +3,11 @@ package onsite.systems.blocks.search;
 import java.util.HashMap;
 import java.util.Map;
 
-/// What BM25 needs to know about a collection. If it is spread over several indexes, add up the
-/// statistics of all of them: then a score means the same everywhere.
+/// The collection statistics for BM25. If a collection is spread over several indexes, add up the statistics of all of
+/// them, so that scores are comparable.
 ///
-/// @param words the length of all documents together
-/// @param documentsWith how many documents have each word of the query
+/// @param words the total length of all documents
+/// @param documentsWith how many documents contain each word of the query
 public record Statistics(long documents, long words, Map<String, Integer> documentsWith) {
     public static final Statistics NONE = new Statistics(0, 0, Map.of());
 
@@ -21,8 +21,7 @@ public record Statistics(long documents, long words, Map<String, Integer> docume
         return new Statistics(documents + other.documents, words + other.words, sum);
     }
 
-    /// How much a word says about a document that has it. `the` is in all of them, and says
-    /// nothing.
+    /// The inverse document frequency (IDF). `the` is in every document, so it weighs almost nothing.
     double weight(String word) {
         int with = documentsWith.getOrDefault(word, 0);
         return Math.log(1 + (documents - with + 0.5) / (with + 0.5));

@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Splits text into words: runs of letters and digits, in lower case.
+/// The tokenizer: splits text into lowercase runs of letters and digits.
 ///
-/// A search only finds what was split the same way, so texts and queries both come through here.
-/// This is also the place for what we left out: stemming, so that "run" finds "running", and
-/// synonyms.
+/// A search only finds what was tokenized the same way, so documents and queries both come through here. This is also
+/// the place for what we left out: stemming, so that "run" finds "running", and synonyms.
 public final class Words {
     /// Finds one word at a time. `don't` is one word, `java.util` is two. The last `+` never
     /// backtracks. Without it, a text like `a'a'a'a…` would overflow the stack.
@@ -20,7 +19,7 @@ public final class Words {
         return WORD.matcher(text).results().map(word -> normal(word.group())).toList();
     }
 
-    /// How the index spells a word.
+    /// Normalizes a word for the index.
     public static String normal(String word) {
         return word.toLowerCase(Locale.ROOT).replace('’', '\'');
     }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 /// sure that nobody outside is closer, we start again with cells twice as wide. The result is
 /// exact. In a crowded city, that costs a query or two of nine ranges; in a desert, up to 17.
 public final class Geohash {
-    /// The numbers in a cell.
+    /// The range of geohashes in a cell.
     ///
-    /// @param last is inside
+    /// @param last inclusive
     public record Range(long first, long last) {}
 
     /// Cells of about 600 by 300 meters at the equator.
@@ -31,7 +31,7 @@ public final class Geohash {
 
     private Geohash() {}
 
-    /// The number to store, and to index.
+    /// The geohash to store and index.
     public static long of(Position position) {
         long cells = 1L << BITS;
         long x = (long) ((position.lon() + 180) / 360 * cells) % cells; // 180° is -180°

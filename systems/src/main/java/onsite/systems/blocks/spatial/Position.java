@@ -13,7 +13,7 @@ public record Position(double lat, double lon) {
         }
     }
 
-    /// The length of the shortest way over the ground (haversine formula).
+    /// The great-circle distance (haversine formula).
     public double metersTo(Position other) {
         double a = Math.toRadians(lat);
         double b = Math.toRadians(other.lat);

@@ -33,15 +33,15 @@ public final class Trie {
         }
     }
 
-    /// How many completions each prefix knows.
+    /// How many completions each node stores.
     public static final int COMPLETIONS = 10;
 
-    /// Nobody needs help with longer words. They are keys and hashes, and each letter needs a node.
+    /// Longer words are ids and hashes, which nobody autocompletes, and each letter needs a node.
     private static final int LETTERS_MAX = 40;
 
     private final Node root = new Node();
 
-    /// Makes a word one step more popular.
+    /// Adds a word, or increments its popularity.
     public synchronized void add(String word) {
         if (word.length() > LETTERS_MAX) {
             return;

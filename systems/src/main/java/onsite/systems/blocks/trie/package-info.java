@@ -1,4 +1,4 @@
-/// Completes words while somebody types them.
+/// Prefix autocomplete.
 @NullMarked
 package onsite.systems.blocks.trie;
 

@@ -7,7 +7,7 @@ import onsite.systems.run.SystemGuide;
 
 /// An exercise: a section of `patterns.md`.
 ///
-/// @param question makes people curious
+/// @param question a teaser
 /// @param task in Markdown
 /// @param starter Lua
 /// @param solution Lua

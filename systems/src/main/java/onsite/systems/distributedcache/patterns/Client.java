@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// One call of a candidate's function. It pauses whenever it needs the cache or the database, until
 /// the [Stage] lets it go on. Calls share no variables, like servers on different machines.
 final class Client {
-    /// What the function waits for; no words if it has returned.
+    /// The function's pending request; empty if it has returned.
     private record Pause(List<String> request, String result) {}
 
     private static final String SERVICES = "cache db.get db.set sleep later";
     private static final String CRASHED = Reply.error("crashed");
 
-    /// Waiting for a turn takes time, so only the number of instructions limits a call.
+    /// Effectively no time limit, because a call spends time paused. Only its instruction count limits it.
     private static final String SECONDS_MAX = "3600";
 
     private final String name;
@@ -78,7 +78,7 @@ final class Client {
         paused.join();
     }
 
-    /// Nothing that it asks for from now on happens.
+    /// Simulates a crash: all further requests fail.
     void crash() {
         if (!isDone()) {
             crashed = true;

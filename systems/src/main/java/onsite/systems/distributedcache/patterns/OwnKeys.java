@@ -20,8 +20,7 @@ import onsite.systems.blocks.redis.Refused;
 import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.Wire;
 
-/// The keys of one check in the running cache. They get a prefix, so a check neither sees nor
-/// changes anything else.
+/// One check's keys in the running cache. They get a prefix, so a check neither sees nor changes anything else.
 ///
 /// Throws [UncheckedIOException] if the cache fails.
 final class OwnKeys implements AutoCloseable {
@@ -86,7 +85,7 @@ final class OwnKeys implements AutoCloseable {
         return name.equals("WATCH") ? IntStream.range(1, words.size()) : Commands.keyIndexes(words);
     }
 
-    /// A client has ended.
+    /// Resets a finished client's connection, and returns it to the pool.
     void hangUp(Object client) {
         if (connections.containsKey(client)) {
             Wire wire = connections.remove(client);
@@ -99,7 +98,7 @@ final class OwnKeys implements AutoCloseable {
         }
     }
 
-    /// Brings each key this much closer to expiring.
+    /// Shortens each key's TTL by this much.
     void age(long millis) {
         for (String key : List.copyOf(used)) {
             long left = Reply.number(send(this, List.of("PTTL", key)));
@@ -134,7 +133,7 @@ final class OwnKeys implements AutoCloseable {
                 try {
                     wire.close();
                 } catch (IOException e) {
-                    // The cache is gone, and this was about to go, too.
+                    // The connection is being discarded anyway.
                 }
             }
         }

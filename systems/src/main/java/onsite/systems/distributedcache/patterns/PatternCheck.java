@@ -20,8 +20,7 @@ public final class PatternCheck {
 
     private PatternCheck() {}
 
-    /// Runs the check in a process of its own, because Lua is native code: whatever goes wrong in
-    /// there, we can end it.
+    /// Runs the check in a separate process, because Lua is native code: whatever goes wrong in there, we can kill it.
     ///
     /// @param port of any node
     public static PatternResult run(CachePattern pattern, String program, int port)
@@ -62,7 +61,7 @@ public final class PatternCheck {
     /// @param arguments the exercise, a node's port, and the file for the result. The program is
     ///   the standard input
     public static void main(String[] arguments) throws IOException {
-        // In case Onsite ends first, and can't end us.
+        // Halt eventually, in case Onsite exits first and can't kill us.
         CompletableFuture.delayedExecutor(2L * SECONDS_MAX, TimeUnit.SECONDS)
                 .execute(() -> Runtime.getRuntime().halt(1));
         String program = new String(System.in.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -2,10 +2,10 @@ package onsite.systems.distributedcache.patterns;
 
 import java.util.List;
 
-/// What a check found.
+/// The result of checking a solution.
 ///
-/// @param passed what the program was seen to do right, until the first failure
-/// @param failed what it should have done next; may be empty
+/// @param passed the claims of the scenarios that passed, up to the first failure
+/// @param failed the claim of the scenario that failed; may be empty
 /// @param problem empty if it's right
 /// @param story the last steps before the problem
 public record PatternResult(Outcome outcome, List<String> passed, String failed, String problem, List<String> story) {

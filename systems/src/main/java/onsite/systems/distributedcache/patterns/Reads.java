@@ -5,7 +5,7 @@ import static onsite.systems.distributedcache.patterns.Stage.MARGIN_SECONDS;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Scenarios for the patterns that get values into the cache, and out again.
+/// Scenarios for the read patterns: expiry, cache-aside, refresh-ahead and stampede protection.
 final class Reads {
     private static final int HALF_HOUR = 1_800;
     private static final int HOUR = 3_600;
@@ -219,7 +219,7 @@ final class Reads {
         stage.check(stage.now() - before < 1_000, "The request waited although nobody was loading its page.");
     }
 
-    /// Somebody else writes to the database.
+    /// Writes to the database from outside the candidate's program.
     static void change(Stage stage, String id, String value) {
         stage.note("The database has %s = %s.".formatted(id, value));
         stage.database.put(id, value);

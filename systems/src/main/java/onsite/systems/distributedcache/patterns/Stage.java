@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 import onsite.systems.blocks.redis.Numbers;
 import onsite.systems.blocks.redis.Reply;
 
-/// Where a candidate's functions run: the real cache, a database, and a clock. Only one [Client]
-/// runs at a time, one command after another, so the same program always gets the same result.
+/// A deterministic scheduler for a candidate's functions, with the real cache, a fake database, and a virtual clock.
+/// Only one [Client] runs at a time, one command after another, so the same program always gets the same result.
 ///
-/// Nobody waits for real. To let an hour pass, we take an hour off each key's time to live.
+/// Nothing really waits. To let an hour pass, we take an hour off each key's time to live.
 final class Stage implements AutoCloseable {
     /// The program did something wrong.
     static final class Mistake extends RuntimeException {
@@ -56,7 +56,7 @@ final class Stage implements AutoCloseable {
     final OwnKeys keys;
     final Map<String, String> database = new HashMap<>();
 
-    /// What `later` was called with.
+    /// The arguments of each call to `later`.
     final List<String> later = new ArrayList<>();
 
     int reads;
@@ -93,7 +93,7 @@ final class Stage implements AutoCloseable {
         begunNanos = System.nanoTime();
     }
 
-    /// Whether too little real time has passed to make a difference.
+    /// Whether too little real time has passed to affect any TTL.
     boolean wasQuick() {
         return System.nanoTime() - begunNanos < MARGIN_SECONDS * 1_000_000_000L;
     }
@@ -103,7 +103,7 @@ final class Stage implements AutoCloseable {
         return now;
     }
 
-    /// Of the next request.
+    /// The number of the next request.
     int nextNumber() {
         return clients.size() + 1;
     }
@@ -134,7 +134,7 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    /// Calls a function, which has to return this.
+    /// Calls a function, and asserts its result.
     void expect(String expected, String function, Object... arguments) {
         expect(expected, call(function, arguments));
     }
@@ -145,7 +145,7 @@ final class Stage implements AutoCloseable {
                 "%s returned %s instead of %s.".formatted(client.name(), cut(client.result()), expected));
     }
 
-    /// Calls a function, which has to say yes or no.
+    /// Calls a function, and asserts its boolean result.
     void expect(boolean expected, String function, Object... arguments) {
         Client client = call(function, arguments);
         if (client.saidYes() != expected) {
@@ -178,7 +178,7 @@ final class Stage implements AutoCloseable {
         return client;
     }
 
-    /// Lets clients take turns until all have returned.
+    /// Interleaves the clients until all have returned.
     void finish(List<Client> all) {
         var running = new ArrayList<>(all);
         running.removeIf(Client::isDone);
@@ -207,7 +207,7 @@ final class Stage implements AutoCloseable {
         return progress(client).wakesAt <= now;
     }
 
-    /// Plays a scene several times, and [#finish] picks other turns each time.
+    /// Runs a scenario several times, with a different interleaving in [#finish] each time.
     void inManyOrders(Runnable scene) {
         for (int seed = 0; seed < ORDERS; seed++) {
             reset();
@@ -216,8 +216,8 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    /// Plays a scene once for each point at which a client can be interrupted, from before its
-    /// first command to after its last.
+    /// Runs a scenario once for each point at which a client can be interrupted, from before its first command to after
+    /// its last.
     void atEveryStep(Supplier<Client> begin, Consumer<Client> interruption) {
         boolean more = true;
         for (int steps = 0; more; steps++) {

@@ -18,14 +18,14 @@ public final class SimulationBench {
     private static final double LOAD = 0.8;
     private static final long REQUESTS = 2_000_000;
 
-    /// The first rounds are for the compiler.
+    /// The first rounds warm up the JIT.
     private static final int ROUNDS = 4;
 
     private static final double BAR = 10;
 
     private SimulationBench() {}
 
-    /// @param words the folder of the project
+    /// @param words the project's root folder
     public static void main(String[] words) throws IOException {
         Path designs = Path.of(words[0], "content/designs");
         print("simulator", "events a second", "mean wait");
@@ -76,8 +76,7 @@ public final class SimulationBench {
         return best;
     }
 
-    /// The least that anyone can do for this queue: each wait follows from the one before
-    /// (Lindley).
+    /// The minimal simulation of this queue: each wait follows from the previous one (Lindley's recursion).
     private static double plainLoop(long requests) {
         var random = new SplittableRandom(1);
         double wait = 0;
@@ -89,7 +88,7 @@ public final class SimulationBench {
         return sum / requests;
     }
 
-    /// Other programs on this machine don't count.
+    /// Thread CPU time, so that other programs on this machine don't count.
     private static long cpuNanos() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }

@@ -6,7 +6,7 @@ import umontreal.ssj.rng.MRG32k3a;
 import umontreal.ssj.simevents.Event;
 import umontreal.ssj.simevents.Simulator;
 
-/// M/M/1 as in the examples of SSJ, with events that are used again.
+/// M/M/1 as in SSJ's examples, with reused event objects.
 final class SsjQueue {
     private final Simulator simulator = new Simulator();
     private final ExponentialGen pause;
