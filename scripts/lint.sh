@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs the usual linters and type checkers on JavaScript, Python, Go and shell files. Java has its own,
-# in pom.xml. It leaves out content/, and the files that are older than these checks.
+# in pom.xml. It leaves out content/, the records of older versions, and the files that are older than
+# these checks.
 #
 #   scripts/lint.sh          every file that was added since then
 #   scripts/lint.sh FILE...  only these
@@ -21,7 +22,7 @@ added_files() {
     {
         git -c core.quotePath=false diff --name-only --find-renames --diff-filter=A -l0 $last_unlinted_commit
         git -c core.quotePath=false ls-files --others --exclude-standard
-    } | sed '/^content\//d'
+    } | sed -E '/^(content|app\/src\/test\/recorded\/[0-9]+)\//d'
 }
 
 language_of() {

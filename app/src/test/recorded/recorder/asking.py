@@ -3,7 +3,7 @@ import json
 import re
 
 from program import ADDRESS, MORNING, RECORDED, call, first, found, get, moment
-from practice import rounds
+from practice import CAUSE, DRILL, attempts, lab_code, rounds
 
 asked = []
 
@@ -35,9 +35,42 @@ def ask(method, path, body=""):
 def answers_to_requests(submissions):
     """@param submissions the id of one for each exercise"""
     read_pages(submissions)
+    read_attempts()
     act()
+    go_on_with_attempts()
+    own_data()
     judge(submissions)
-    return "".join(f"{line}\n  {answer}\n" for line, answer in asked)
+    return answers()
+
+
+def answers_to_long_requests():
+    """Those that wait for a simulation, or for the shop."""
+    failed = attempts["failed lab"]
+    ask("POST", "/api/v1/submissions", json.dumps(lab_code("unique-ids", 1)))
+    ask("POST", "/api/v1/submissions", json.dumps(lab_code("unique-ids", 1, "counts-in-memory")))
+    ask("POST", f"/api/v1/submissions/{failed.split('/')[-1]}/replays", json.dumps(lab_code("unique-ids", 1)))
+    ask("POST", failed + "/replay")
+    for move in ("test", "stop", "answer", "replay", "repair"):
+        ask("POST", f"{attempts['open assisted']}/{move}", "answer0=True&answer1=2" if move == "answer" else "")
+    ask("POST", attempts["open review"] + "/answer", "number=1&claim=merge")
+    ask("POST", "/api/v1/drill", json.dumps({"drill": "shop-is-down"}))
+    ask("POST", "/api/v1/drill/do", json.dumps({"action": "point the monitor at /categories/1"}))
+    ask("POST", "/api/v1/drill/do", json.dumps({"action": "run SELECT count(*) FROM products"}))
+    ask("POST", "/api/v1/drill/do", json.dumps({"action": "nonsense"}))
+    ask("POST", "/api/v1/drill/pin", json.dumps({"text": "cheaper tea"}))
+    ask("POST", "/api/v1/drill/tell", json.dumps({"text": "We are looking into it.", "next": "10m", "about": ["browse"]}))
+    ask("GET", "/api/v1/drill")
+    ask("POST", "/api/v1/drill/stop", "{}")
+    ask("POST", DRILL)
+    ask("POST", "/api/v1/drill/stop", "{}")
+    ask("POST", "/capacity/third-server")
+    return answers()
+
+
+def answers():
+    lines = "".join(f"{line}\n  {answer}\n" for line, answer in asked)
+    asked.clear()
+    return lines
 
 
 def one(pattern, page):
@@ -112,8 +145,8 @@ def act():
     ask("POST", f"{interviewer}/hint", "round=3&item=0&hint=0")
     ask("POST", begun + "/pause")
     ask("POST", begun + "/end")
+    ask("POST", begun + "/predict", "guess=yes")
     grades = "&".join(name + "=yes" for name in found(r'name="(grade\.[a-z-]+)"', begun))
-    ask("POST", begun + "/predict", grades)
     ask("POST", begun + "/grade", grades)
     ask("POST", f"{interviewer}/grade", "round=3&" + grades)
     ask("POST", f"{loop}/rounds/4")
@@ -170,6 +203,84 @@ def exercises():
         ask("POST", f"{room}/{action}", fields)
     for action, fields in {"load": "rate=10", "faults/0": "on=1", "stop": ""}.items():
         ask("POST", f"/systems/url-shortener/{action}", fields)
+
+
+def read_attempts():
+    paths = """/lab/unique-ids /lab/unique-ids?stage=1 /lab/whos-alive?stage=2&language=python /lab/nonsense /squash/phone-book /assisted/flags
+        /reviews/problems /reviews/threads /drill/shop-is-down /drill/nonsense /capacity/how-many-customers /capacity/third-server /capacity/smallest-pool
+        /object/library?stage=4&language=python /practice/lab /practice/squash /practice/assisted /practice/reviews /practice/drill /practice/capacity
+        /practice/object /practice/design /practice/story /cards /cards.apkg /search?q=unique /simulator /simulator?example=dead-server /handouts
+        /handouts/mistakes /together /transcripts /speaking/controls /import /applications/import /api/v1/drill
+        /api/v1/drafts/lab:whos-alive-stage-2/python /api/v1/drafts/squash:menu-of-the-day/python""".split()
+    paths += [*attempts.values(), attempts["assisted"] + "/repair", attempts["negotiation"] + "/guess", attempts["shift"] + "/open?key=nonsense"]
+    paths += ["/api/v1/submissions/" + attempts[name].split("/")[-1] for name in ("lab", "failed lab", "squash", "failed squash", "kata", "open kata", "object design")]
+    for path in paths:
+        ask("GET", path)
+
+
+def go_on_with_attempts():
+    """Everything that runs no code."""
+    for path in ("/lab/whos-alive/hints/101?stage=2", "/lab/whos-alive/hints/0?stage=2", "/lab/whos-alive/solution?stage=2",
+                 "/squash/menu-of-the-day/hints/9", "/squash/menu-of-the-day/hints/1", "/squash/menu-of-the-day/solution", "/assisted/flags"):
+        ask("POST", path)
+    ask("POST", f"/api/v1/submissions/{attempts['lab'].split('/')[-1]}/replays", json.dumps(lab_code("unique-ids", 1)))  # it has no story
+    ask("POST", "/kata/hit-counter/ask", "text=How+many+threads%3F")
+
+    room = attempts["open assisted"]
+    for move in ("another", "discard", "apply"):
+        ask("POST", room + "/ask", "text=Compare+versions+as+lists+of+numbers")
+        ask("POST", f"{room}/{move}", "offer=" + first(r'name="offer" value="(\d+)"', get(room)))
+    for move, fields in {"undo": "", "copied": "offer=0", "save": "", "next": "stage=1", "allow": "", "nonsense": ""}.items():
+        ask("POST", f"{room}/{move}", fields)
+    ask("POST", attempts["assisted"] + "/repair")
+
+    ask("POST", "/reviews/problems", "language=python")
+    room = attempts["open review"]
+    for action, fields in {"answer": "claim=nonsense", "input": "text=1", "next": "", "end": ""}.items():
+        ask("POST", f"{room}/{action}", "number=1" + (fields and "&" + fields))
+    ask("POST", room + "/repair", "number=1&text=pass")
+
+    ask("POST", DRILL, "talk=yes")
+    ask("POST", "/api/v1/drill", json.dumps({"drill": "shop-is-down", "talk": True}))
+    ask("POST", "/api/v1/drill", json.dumps({"drill": "nonsense"}))
+    for action in ("do", "pin", "tell"):
+        ask("POST", "/api/v1/drill/" + action, "{}")
+    ask("POST", "/api/v1/drill/stop", "{}")
+    ask("POST", "/api/v1/drill/stop", json.dumps({**CAUSE, "where": "nonsense"}))
+    ask("POST", "/api/v1/drill/stop", json.dumps(CAUSE))
+    cause = "where=monitor&what=unknown&since=unknown"
+    for action in ("acknowledge", "do", "pin", "unpin", "tell", "note", "over", "end", "open", "search", "sql"):
+        ask("POST", f"{attempts['shift']}/{action}")
+    ask("POST", attempts["open shift"] + "/cause", cause)
+    ask("POST", attempts["open shift"] + "/postmortem", "cause=A+moved+page&response=None&changes=None")
+    for action, fields in {"say": "text=What+changed%3F", "do": "words=restart+catalog", "cause": cause, "end": "", "guess": "guess=no"}.items():
+        ask("POST", f"{attempts['open conversation']}/talk/{action}", fields)
+    for action, fields in {"measure": "value=5", "answer": "pool=4", "end": ""}.items():
+        ask("POST", f"{attempts['open capacity']}/{action}", fields)
+
+    for kind in ("threads", "lab", "squash", "assisted", "reviews", "incident"):
+        ask("POST", "/mocks/single", "type=" + kind)
+    for action, fields in {"resume": "", "remark": "", "end": "", "predict": "guess=no"}.items():
+        ask("POST", f"{attempts['lab round']}/{action}", fields)
+    ask("POST", attempts["design"] + "/guess", "guess=yes")
+    ask("POST", attempts["negotiation"] + "/guess", "guess=most")
+    ask("POST", "/together", "name=A&type=coding&role=candidate")
+    ask("POST", "/together", "name=")
+    ask("POST", "/simulator", "text=entry%3A+api")
+
+
+def own_data():
+    card = attempts["new card"]
+    ask("POST", card + "/remove")
+    ask("POST", card + "/restore")
+    ask("POST", "/cards/01m9bdr04xy49dk1y3z8wwdzwk", "question=What+is+a+lease%3F&answer=A+lock+that+ends")
+    ask("POST", "/cards/01m9bdr04xy49dk1y3z8wwdzwm", "question=&answer=")
+    ask("POST", "/applications/import", "table=Company%2CRole%0ALarkspur%2CTester")
+    ask("POST", "/applications/import", "table=")
+    ask("POST", "/offers/rates")
+    ask("POST", "/counter-offer")
+    ask("POST", "/setup/backups")
+    ask("POST", "/setup/language-model/off")
 
 
 def judge(submissions):

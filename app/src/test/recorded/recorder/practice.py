@@ -1,10 +1,13 @@
 """Ten days of practice, in the forms and requests that pages send."""
 import html
+import json
+import re
 
 import program
-from program import first, form, found, get, send, set_clock, text, wait
+from program import call, first, form, found, get, send, set_clock, text, until, wait
 
 rounds = []  # the addresses of mock rounds
+attempts = {}  # the addresses of other attempts, by a name for each
 
 
 def review(*ratings):
@@ -139,7 +142,7 @@ def mock_interview():
         form(one + "/notes", item=2, text="The outage in May, and what I changed")
     wait(5)
     form(one + "/end")
-    grade(one, one + "/predict", "yes", "strong-yes")
+    form(one + "/predict", guess="yes")
     grade(one, one + "/grade", "yes", "no")
     grade(interviewer, interviewer + "/grade", "yes", "strong-yes", "no", round=1, remark="Explains well, tests late")
 
@@ -148,7 +151,7 @@ def mock_interview():
     form(two + "/hint", item=0)
     solve(two, 0, "accepted/solution.go")
     form(two + "/end")
-    grade(two, two + "/predict", "strong-yes")
+    form(two + "/predict", guess="strong-yes")
     grade(two, two + "/grade", "yes")
     three = begin(loop + "/rounds/3")
     wait(6)
@@ -231,6 +234,8 @@ def stories():
     wait(5)
     told = written[0].replace("/stories/", "/story/")
     form(told + "/done", rating=3, minutes=2, times=0)
+    begun = first(r'action="(/stories/[0-9a-z]{26})"', get("/stories/new"))
+    form(begun, title="The lost backup", situation="Nobody had ever tried to restore one.")
 
 
 def offers():
@@ -249,7 +254,7 @@ def offers():
     form(f"/offers/{copy}/remove")
     form("/offers/weights", {"weight-team": 5, "weight-commute": 1, f"rate-team-{ids[0]}": 5, f"rate-commute-{ids[0]}": 2})
     form("/pay", company="Harbor Lights", total="250K")
-    form("/pay", company="Initech", total="1")
+    form("/pay", company="Initech", total="120K")
     form(f"/pay/{found(r'/pay/([0-9a-z]{26})/remove', '/pay')[-1]}/remove")
     form("/pay/private", limit="210K")
 
@@ -260,6 +265,8 @@ def negotiations():
     for seq, (kind, amount) in enumerate((("writing", ""), ("data", ""), ("base", "240K"), ("sign", "")), 1):
         wait(1)
         form(google, {"seq": seq, "say": kind, f"amount-{kind}": amount})
+    form(google + "/guess", guess="half")
+    attempts["negotiation"] = google
     again = form(google + "/replay", move=2)
     wait(1)
     form(again, {"seq": 3, "say": "stock", "amount-stock": "600K"})
@@ -295,6 +302,8 @@ def designs():
         wait(4)
         form(room + "/next")
     form(room + "/end")
+    form(room + "/guess", guess="yes")
+    attempts["design"] = room
     form("/design/url-shortener", level="staff")  # begun and left
 
 
@@ -321,8 +330,252 @@ def object_designs():
         hand_in({"problem": f"object:parking-lot-stage-{stage}", "language": "java", "files": files}, 15, "AC")
 
 
+def content(path):
+    return program.work / "content" / path
+
+
+def files_of(folder):
+    return {file.name: file.read_text() for file in content(folder).iterdir()}
+
+
+def python(exercise, files):
+    return {"problem": exercise, "language": "python", "files": files}
+
+
+def staged(exercise, stage, folder):
+    """The last stage has the name of the whole exercise."""
+    return f"{exercise}-stage-{stage}" if (folder / f"stage-{stage + 1}").exists() else exercise
+
+
+def keep(name, page, submission):
+    attempts[name] = f"{page}/submissions/{submission}"
+
+
+def own_cards():
+    set_clock("2026-12-02T21:00:00Z")
+    cards = []
+    for question, answer in (("What does fsync promise?", "That the data is on the device."), ("Why add jitter?", "Clients retry at different times."),
+                             ("Asked by mistake?", "Remove it.")):
+        cards.append(first(r'action="(/cards/[0-9a-z]{26})"', get("/cards")))
+        form(cards[-1], question=question, answer=answer)
+        wait(1)
+    seen = first(r'name="seen" value="([0-9]+)"', get(cards[0]))
+    form(cards[0], question="What does fsync promise?", answer="That the file survives a power failure.", seen=seen)
+    form(cards[2] + "/remove")
+    form("/review", card=cards[0].split("/")[-1], since=0, seen=0, rating=3)
+    attempts.update({"card": cards[0], "new card": cards[1]})
+
+
+def lab_code(lab, stage, mistake=None):
+    """The solution of a stage, or a broken version together with the solution that it extends."""
+    solution = next(content(f"labs/{lab}/stage-{stage}/solution").glob("*.py"))
+    source = solution.read_text()
+    if mistake:
+        broken = content(f"labs/{lab}/stage-{stage}/broken/{mistake}.py").read_text()
+        source += "\n\n" + re.sub(r"(?s).*from solution import (\w+) as Solution", r"Solution = \1", broken)
+    return python(staged(f"lab:{lab}", stage, content(f"labs/{lab}")), {solution.name: source})
+
+
+def labs():
+    set_clock("2026-12-03T18:00:00Z")
+    ids, alive = "/lab/unique-ids", "/lab/whos-alive"
+    form(ids + "/hints/0?stage=1")
+    keep("failed lab", ids, hand_in(lab_code("unique-ids", 1, "counts-in-memory"), 8, "WA"))
+    form(ids + "/hints/1?stage=1")
+    attempts["replayed lab"] = form(attempts["failed lab"] + "/replay")
+    assert "event: verdict" in get(f"/api/v1/submissions/{attempts['replayed lab'].split('/')[-1]}/events")
+    hand_in(lab_code("unique-ids", 1), 6, "AC")
+    keep("lab", ids, hand_in(lab_code("unique-ids", 2), 14, "AC"))
+    wait(10)
+    keep("passed stage", alive, hand_in(lab_code("whos-alive", 1), 12, "AC"))
+    form(alive + "/hints/100?stage=2")
+    keep("open lab", alive, hand_in(lab_code("whos-alive", 2, "believes-old-news"), 15, "WA"))
+    write_draft("lab:whos-alive-stage-2", "python", "# Only a higher number is news")
+
+
+def squashes():
+    set_clock("2026-12-04T08:00:00Z")
+    book, menu = "/squash/phone-book", "/squash/menu-of-the-day"
+    files = files_of("squash/phone-book/program") | {"tests.txt": content("squash/phone-book/example.txt").read_text()}
+    del files["README.md"]
+    hand_in(python("squash:phone-book", files), 5, "AC", "/api/v1/runs")
+    form(book + "/hints/0")
+    keep("failed squash", book, hand_in(python("squash:phone-book", files), 10, "WA"))
+    form(book + "/hints/1")
+    files["main.py"] = "import unicodedata\n" + files["main.py"].replace("print(run(book, line))", 'print(run(book, unicodedata.normalize("NFC", line)))')
+    keep("squash", book, hand_in(python("squash:phone-book", files), 12, "AC"))
+    files = files_of("squash/menu-of-the-day/program")
+    del files["README.md"]
+    form(menu + "/hints/0")
+    keep("open squash", menu, hand_in(python("squash:menu-of-the-day", files), 15, "WA"))
+    write_draft("squash:menu-of-the-day", "python", "//// menus.py\n# Who changes the list?\n")
+
+
+def review_solution(room, number):
+    """Proves a flaw if there is one, and repairs it."""
+    page = get(room)
+    shown = html.unescape(first(r'<code class="language-python">(.*?)</code>', page))
+    for line in content("reviews.tsv").read_text().splitlines()[1:]:
+        key, evidence = line.split("\t")
+        problem, file = key.removeprefix("problem:").split("/", 1)
+        flawed = content(f"problems/{problem}/submissions/{file}").read_text()
+        if all(each in flawed for each in shown.splitlines()):
+            if "wrong_answer" in file:
+                names = re.findall(r"(?m)^(\w+) = ", first(r'<textarea id="input"[^>]*>([^<]*)', get(room + "?open=wrong")))
+                form(room + "/input", number=number, text="\n".join(f"{name} = {json.dumps(value)}" for name, value in zip(names, json.loads(evidence))))
+                form(room + "/repair", number=number, text=code(problem, "accepted/solution.py")["source"])
+            else:
+                form(room + "/answer", number=number, claim="slow", growth=evidence)
+            return
+    form(room + "/answer", number=number, claim="merge")
+
+
+def code_reviews():
+    set_clock("2026-12-05T18:00:00Z")
+    room = attempts["review"] = form("/reviews/problems", language="python")
+    for number in range(3):
+        wait(2)
+        review_solution(room, number)
+        form(room + "/next", number=number)
+    room = attempts["open review"] = form("/reviews/threads", language="python")
+    wait(2)
+    form(room + "/answer", number=0, claim="suspect")
+    form(room + "/next", number=0)
+
+
+def decide(room, move, **fields):
+    wait(2)
+    form(f"{room}/{move}", fields, offer=first(r'name="offer" value="(\d+)"', get(room)))
+
+
+def assisted_rounds():
+    set_clock("2026-12-06T18:00:00Z")
+    room = attempts["assisted"] = form("/assisted/flags")
+    form(room + "/test")
+    form(room + "/ask", text="Compare versions as lists of numbers")
+    decide(room, "apply")
+    form(room + "/undo")
+    form(room + "/ask", text="Compare versions as lists of numbers")
+    decide(room, "apply")
+    form(room + "/ask", text="Return early for a missing attribute")
+    decide(room, "another")
+    decide(room, "apply")
+    form(room + "/ask", button="test")
+    decide(room, "discard")
+    form(room + "/test")
+    form(room + "/next", stage=1)
+    form(room + "/ask", text="Check required flags recursively")
+    decide(room, "apply")
+    wait(10)
+    form(room + "/stop")
+    form(room + "/answer", answer0="False", answer1="4")
+    form(room + "/replay")
+    wait(30)
+    room = attempts["open assisted"] = form("/assisted/flags")
+    files = files_of("assisted/flags/program")
+    files["conditions.py"] += "# Versions are compared as text\n"
+    wait(3)
+    form(room + "/ask", text="Why does version 2.10 fail?", version=call("POST", room + "/save", b"")[1]["Code-Version"],
+         code="\n".join(f"//// {name}\n{source}" for name, source in sorted(files.items())))
+    form(room + "/ask", button="fix")
+
+
+DRILL = "/drill/shop-is-down"
+CAUSE = {"where": "monitor", "what": "false-alarm", "since": "Set up the Christmas page"}
+
+
+def paged():
+    """Begins a shift, and returns its address when the pager rings."""
+    shift = send("POST", "/api/v1/drill", {"drill": "shop-is-down"})["address"]
+    until(lambda: json.loads(get("/api/v1/drill"))["page"])
+    form(shift + "/acknowledge")
+    return shift
+
+
+def shifts():
+    set_clock("2026-12-07T11:00:00Z")
+    shift = attempts["shift"] = paged()
+    send("POST", "/api/v1/drill/pin", {"text": "Christmas page"})
+    form(shift + "/note", text="Only the monitor fails")
+    form(shift + "/tell", text="Our own check is wrong, and the shop works.", about="nothing", next="10m")
+    send("POST", "/api/v1/drill/do", {"action": "point the monitor at /categories/21"})
+    until(lambda: not json.loads(get("/api/v1/drill"))["failing"])
+    form(shift + "/over")
+    until(lambda: shift + "/cause" in get(shift))
+    form(shift + "/cause", CAUSE)
+    form(shift + "/postmortem", cause="The page that we check has moved.", response="I pointed the monitor at the new one.", changes="Redirect pages that move.")
+    wait(30)
+    attempts["open shift"] = paged()
+    form(attempts["open shift"] + "/end")  # and the cause is never named
+
+
+def talk(room):
+    for said in ("Are customers affected?", "What changed?", "What does the monitor check?"):
+        wait(1)
+        form(room + "/talk/say", text=said)
+    form(room + "/talk/do", words="point the monitor at /categories/21")
+    form(room + "/talk/cause", CAUSE)
+    form(room + "/talk/say", text="Whether users notice anything.")
+    form(room + "/talk/end")
+    form(room + "/talk/guess", guess="yes")
+
+
+def conversations():
+    set_clock("2026-12-07T13:00:00Z")
+    attempts["conversation"] = form(DRILL, talk="yes")
+    talk(attempts["conversation"])
+    wait(20)
+    attempts["open conversation"] = form(DRILL, talk="yes")
+    form(attempts["open conversation"] + "/talk/say", text="Which requests fail?")
+
+
+def capacities():
+    set_clock("2026-12-07T14:00:00Z")
+    study = attempts["open capacity"] = form("/capacity/smallest-pool")
+    until(lambda: "The shop is ready" in get(study))
+    form(study + "/end")
+    wait(10)
+    study = attempts["capacity"] = form("/capacity/how-many-customers")
+    until(lambda: "The shop is ready" in get(study))
+    form(study + "/measure", value=2)
+    until(lambda: "The shop is ready" in get(study))
+    form(study + "/answer", load=3, months=0)  # so low that it counts on a busy computer, too
+    until(lambda: study + "/end" not in get(study))
+
+
+def library():
+    set_clock("2026-12-07T17:00:00Z")
+    files = {}
+    for stage in (1, 2, 3, 4):
+        files |= files_of(f"objects/library/python/stage-{stage}/solution")
+        keep("object design", "/object/library", hand_in(python(staged("object:library", stage, content("objects/library")), files), 10, "AC"))
+
+
+def single_rounds():
+    set_clock("2026-12-07T18:00:00Z")
+    kata = attempts["kata round"] = begin("/mocks/single", type="threads")
+    drawn = first(r'"/kata/([a-z-]+)', get(kata))
+    other = ({"running-average", "print-in-order"} - {drawn}).pop()
+    body = {"problem": "kata:" + drawn, "language": "python", "source": content(f"threads/{drawn}/python/correct/reference.py").read_text()}
+    keep("kata", "/kata/" + drawn, hand_in(body, 12, "AC"))
+    form(kata + "/end")
+    form(kata + "/predict", guess="yes")
+    grade(kata, kata + "/grade", "yes", "strong-yes")
+    body = {"problem": "kata:" + other, "language": "python", "source": next(content(f"threads/{other}/python/broken").iterdir()).read_text()}
+    keep("open kata", "/kata/" + other, hand_in(body, 9, "WA"))
+    attempts["drill round"] = form("/mocks/single", type="incident")
+    talk(attempts["drill round"])
+    squash = begin("/mocks/single", type="squash")
+    wait(15)
+    form(squash + "/end")
+    lab = attempts["lab round"] = begin("/mocks/single", type="lab")
+    wait(5)
+    form(lab + "/pause")
+
+
 # In the order of time.
-STEPS = (monday, applications, tuesday, stories, wednesday, mock_interview, designs, sunday, katas, offers, object_designs, negotiations, second_week)
+STEPS = (monday, applications, tuesday, stories, wednesday, own_cards, labs, squashes, mock_interview, designs, code_reviews, sunday, katas, assisted_rounds,
+         offers, shifts, conversations, capacities, object_designs, library, single_rounds, negotiations, second_week)
 
 
 def practice():

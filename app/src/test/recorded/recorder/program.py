@@ -5,6 +5,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 RECORDED = Path(__file__).resolve().parent.parent
+LAYERS = ("80", "200", "223")  # each adds exercises and files to those before it
 MORNING = "2026-12-10T08:00:00Z"  # after the last day
 PORT = 7581
 ADDRESS = f"http://127.0.0.1:{PORT}"
@@ -36,28 +37,69 @@ final class SetClock extends java.time.Clock {
 }
 """
 
+# Does what Main does, for each line of a file. A start of Java takes longer than most commands.
+BATCH = """package onsite.app;
+
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import onsite.app.command.Surroundings;
+import onsite.app.terminal.Terminal;
+
+public final class Batch {
+    public static void main(String[] words) throws Exception {
+        var environment = System.getenv();
+        int number = 0;
+        for (String line : Files.readAllLines(Path.of(words[0]))) {
+            String name = words[0] + "." + number++;
+            try (var out = new PrintStream(name + ".out", "UTF-8")) {
+                var surroundings = new Surroundings(Terminal.of(out, System.err, false, false, environment), environment,
+                        Path.of(System.getProperty("user.home")), Path.of(environment.get("ONSITE_CONTENT")), Optional.empty(),
+                        new SetClock(), Features.ALL);
+                int exit = QuickStart.run(surroundings, port -> port, line.split("\\t"));
+                Files.writeString(Path.of(name + ".exit"), String.valueOf(exit));
+            }
+        }
+        System.exit(0);
+    }
+}
+"""
+
 # What was typed, so that pages can be searched for it.
 typed = set()
 
 
+def gather(name):
+    """Copies the folders with this name from all layers into one."""
+    for layer in LAYERS:
+        if (RECORDED / layer / name).exists():
+            shutil.copytree(RECORDED / layer / name, work / name, dirs_exist_ok=True)
+    return work / name
+
+
 def prepare(checkout):
     """Compiles the program's Main with the clock, beside the checkout that ./onsite has built."""
-    global root, work, home, clock, command, environment
+    global root, work, home, clock, java, built, command, environment
     root = Path(checkout).resolve()
     work = Path(tempfile.mkdtemp(prefix="recording-"))
     home, clock = work / "home", work / "clock"
     home.mkdir()
-    for content in ("80/content", "200/content"):
-        shutil.copytree(RECORDED / content, work / "content", dirs_exist_ok=True)
+    gather("content")
     built = f"{root}/app/target/app-1.jar:{root}/app/target/onsite/lib/*"
     source = (root / "app/src/main/java/onsite/app/Main.java").read_text()
     (work / "Main.java").write_text(source.replace("import java.time.Clock;", "").replace("Clock.systemUTC()", "new SetClock()"))
     (work / "SetClock.java").write_text(CLOCK)
     java = Path(os.environ["JAVA_HOME"]) / "bin"
-    subprocess.run([java / "javac", "-proc:none", "-cp", built, "-d", work, work / "Main.java", work / "SetClock.java"], check=True)
-    command = [java / "java", "-Xlog:disable", "-Duser.timezone=UTC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
-               "--sun-misc-unsafe-memory-access=allow", "-cp", f"{work}:{built}", "onsite.app.Main"]
+    subprocess.run([java / "javac", "-proc:none", "-cp", built, "-d", work / "classes", work / "Main.java", work / "SetClock.java"], check=True)
+    shutil.make_archive(work / "clock", "zip", work / "classes")  # Java only shares classes from archives
+    command = [java / "java", "-Xlog:disable", "-Duser.timezone=UTC", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED",
+               "-XX:+AutoCreateSharedArchive", f"-XX:SharedArchiveFile={work}/classes.jsa",
+               "--sun-misc-unsafe-memory-access=allow", "-cp", f"{work}/clock.zip:{built}", "onsite.app.Main"]
     environment = {**os.environ, "ONSITE_HOME": str(home), "ONSITE_CLOCK": str(clock), "ONSITE_CONTENT": str(work / "content"), "TZ": "UTC"}
+    stop_the_clock()
+    # The first command leaves its classes for the many that follow.
+    subprocess.run([*command, "stats"], env={**environment, "ONSITE_HOME": str(work / "first")}, capture_output=True, check=True)
 
 
 def moment(text):
@@ -78,6 +120,17 @@ def stop_the_clock():
 
 def run(*words):
     return subprocess.run([*command, *words], env=environment, capture_output=True, text=True, cwd=work)
+
+
+def run_all(commands):
+    """Returns the exit code and the output of each command, which is a list of words."""
+    folder = Path(tempfile.mkdtemp(dir=work))
+    (folder / "Batch.java").write_text(BATCH)
+    (folder / "all").write_text("".join("\t".join(words) + "\n" for words in commands))
+    *options, classes, _ = command
+    subprocess.run([java / "javac", "-proc:none", "-cp", classes, "-d", folder, folder / "Batch.java"], check=True)
+    subprocess.run([*options, f"{classes}:{folder}", "onsite.app.Batch", folder / "all"], env=environment, cwd=work, capture_output=True, check=True)
+    return [(int((folder / f"all.{n}.exit").read_text()), (folder / f"all.{n}.out").read_text()) for n in range(len(commands))]
 
 
 def serve():
@@ -110,8 +163,8 @@ def call(method, path, body=None, kind=None):
     if kind:
         request.add_header("Content-Type", kind)
     try:
-        with plain.open(request, timeout=300) as response:
-            return response.status, response.headers, response.read().decode()
+        with plain.open(request, timeout=900) as response:
+            return response.status, response.headers, response.read().decode(errors="replace")
     except urllib.error.HTTPError as e:
         return e.code, e.headers, e.read().decode()
 
@@ -126,11 +179,13 @@ def get(path):
 
 def form(path, fields=(), **more):
     """Sends a form, and returns the address of the page that follows."""
-    for value in [*dict(fields).values(), *more.values()]:
+    for value in [value for name, value in {**dict(fields), **more}.items() if name != "code"]:
         words = value if isinstance(value, list) else [str(value)]
         typed.update(each for each in words if re.search(r"[a-zA-Z] ?[a-z]{2}", each) and re.search("[A-Z]", each))
     data = urllib.parse.urlencode([*dict(fields).items(), *more.items()], doseq=True).encode()
     status, headers, body = call("POST", path, data, "application/x-www-form-urlencoded")
+    if status == 307:  # a mock round hands over to the room of its exercise
+        return form(headers["Location"].replace(ADDRESS, ""), fields, **more)
     assert status in (302, 303), (path, fields, more, status, text(body)[:1500])
     return headers["Location"].replace(ADDRESS, "").split("#")[0]
 
@@ -153,6 +208,14 @@ def text(page):
 
 def found(pattern, path):
     return list(dict.fromkeys(re.findall(pattern, get(path))))
+
+
+def until(condition, seconds=300):
+    """Waits for what happens in real time."""
+    end = time.monotonic() + seconds
+    while not condition():
+        assert time.monotonic() < end, "It didn't happen in time."
+        time.sleep(2)
 
 
 def first(pattern, page):

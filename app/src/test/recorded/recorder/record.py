@@ -2,30 +2,103 @@
 
     JAVA_HOME=... python3 record.py CHECKOUT FORMAT
 
-CHECKOUT is a folder with that version, built by its ./onsite. FORMAT names the new folder beside this one. The commands and their files come from the record of
-format 200: add those that are new.
+CHECKOUT is a folder with that version, built by its ./onsite. FORMAT names the new folder beside this one. The commands come from the record of
+format 200, and from NEW_COMMANDS.
 """
 import gzip
 import json
 import re
 import shutil
 import sqlite3
+import subprocess
 import sys
 from pathlib import Path
 
 import program
-from practice import practice, rounds
+from practice import attempts, practice, rounds
 from program import RECORDED, found, get, run, text
-from asking import answers_to_requests, short
+from asking import answers_to_long_requests, answers_to_requests, short
 
 MONTHS = "Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec"
 CALCULATED = re.compile("/(today|plan|progress|roadmap|review|problems|questions|practice)$")
-VERDICTS = "Accepted|Wrong Answer|Time Limit Exceeded|Runtime Error|Compile Error|Doesn.t compile|Thread-safe|Lost update|Stage . passed"
+VERDICTS = "Accepted|Wrong Answer|Time Limit Exceeded|Runtime Error|Compile Error|Doesn.t compile|Thread-safe|Lost update|Stage . passed|Bug found"
+RESULTS = r"\b\d+ of \d+\b|[\d,]+ (?:stories|hints|hidden tests|wrong proposals?)|\b(?:Caught|Merged|Missed|Paused|Solved)\b|You found the cause|You guessed [a-z ]+"
+
+# FAILED stands for the id of a lab's submission that has a story.
+NEW_COMMANDS = """lab
+lab list
+lab list --json
+lab replay FAILED
+lab replay --json FAILED @unique-ids/id_generator.py
+lab replay nonsense
+lab run echo
+lab run nonsense --bin true
+lab play unique-ids @unique-ids/id_generator.py
+lab record nonsense
+start lab:unique-ids --lang python --dir @lab
+judge --json --problem lab:unique-ids --stage 1 @unique-ids/id_generator.py
+judge --problem lab:unique-ids --stage 9 @unique-ids/id_generator.py
+start kata:hit-counter --lang python --dir @kata
+start object:library --lang python --dir @object
+start squash:phone-book --dir @squash
+judge --json --problem squash:phone-book @squash
+start assisted:flags --dir @assisted
+assistant --dir @assisted
+assistant --dir @assisted test
+assistant --dir @assisted ask compare versions as lists of numbers
+assistant --dir @assisted another --line 1
+assistant --dir @assisted discard
+assistant --dir @assisted apply
+assistant --dir @assisted ask write a test
+assistant --dir @assisted apply
+assistant --dir @assisted undo
+assistant --dir @assisted ask --model why
+assistant --dir @assisted next
+assistant --dir @assisted end
+assistant --dir @assisted answer True
+assistant --dir @assisted nonsense
+assistant --dir @package
+drill
+drill list
+drill list --json
+drill start shop-is-down --talk
+drill status --json
+drill do restart catalog
+drill pin monitor
+drill tell --next 10m --about buy Sorry
+drill stop --where monitor --what unknown --since unknown
+applications --dates dmy @applications.csv
+applications --dates nonsense @applications.csv
+applications @missing.csv
+backup --list
+backup
+backup @backup.db
+backup @backup.db
+restore
+restore @backup.db
+restore @export.json
+restore @missing.db
+recover
+address
+models
+models fetch --from @missing
+invite
+worker""".splitlines()
+
+
+def hints():
+    """How the hints of labs and bug squashes begin."""
+    files = [*program.work.glob("content/labs/*/*/hints.md"), *program.work.glob("content/squash/*/squash.yaml")]
+    return [hint for file in files for hint in re.findall(r"(?m)^(?:\d\.|  -) ([\w ,]{20,})", file.read_text())]
 
 
 def facts(path, shown):
-    """What the candidate typed, and the money, dates and verdicts that a page showed. Not the words around them."""
-    there = [value for value in program.typed if all(line.strip() in shown for line in value.splitlines())]
+    """What the candidate typed, and the money, dates, verdicts, scores and hints that a page showed. Not the words around them."""
+    there = [value for value in [*program.typed, *hints()] if all(line.strip() in shown for line in value.splitlines())]
+    if path in attempts.values():
+        there += re.findall(RESULTS, shown)
+    if path == attempts["capacity"]:
+        there += re.findall(r"\d+ ms\b", shown)
     if not CALCULATED.search(path):
         there += re.findall(r"[$€][\d.,]*\d[KMB]?", shown) + re.findall(VERDICTS, shown)[:1]
         there += [" ".join(date) for date in re.findall(rf"\b({MONTHS})[a-z]* (\d+)\b", shown)]
@@ -60,7 +133,12 @@ def addresses():
     pages += found(r'"(/offers/[0-9a-z]{26})"', "/offers")
     pages += found(r'"(/negotiation/[0-9a-z]{26})"', "/negotiation")
     pages += found(r'"(/design/url-shortener/[0-9a-z]{26})"', "/design/url-shortener")
-    return api, list(dict.fromkeys(pages))
+    api += ["/api/v1/submissions/" + page.split("/")[-1] for page in attempts.values() if "/submissions/" in page]
+    api += [f"/api/v1/drafts/{d}/python" for d in ("lab:whos-alive-stage-2", "squash:menu-of-the-day")]
+    pages += [*attempts.values(), "/cards", "/assisted/flags", "/reviews/problems", "/reviews/threads", "/drill/shop-is-down",
+              "/capacity/how-many-customers", "/capacity/smallest-pool", "/lab/unique-ids?stage=1", "/lab/whos-alive?stage=2",
+              "/squash/phone-book", "/squash/menu-of-the-day", "/object/library?stage=4"]
+    return list(dict.fromkeys(api)), list(dict.fromkeys(pages))
 
 
 def write(name, value):
@@ -106,6 +184,8 @@ def record_usage():
         synopsis = re.search(r"Usage: ((.+\n)(\s{10,}.+\n)*)", said).group(1)
         lines.append(re.sub(r"\s+", " ", synopsis).strip())
         lines += ["  " + option for option in re.findall(r"\S.*default: .*", said) if option.startswith("-")]
+        if "[OPTIONS]" in synopsis:
+            lines += ["  " + option for option in re.findall(r"(?m)^ {2,6}(?:-\w, )?(--[a-z-]+=?)", said)]
         if "\nCommands:\n" in said:
             commands = said[said.index("\nCommands:\n"):]
             left += [f"{command} {name}".strip() for name in re.findall(r"(?m)^  ([a-z]+) ", commands)]
@@ -114,24 +194,53 @@ def record_usage():
 
 def record_commands():
     """What each command prints as JSON, and how it exits."""
-    files = program.work / "files"
-    shutil.copytree(RECORDED / "200/files", files)
+    open_again()
+    files = program.gather("files")
     lines = []
-    for command in re.findall(r"(?m)^\$ (.*)", (RECORDED / "200/commands.txt").read_text()):
-        ran = run(*[str(files / word[1:]) if word[0] == "@" else word for word in command.split()])
-        lines += [f"$ {command}", f"exit {ran.returncode}"]
+    new = [command.replace("FAILED", attempts["failed lab"].split("/")[-1]) for command in NEW_COMMANDS]
+    commands = re.findall(r"(?m)^\$ (.*)", (RECORDED / "200/commands.txt").read_text()) + new
+    ran = program.run_all([[str(files / word[1:]) if word[0] == "@" else word for word in command.split()] for command in commands])
+    for command, (code, out) in zip(commands, ran):
+        lines += [f"$ {command}", f"exit {code}"]
         if "--json" in command:
-            json_now = json.dumps(short(json.loads(ran.stdout)), ensure_ascii=False) if ran.stdout else "nothing"
+            json_now = json.dumps(short(json.loads(out)), ensure_ascii=False) if out else "nothing"
             lines.append(json_now.replace(str(files), "@"))
     (to / "commands.txt").write_text("\n".join(lines) + "\n")
 
 
-def record_requests(submissions):
+def open_again():
+    """Goes back to the recorded database, which is what each test begins with."""
+    for file in program.home.glob("onsite.db*"):
+        file.unlink()
+    (program.home / "onsite.db").write_bytes(gzip.decompress((to / "onsite.db.gz").read_bytes()))
+
+
+def record_requests(name, answers):
+    open_again()
     server = program.serve()
     try:
-        (to / "requests.txt").write_text(answers_to_requests(submissions))
+        (to / name).write_text(answers().replace(str(program.work), "@"))
     finally:
         program.stop(server)
+
+
+def record_code():
+    """The names that people's code can use, as the tests list them."""
+    lister = RECORDED.parent / "java/onsite/app/CodeNames.java"
+    subprocess.run([program.java / "javac", "-proc:none", "-d", program.work / "names", lister], check=True)
+    shutil.rmtree(to / "code", ignore_errors=True)
+    subprocess.run([program.java / "java", "-cp", f"{program.work}/names:{program.built}", "onsite.app.CodeNames",
+                    program.root / "engine", to / "code", program.work / "compiled"], check=True)
+
+
+def check():
+    """Nothing may tell where it was recorded, or be too large for a repository."""
+    places = [f"{place}/".encode() for place in (program.work, program.root, RECORDED, program.java.parent, Path.home())]
+    for file in (each for each in to.rglob("*") if each.is_file()):
+        data = file.read_bytes()
+        assert len(data) <= 1 << 20, file
+        data = gzip.decompress(data) if file.suffix == ".gz" else data
+        assert not [place for place in places if place in data], file
 
 
 if __name__ == "__main__":
@@ -143,4 +252,7 @@ if __name__ == "__main__":
     submitted = record_folder()
     record_usage()
     record_commands()
-    record_requests(submitted)
+    record_requests("requests.txt", lambda: answers_to_requests(submitted))
+    record_requests("long-requests.txt", answers_to_long_requests)
+    record_code()
+    check()

@@ -7,17 +7,41 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /// Names that code of candidates and authors can use, one for each overload.
 final class CodeNames {
+    /// The files of a record's folder `code`, without `.txt`.
+    private static final List<String> LISTS = List.of(
+            "tests",
+            "objects",
+            "objects-python",
+            "objects-go",
+            "katas-java",
+            "katas-python",
+            "katas-go",
+            "labs-java",
+            "labs-python",
+            "labs-go",
+            "assisted-java",
+            "assisted-python",
+            "assisted-go");
+
+    private static final String TESTS = "Calls GraphValue Input InvalidInput ListValue Rand RandomListValue"
+            + " Shapes Suite TestSuite TreeValue Values";
+
     /// Lists the members of a module's replacement, such as `threading.Lock.acquire(timeout)`.
     private static final String PYTHON = """
             import inspect, sys, types
@@ -40,29 +64,115 @@ final class CodeNames {
                                     print(f"{module}.{name}.{member}")
             """;
 
+    /// Lists what a file declares. Parameters count, because callers may name them.
+    private static final String PYTHON_FILE = """
+            import ast, sys
+            def tell(body, owner):
+                for node in body:
+                    if isinstance(node, (ast.ClassDef, ast.FunctionDef)) and not node.name.startswith("_"):
+                        name = owner + node.name
+                        print(name)
+                        if isinstance(node, ast.FunctionDef):
+                            for parameter in node.args.args[bool(owner):]:
+                                print(f"{name}({parameter.arg})")
+                            continue
+                        tell(node.body, name + ".")
+                        for field in ast.walk(node):
+                            if isinstance(field, ast.Attribute) and isinstance(field.ctx, ast.Store):
+                                if ast.unparse(field.value) == "self" and not field.attr.startswith("_"):
+                                    print(f"{name}.{field.attr}")
+            tell(ast.parse(open(sys.argv[1], encoding="utf-8").read()).body, "")
+            """;
+
     private static final Pattern GO_METHOD =
             Pattern.compile("func \\((?:\\w+ )?\\*?(onsite\\w+)(?:\\[\\w+])?\\) ([A-Z]\\w*)");
 
     private CodeNames() {}
 
-    /// What other packages can use of a class.
-    static NavigableSet<String> ofClass(Class<?> type) {
+    /// @param list such as `labs-go`
+    /// @param engine the sources of the version on the class path
+    /// @param temp an empty folder
+    static NavigableSet<String> of(String list, Path engine, Path temp) throws IOException, ClassNotFoundException {
+        Path katas = engine.resolve("explorer/src/main/resources/onsite/explorer");
+        Path objects = engine.resolve("objects/src/main/resources/onsite/objects/play");
+        Path labs = engine.resolve("labs/src/main/resources/onsite/labs/program");
+        Path assisted = engine.resolve("codebase/src/main/resources/onsite/codebase/assisted");
+        return switch (list) {
+            case "tests" -> ofPackage("onsite.tests.", TESTS);
+            case "objects" -> compiled(objects, temp, "onsite.play.Acts");
+            case "objects-python" -> python(PYTHON_FILE, objects.resolve("acts.py"));
+            case "objects-go" -> found(objects.resolve("acts.go"), "(?:func|type) (onsite(?:Acts|Time|Number))\\b");
+            case "katas-java" ->
+                ofPackage("onsite.explorer.inside.", "StandIns StaticStandIns FutureStandIns").stream()
+                        .map(name -> name.replace("onsite.explorer.inside.", ""))
+                        .collect(Collectors.toCollection(TreeSet::new));
+            case "katas-python" -> python(PYTHON, katas.resolve("python"));
+            case "katas-go" -> ofGo(katas.resolve("go"));
+            case "labs-java" -> only("(?!.* (new|begin)\\().*", compiled(labs, temp, "World", "Disk"));
+            case "labs-python" -> only("(World|Disk)\\b.*", python(PYTHON_FILE, labs.resolve("onsite_driver.py")));
+            case "labs-go" -> ofGoWorld(labs.resolve("onsite_driver.go"));
+            case "assisted-java" -> {
+                Files.copy(assisted.resolve("java.txt"), temp.resolve("Check.java"));
+                yield only("(?!.* (answer|main)\\().*", compiled(temp, temp, "Check"));
+            }
+            case "assisted-python" -> only("(?!answer\\b).*", python(PYTHON_FILE, assisted.resolve("python.txt")));
+            case "assisted-go" -> found(assisted.resolve("go.txt"), "func (?!check|main)(\\w+)");
+            default -> throw new IllegalArgumentException(list);
+        };
+    }
+
+    /// Leaves out what only Onsite's own code calls.
+    private static NavigableSet<String> only(String pattern, NavigableSet<String> names) {
+        names.removeIf(name -> !name.matches(pattern));
+        return names;
+    }
+
+    private static NavigableSet<String> ofPackage(String prefix, String types) throws ClassNotFoundException {
+        NavigableSet<String> names = new TreeSet<>();
+        for (String type : types.split(" ", -1)) {
+            names.addAll(ofClass(Class.forName(prefix + type)));
+        }
+        return names;
+    }
+
+    private static NavigableSet<String> compiled(Path sources, Path temp, String... types)
+            throws IOException, ClassNotFoundException {
+        List<String> words = new ArrayList<>(List.of("-proc:none", "-d", temp.toString()));
+        try (Stream<Path> files = Files.list(sources)) {
+            files.map(Path::toString).filter(name -> name.endsWith(".java")).forEach(words::add);
+        }
+        if (ToolProvider.getSystemJavaCompiler().run(null, null, null, words.toArray(String[]::new)) != 0) {
+            throw new IllegalStateException(sources + " doesn't compile");
+        }
+        NavigableSet<String> names = new TreeSet<>();
+        try (var loader = new URLClassLoader(new URL[] {temp.toUri().toURL()})) {
+            for (String type : types) {
+                names.addAll(ofClass(loader.loadClass(type)));
+            }
+        }
+        return names;
+    }
+
+    /// What people's code can use of a class. It shares the unnamed package with the classes there.
+    private static NavigableSet<String> ofClass(Class<?> type) {
         Stream<Member> members = Stream.of(
                         type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields())
                 .flatMap(Arrays::stream);
         Stream<String> names = members.filter(member -> !member.isSynthetic())
-                .filter(member -> isVisible(member.getModifiers()))
+                .filter(member -> isVisible(type, member.getModifiers()))
                 .map(CodeNames::name);
         Stream<String> types = Arrays.stream(type.getDeclaredClasses())
-                .filter(inner -> isVisible(inner.getModifiers()))
+                .filter(inner -> isVisible(type, inner.getModifiers()))
                 .map(Class::getSimpleName);
         return Stream.concat(names, types)
                 .map(name -> type.getName() + " " + name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static boolean isVisible(int modifiers) {
-        return (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0;
+    private static boolean isVisible(Class<?> owner, int modifiers) {
+        return owner.getPackageName().isEmpty()
+                ? !Modifier.isPrivate(modifiers)
+                : (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0;
     }
 
     private static String name(Member member) {
@@ -77,9 +187,8 @@ final class CodeNames {
         return name + types + result;
     }
 
-    /// @param folder with the modules that replace those of Python
-    static NavigableSet<String> ofPython(Path folder) throws IOException {
-        Process process = new ProcessBuilder("python3", "-B", "-c", PYTHON, folder.toString())
+    private static NavigableSet<String> python(String script, Path argument) throws IOException {
+        Process process = new ProcessBuilder("python3", "-B", "-c", script, argument.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (var lines = process.inputReader().lines()) {
@@ -88,7 +197,7 @@ final class CodeNames {
     }
 
     /// @param folder with the types that replace those of Go, and their names in `weaver`
-    static NavigableSet<String> ofGo(Path folder) throws IOException {
+    private static NavigableSet<String> ofGo(Path folder) throws IOException {
         NavigableSet<String> names = new TreeSet<>();
         Pattern.compile("\"(?!onsite)([\\w/.]+)\"")
                 .matcher(Files.readString(folder.resolve("weaver/names.go")))
@@ -106,6 +215,30 @@ final class CodeNames {
         return names;
     }
 
+    /// Such as `World.Send` and `World.Now`.
+    private static NavigableSet<String> ofGoWorld(Path file) {
+        NavigableSet<String> names = new TreeSet<>();
+        for (String type : List.of("World", "Disk")) {
+            found(file, "func \\(\\w+ \\*?" + type + "\\) ([A-Z]\\w*)").forEach(name -> names.add(type + "." + name));
+        }
+        for (String fields : found(file, "type World struct \\{([^}]*)")) {
+            fields.lines()
+                    .map(line -> line.strip().replaceFirst("\\s.*", ""))
+                    .filter(name -> name.matches("[A-Z]\\w*"))
+                    .forEach(name -> names.add("World." + name));
+        }
+        return names;
+    }
+
+    /// The first group of each match that begins a line.
+    private static NavigableSet<String> found(Path file, String pattern) {
+        return Pattern.compile("(?m)^" + pattern)
+                .matcher(read(file))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     private static String read(Path file) {
         try {
             return Files.readString(file);
@@ -114,19 +247,15 @@ final class CodeNames {
         }
     }
 
-    /// Prints the names, for the records.
+    /// Writes all lists, for the records.
+    ///
+    /// @param words the folder `engine` of the version on the class path, the folder to write to, and one
+    ///     for compiled classes
     public static void main(String[] words) throws Exception {
-        NavigableSet<String> names = switch (words[0]) {
-            case "python" -> ofPython(Path.of(words[1]));
-            case "go" -> ofGo(Path.of(words[1]));
-            default -> {
-                NavigableSet<String> all = new TreeSet<>();
-                for (String type : words) {
-                    all.addAll(ofClass(Class.forName(type)));
-                }
-                yield all;
-            }
-        };
-        names.forEach(IO::println);
+        Path folder = Files.createDirectories(Path.of(words[1]));
+        for (String list : LISTS) {
+            Path temp = Files.createDirectories(Path.of(words[2], list));
+            Files.write(folder.resolve(list + ".txt"), of(list, Path.of(words[0]), temp));
+        }
     }
 }

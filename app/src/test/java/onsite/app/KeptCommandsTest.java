@@ -24,16 +24,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// People's scripts keep working: commands have the options, exit codes and JSON fields that they
 /// had in older versions.
 class KeptCommandsTest {
-    private static final RecordedVersion NEWEST = new RecordedVersion(200);
+    private static final RecordedVersion NEWEST = new RecordedVersion(223);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: onsite(.*(?:\\n {10,}.*)*)\\n");
-    private static final Pattern DEFAULT = Pattern.compile("  (--[a-z]+)=.*default: (\\w+).*");
+    private static final Pattern DEFAULT = Pattern.compile("  (--[a-z-]+)=.*default: (\\w+).*");
+
+    /// One that the synopsis leaves out.
+    private static final Pattern OPTION = Pattern.compile("  --[a-z-]+=?");
 
     @TempDir
     private Path temp;
 
     @ParameterizedTest(name = "format {0}")
-    @ValueSource(ints = {40, 200})
+    @ValueSource(ints = {40, 200, 223})
     void commandsHaveTheSameOptions(int format) throws IOException {
         List<String> lost = new ArrayList<>();
         String help = "";
@@ -41,6 +44,10 @@ class KeptCommandsTest {
             Matcher value = DEFAULT.matcher(line);
             if (value.matches()) {
                 assertThat(help).containsPattern(value.group(1) + "=.*\\s+.*default: " + value.group(2));
+                continue;
+            }
+            if (OPTION.matcher(line).matches()) {
+                assertThat(help).containsPattern(" " + line.strip() + (line.endsWith("=") ? "" : "\\s"));
                 continue;
             }
             String command = line.replaceFirst("^onsite", "")
@@ -68,16 +75,19 @@ class KeptCommandsTest {
     @Tag("slow")
     @Timeout(300)
     void commandsExitAndPrintJsonAsBefore() throws Exception {
-        Path content = RecordedVersion.content(temp);
+        Path content = NEWEST.exercises(temp);
         Path home = NEWEST.open(Source.FOLDER, temp, content);
-        Path files = temp.resolve("files");
-        RecordedVersion.copy(NEWEST.file("files"), files);
+        Path files = NEWEST.files(temp);
         Map<String, Ran> ran = new HashMap<>();
         List<String> lost = new ArrayList<>();
-        for (int format : new int[] {200, 40}) {
+        for (int format : new int[] {223, 200, 40}) {
             String all = new RecordedVersion(format).text("commands.txt");
             for (String block : all.substring(2).split("\n\\$ ")) {
                 String[] before = block.split("\n");
+                if (format == NEWEST.format()) {
+                    // It repeats some commands, which then find other data. Older records share its runs.
+                    ran.remove(before[0]);
+                }
                 Ran now = ran.computeIfAbsent(
                         before[0], command -> RecordedVersion.ran(home, content, words(command, files)));
                 if (!before[1].equals("exit " + now.exit())) {

@@ -47,10 +47,19 @@ class KeptFactsTest {
     }
 
     @ParameterizedTest(name = "format {0}: {1}")
-    @CsvSource({"40, FOLDER", "40, EXPORT", "200, FOLDER", "200, EXPORT", "200, NEW_EXPORT"})
+    @CsvSource({
+        "40, FOLDER",
+        "40, EXPORT",
+        "200, FOLDER",
+        "200, EXPORT",
+        "200, NEW_EXPORT",
+        "223, FOLDER",
+        "223, EXPORT",
+        "223, NEW_EXPORT"
+    })
     void nothingIsLost(int format, Source source, @TempDir Path temp) throws Exception {
         var recorded = new RecordedVersion(format);
-        Path content = RecordedVersion.content(temp);
+        Path content = recorded.exercises(temp);
         Path home = recorded.open(source, temp, content);
         List<String> lost = new ArrayList<>();
 
@@ -61,8 +70,10 @@ class KeptFactsTest {
             RecordedJson.differences(command.equals("stats") ? then : withoutChoices(then), now)
                     .forEach(difference -> lost.add(command + ": " + difference));
         }
-        // A file where the judge needs a folder: it can't open, and nothing here needs it.
-        Files.createFile(home.resolve("cache"));
+        if (format < 223) {
+            // A file where the judge needs a folder: it can't open, and only later pages need it.
+            Files.createFile(home.resolve("cache"));
+        }
         try (Server server = Server.start(RecordedVersion.surroundings(home, content), 0)) {
             var api = new ApiClient(server.address());
             for (var answer : recorded.json("api.json").properties()) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.TimeZone;
 import onsite.app.RecordedVersion.Source;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,17 +30,27 @@ class KeptRequestsTest {
     private Path temp;
 
     @ParameterizedTest(name = "format {0}")
-    @ValueSource(ints = {40, 200})
+    @ValueSource(ints = {40, 200, 223})
     void requestsAreAnsweredAsBefore(int format) throws Exception {
-        var recorded = new RecordedVersion(format);
-        Path content = RecordedVersion.content(temp);
+        assertAnsweredAsBefore(new RecordedVersion(format), "requests.txt");
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(600)
+    void labsAndLiveDrillsAreAnsweredAsBefore() throws Exception {
+        assertAnsweredAsBefore(new RecordedVersion(223), "long-requests.txt");
+    }
+
+    private void assertAnsweredAsBefore(RecordedVersion recorded, String requests) throws Exception {
+        Path content = recorded.exercises(temp);
         Path home = recorded.open(Source.FOLDER, temp, content);
         List<String> lost = new ArrayList<>();
         TimeZone zone = TimeZone.getDefault();
         TimeZone.setDefault(TimeZone.getTimeZone(RecordedVersion.MORNING.getZone()));
         try (Server server = Server.start(RecordedVersion.surroundings(home, content), 0)) {
             var api = new ApiClient(server.address());
-            String[] lines = recorded.text("requests.txt").split("\n");
+            String[] lines = recorded.text(requests).split("\n");
             for (int i = 0; i < lines.length; i += 2) {
                 for (String difference : lost(api, lines[i], lines[i + 1].strip())) {
                     lost.add(lines[i] + ": " + difference);

@@ -54,13 +54,31 @@ record RecordedVersion(int format) {
         return JSON.readTree(file(name).toFile());
     }
 
-    /// Copies the few exercises that there were, so that new ones don't change the facts.
+    /// The exercises of format 200.
     static Path content(Path temp) throws IOException {
-        Path content = Files.createDirectory(temp.resolve("content"));
-        for (String folder : new String[] {"80/content", "200/content"}) {
-            copy(RECORDED.resolve(folder), content);
+        return new RecordedVersion(200).exercises(temp);
+    }
+
+    /// Copies the few exercises that there were, so that new ones don't change the facts.
+    Path exercises(Path temp) throws IOException {
+        return gather("content", temp);
+    }
+
+    /// Copies the files that the recorded commands name.
+    Path files(Path temp) throws IOException {
+        return gather("files", temp);
+    }
+
+    /// Each record only has what those before it lack. Format 40 shares the files of 200.
+    private Path gather(String name, Path temp) throws IOException {
+        Path all = Files.createDirectory(temp.resolve(name));
+        for (int layer : new int[] {80, 200, 223}) {
+            Path folder = new RecordedVersion(layer).file(name);
+            if (layer <= Math.max(format, 200) && Files.exists(folder)) {
+                copy(folder, all);
+            }
         }
-        return content;
+        return all;
     }
 
     static void copy(Path from, Path to) throws IOException {

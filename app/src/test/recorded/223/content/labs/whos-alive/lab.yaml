@@ -1,0 +1,6 @@
+name: Who's alive?
+aliases: [gossip, membership, failure detector, heartbeats, SWIM]
+difficulty: medium
+topics: [gossip, failure-detection]
+minutes: 60
+type: Membership

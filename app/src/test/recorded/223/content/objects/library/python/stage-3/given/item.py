@@ -1,0 +1,16 @@
+from dataclasses import dataclass
+from enum import Enum, auto
+
+
+class Kind(Enum):
+    BOOK = auto()
+    FILM = auto()
+    AUDIOBOOK = auto()
+
+
+@dataclass(frozen=True)
+class Item:
+    """Two copies of the same title are equal."""
+
+    title: str
+    kind: Kind

@@ -1,0 +1,2 @@
+/// Two copies of the same title are equal.
+record Item(String title, Kind kind) {}

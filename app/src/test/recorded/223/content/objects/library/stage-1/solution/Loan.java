@@ -1,0 +1,5 @@
+record Loan(String member, Item item) {
+    boolean isOf(String who, Kind kind) {
+        return member.equals(who) && item.kind() == kind;
+    }
+}

@@ -1,0 +1,5 @@
+enum Kind {
+    BOOK,
+    FILM,
+    AUDIOBOOK
+}
