@@ -12,7 +12,7 @@ import onsite.app.web.Access;
 import onsite.app.web.Json;
 import onsite.app.web.Routes;
 
-/// Every route of the interface for scripts.
+/// Registers the JSON API, `/metrics` and `/health`.
 public final class Api implements Routes {
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 

@@ -70,7 +70,7 @@ final class AskCommand implements Callable<Integer> {
             printed.addAll(reply.orElseThrow(() -> new BadInput(where + " names no problem or design: " + name + ".")));
         }
         if (!understanding.knowsMeaning()) {
-            surroundings.terminal().err().println("Only words count until you run ./onsite models fetch.");
+            surroundings.terminal().err().println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
         }
         printed.forEach(surroundings.terminal().out()::println);
         return Exit.DONE;
@@ -114,7 +114,7 @@ final class AskCommand implements Callable<Integer> {
                 .getLast();
     }
 
-    /// An interview for a senior engineer, in which nothing runs.
+    /// Replays these actions in a senior-level interview that runs no simulations.
     static Interviewing after(DesignInterview design, List<Act> acts) {
         var begin = new Act(Act.Kind.BEGIN, Map.of("level", "senior"), Instant.EPOCH);
         return new Interviewing(

@@ -38,7 +38,7 @@ import onsite.exercise.Grader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One person's server: a SQLite file with backups, no sign-in, and the command line as a client.
+/// The single-user deployment: a SQLite file with backups, no sign-in, and the command line as a client.
 record AtHome(Surroundings surroundings, Home home, int port) implements Hosting {
     private static final Logger log = LoggerFactory.getLogger(AtHome.class);
 
@@ -117,7 +117,7 @@ record AtHome(Surroundings surroundings, Home home, int port) implements Hosting
         };
     }
 
-    /// If this fails, the command line starts a judge of its own.
+    /// Tells the command line where this server is. If that fails, the command line starts its own judge.
     private Optional<RunningServer> announce(int taken) {
         try {
             return Optional.of(RunningServer.announce(home, taken, surroundings.environment()));

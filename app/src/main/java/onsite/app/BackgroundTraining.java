@@ -9,11 +9,11 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has the launcher run the [Training] beside a server that started without a class cache, and
-/// pauses it while the server judges.
+/// Runs [Training] in the background, through the launcher, when a server starts without an AOT cache. Pauses it while
+/// the server is judging.
 ///
-/// The launcher kills the training when its standard input ends, so nothing outlives this process,
-/// even after `kill -9`.
+/// The launcher kills the training when its standard input closes, so nothing outlives this process, even after `kill
+/// -9`.
 ///
 /// @param launcher the path of `onsite`
 /// @param judging whether a submission is being judged
@@ -35,7 +35,7 @@ record BackgroundTraining(String launcher, BooleanSupplier judging) implements R
         Thread.ofPlatform().daemon().name("background-training").start(this);
     }
 
-    /// Returns when the training has ended.
+    /// Blocks until the training ends.
     @Override
     public void run() {
         try {

@@ -12,7 +12,7 @@ final class CommandGroup implements Runnable {
         this.use = use;
     }
 
-    /// @param use tells people who leave out the subcommand what to type
+    /// @param use the error message for a missing subcommand
     static CommandLine of(String name, String description, String use) {
         var group = new CommandGroup(use);
         group.spec.name(name).usageMessage().description(description);

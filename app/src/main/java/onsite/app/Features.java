@@ -1,36 +1,37 @@
 package onsite.app;
 
+import onsite.app.lifecycle.TypeFeature;
 import java.util.List;
-import onsite.app.assisted.AssistedRounds;
+import onsite.app.assisted.AssistedType;
 import onsite.app.cards.Cards;
 import onsite.app.codereview.CodeReviews;
 import onsite.app.coding.CodingProblems;
 import onsite.app.desk.Feature;
 import onsite.app.incident.Capacities;
-import onsite.app.incident.Incidents;
-import onsite.app.lab.LabExercises;
-import onsite.app.objectdesign.ObjectExercises;
+import onsite.app.incident.DrillType;
+import onsite.app.lab.LabType;
+import onsite.app.objectdesign.ObjectDesignType;
 import onsite.app.questions.InterviewQuestions;
 import onsite.app.questions.OtherSites;
-import onsite.app.squash.SquashExercises;
+import onsite.app.squash.SquashType;
 import onsite.app.stories.OwnStories;
-import onsite.app.systemdesign.SystemDesigns;
-import onsite.app.threads.KataExercises;
+import onsite.app.systemdesign.SystemDesignType;
+import onsite.app.threads.KataType;
 
-/// What people can practice. A new kind of exercise adds one line.
+/// The registry of everything that users can practice. A new exercise type adds one line.
 public final class Features {
     public static final List<Feature> ALL = List.of(
             new CodingProblems(),
             new CodeReviews(),
             new InterviewQuestions(),
             new Cards(),
-            new ObjectExercises(),
-            new KataExercises(),
-            new LabExercises(),
-            new SystemDesigns(),
-            new Incidents(),
-            new SquashExercises(),
-            new AssistedRounds(),
+            new TypeFeature<>(new ObjectDesignType()),
+            new TypeFeature<>(new KataType()),
+            new TypeFeature<>(new LabType()),
+            new TypeFeature<>(new SystemDesignType()),
+            new TypeFeature<>(new DrillType()),
+            new TypeFeature<>(new SquashType()),
+            new TypeFeature<>(new AssistedType()),
             new Capacities(),
             new OtherSites(),
             new OwnStories());

@@ -40,7 +40,7 @@ import onsite.app.worker.Worker;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 
-/// A group's server: everything is in PostgreSQL, and people sign in.
+/// The multi-user deployment: all data is in PostgreSQL, and users sign in.
 record ForGroup(Surroundings surroundings, GroupSettings settings, int port) implements Hosting {
     @Override
     public Store openStore() {
@@ -52,7 +52,7 @@ record ForGroup(Surroundings surroundings, GroupSettings settings, int port) imp
         return surroundings.workshopForGroup();
     }
 
-    /// Not the data folder itself, where the one who runs the server may keep a key of their own.
+    /// Uses a subfolder, because the data folder itself may hold the operator's personal API key.
     @Override
     public OwnModel languageModel() {
         return new OwnModel(surroundings.home().directory().resolve("group"));

@@ -10,12 +10,12 @@ import onsite.app.people.Provider;
 import onsite.app.terminal.BadInput;
 import onsite.app.web.Group;
 
-/// How a group's server is set up. Each setting is an environment variable, and most are also an
-/// option of `serve`.
+/// The configuration of a group's server. Each setting is an environment variable, and most are also options of
+/// `serve`.
 ///
-/// @param database its URL
+/// @param database the database URL
 /// @param listen the network interface
-/// @param judging whether the server is a worker, too
+/// @param judging whether the server also acts as a judge worker
 record GroupSettings(String database, Group group, Optional<Provider> provider, String listen, boolean judging) {
     static final String DATABASE = "ONSITE_DATABASE";
     static final String ADDRESS = "ONSITE_ADDRESS";
@@ -23,7 +23,7 @@ record GroupSettings(String database, Group group, Optional<Provider> provider, 
     static final String NAME = "ONSITE_GROUP";
     static final String JUDGING = "ONSITE_JUDGING";
 
-    /// Empty unless a database is named.
+    /// Empty unless a database URL is set.
     static Optional<GroupSettings> of(Map<String, String> settings) {
         return setting(settings, DATABASE).map(url -> read(url, settings));
     }

@@ -27,7 +27,7 @@ import onsite.app.web.WebServer;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 
-/// What differs between one person's server and a group's.
+/// Everything that differs between a single-user server and a group's server.
 sealed interface Hosting permits AtHome, ForGroup {
     Store openStore();
 
@@ -43,10 +43,10 @@ sealed interface Hosting permits AtHome, ForGroup {
 
     RunningShops shops(SharedWorkshop shared, Path folder);
 
-    /// Whose request it is.
+    /// The user who sent the request.
     Person person(Context request);
 
-    /// They come before all others.
+    /// Deployment-specific routes, which are registered before all others.
     List<Routes> routes(House house);
 
     /// The part of Today that shows what teachers assigned.
@@ -59,23 +59,23 @@ sealed interface Hosting permits AtHome, ForGroup {
         return List.of();
     }
 
-    /// Gets ready for the first page, without waiting.
+    /// Preloads the practice history for the first page, asynchronously.
     ///
     /// @return completes when it's done, and never fails
     default CompletableFuture<?> readAhead(PerPerson<PracticeHistory> practice) {
         return CompletableFuture.completedFuture(true);
     }
 
-    /// @param latest in development, the site as it is at the moment
+    /// @param latest in development, supplies the hot-reloaded site
     WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry);
 
-    /// Starts what runs beside the server.
+    /// Starts the background tasks that run alongside the server.
     ///
-    /// @return stops it
+    /// @return stops them
     default Runnable accompany(Store store, WebServer web) {
         return () -> {};
     }
 
-    /// What to print once the server is ready.
+    /// The lines to print once the server is ready.
     List<String> greeting(Store store, WebServer web);
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// For whoever runs a group's server, such as when its only administrator is locked out.
+/// Lets the operator of a group's server create invitations, for example when the only administrator is locked out.
 @Command(name = "invite", description = "Prints invitations to a group's server.")
 final class InviteCommand implements Callable<Integer> {
     private final Surroundings surroundings;

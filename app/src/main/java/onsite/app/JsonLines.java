@@ -8,8 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/// Writes each event as a line of JSON. The fields have the names that Logstash gives them, because
-/// log collectors know these.
+/// Formats each log event as one line of JSON. Uses Logstash's field names, which log collectors recognize.
 final class JsonLines extends LayoutBase<ILoggingEvent> {
     @Override
     public String doLayout(ILoggingEvent event) {

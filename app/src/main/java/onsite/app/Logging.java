@@ -11,10 +11,9 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import org.slf4j.Logger;
 
-/// Logs go to the standard error: results own the standard output. `ONSITE_LOG` is plain or json.
+/// Configures Logback. Logs go to stderr, because stdout is for results. `ONSITE_LOG` is plain or json.
 ///
-/// Logback finds this by its service file, before it would look for one in XML, which takes longer
-/// to read than all that is said here.
+/// Logback finds this class through its service file and skips the XML configuration, which is slower to load.
 public final class Logging extends ContextAwareBase implements Configurator {
     static final String FORM = "ONSITE_LOG";
 
@@ -28,12 +27,12 @@ public final class Logging extends ContextAwareBase implements Configurator {
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.WARN);
         root.addAppender(appender);
-        // A server that can't start is told of in one sentence.
+        // Onsite reports a failed server start itself, in one sentence.
         context.getLogger("io.javalin.Javalin").setLevel(Level.OFF);
-        // While a group's database is down, these would log every try. Onsite logs the outage once.
+        // While a group's database is down, these would log every retry. Onsite logs the outage once.
         context.getLogger("com.github.kagkarlsson").setLevel(Level.OFF);
         context.getLogger("com.zaxxer.hikari.pool").setLevel(Level.ERROR);
-        // The same for a system's Redis
+        // Likewise for the Redis client of a live system.
         context.getLogger("io.lettuce.core.protocol.ConnectionWatchdog").setLevel(Level.ERROR);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }

@@ -14,15 +14,18 @@ import onsite.app.command.Surroundings;
 import onsite.app.terminal.Exit;
 import onsite.app.terminal.Terminal;
 
-/// Starts the program, unless the running server can do what `onsite judge` asks for.
+/// The entry point. Delegates `onsite judge` to the running server if it can, and otherwise runs the command itself.
 ///
-/// The launcher says by system properties what Java can't find out: `onsite.content`, the folder of
-/// the content; `onsite.snapshot`, where what it was read as may be kept; `onsite.templates`, in
-/// development, the folder of the templates' source; `onsite.out` and `onsite.err`, `terminal`
-/// where a person reads that stream; `onsite.in`, `terminal` where a person can answer a question;
-/// `onsite.launcher`, its own path; `onsite.untrained` and `onsite.native` for a server without a
-/// class cache ([BackgroundTraining], [SqliteLibrary]). Tests share compiled toolchains in
-/// `onsite.toolchains`, and generated tests in `onsite.generated`.
+/// The launcher passes these system properties:
+///
+/// - `onsite.content`: the content folder
+/// - `onsite.snapshot`: where to cache the parsed content
+/// - `onsite.templates`: in development, the template source folder
+/// - `onsite.out`, `onsite.err`, `onsite.in`: `terminal` if that stream is interactive
+/// - `onsite.launcher`: the launcher's own path
+/// - `onsite.untrained`, `onsite.native`: for a server without an AOT cache ([BackgroundTraining], [SqliteLibrary])
+///
+/// Tests share compiled toolchains in `onsite.toolchains`, and generated tests in `onsite.generated`.
 public final class Main {
     private Main() {}
 

@@ -19,7 +19,7 @@ import onsite.app.practice.Exercises;
 import onsite.app.terminal.BadInput;
 import onsite.exercise.ExerciseId;
 
-/// Opens pages in a server of its own, with an empty data folder that it deletes.
+/// Requests exercise pages from a temporary server with an empty data folder, which it deletes afterward.
 record OwnServerPages(Surroundings surroundings) implements ExercisePages {
 
     @Override
@@ -67,14 +67,14 @@ record OwnServerPages(Surroundings surroundings) implements ExercisePages {
         return mistakes;
     }
 
-    /// As far as possible: the server's judge may still be opening, and writes into the folder.
+    /// Best effort: the server's judge may still be starting up and writing to the folder.
     private static void delete(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 var _ = file.toFile().delete();
             }
         } catch (UncheckedIOException e) {
-            // A file was gone before it could be listed. The rest stays in the temporary folder.
+            // A file disappeared during the walk. The rest stays in the temporary folder.
         }
     }
 }

@@ -9,7 +9,6 @@ import onsite.app.career.ApplicationPages;
 import onsite.app.career.DayPages;
 import onsite.app.career.EmailPages;
 import onsite.app.coding.HistoryPages;
-import onsite.app.coding.ProblemPages;
 import onsite.app.desk.House;
 import onsite.app.desk.PerPerson;
 import onsite.app.guide.ApproachPages;
@@ -50,12 +49,12 @@ import onsite.app.web.Html;
 import onsite.app.web.ProblemDetail;
 import onsite.app.web.Routes;
 
-/// Every page for people.
+/// Registers the HTML pages that no [Feature] provides, and renders the error page.
 public final class Pages implements Routes, ErrorPage {
     private final House house;
     private final List<Routes> parts;
 
-    /// @param home where everything of the candidate is kept
+    /// @param home the data folder
     Pages(
             House house,
             PerPerson<LoopReadiness> readiness,
@@ -74,7 +73,7 @@ public final class Pages implements Routes, ErrorPage {
                 new PlanPages(house, plans, lists),
                 new ListPages(house, systems::runningSlug),
                 new SearchPages(house),
-                new ProblemPages(house, shared::canRun),
+                
                 new HistoryPages(house),
                 new RoadmapPages(house),
                 new ApproachPages(house),

@@ -53,7 +53,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// The root of the command line.
+/// The root picocli command.
 @Command(
         name = "onsite",
         description = {
@@ -73,9 +73,9 @@ public final class Program implements Callable<Integer> {
         this.server = server;
     }
 
-    /// Runs one command to its end.
+    /// Runs one command to completion.
     ///
-    /// @param server serves on a port until the program ends, and says how it ended
+    /// @param server serves on a port until shutdown, and returns the exit code
     /// @return the exit code
     public static int run(Surroundings surroundings, IntFunction<Integer> server, String... words) {
         Terminal terminal = surroundings.terminal();
@@ -95,7 +95,7 @@ public final class Program implements Callable<Integer> {
         }
     }
 
-    /// Every command, or only the one that these words need if they start the server or the judge.
+    /// Registers every subcommand, or only the one needed if the arguments start the server or the judge.
     static CommandLine commandsFor(Surroundings surroundings, IntFunction<Integer> server, String... words) {
         var line = new CommandLine(new Program(server)).addSubcommand(new ServeCommand(surroundings, server));
         if (words.length > 0 && words[0].equals("judge")) {
@@ -106,8 +106,8 @@ public final class Program implements Callable<Integer> {
         return line;
     }
 
-    /// Whether to start the web app. Checked first, as for a verdict, so that it doesn't wait for
-    /// picocli to inspect all the other commands.
+    /// Whether the arguments start the web app. Checked early, so that startup doesn't wait for picocli to inspect all
+    /// the other commands.
     private static boolean serves(String[] words) {
         return words.length == 0 || words[0].equals("serve") || words[0].startsWith("--port");
     }

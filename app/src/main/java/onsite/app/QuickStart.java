@@ -10,8 +10,8 @@ import onsite.app.command.Failure;
 import onsite.app.command.Surroundings;
 import onsite.app.terminal.Terminal;
 
-/// Serves or judges when the words ask for nothing else, without the library that reads command
-/// lines: loading it would keep somebody waiting for a page or a verdict.
+/// The fast path for plain `serve` and `judge` commands. Bypasses picocli, because loading it would delay the first
+/// page or the verdict.
 public final class QuickStart {
     static final int PORT = 7373;
     static final int PORT_MAX = 65_535;
@@ -19,8 +19,7 @@ public final class QuickStart {
 
     private QuickStart() {}
 
-    /// The port that `[serve] [--port N]` names; empty for any other words, and for a port that
-    /// there is not.
+    /// Parses `[serve] [--port N]`. Empty for any other arguments, and for a port that's out of range.
     public static OptionalInt port(String... words) {
         List<String> left = List.of(words);
         if (!left.isEmpty() && left.getFirst().equals("serve")) {
@@ -38,9 +37,9 @@ public final class QuickStart {
         return port <= PORT_MAX ? OptionalInt.of(port) : OptionalInt.empty();
     }
 
-    /// Runs any command to its end.
+    /// Runs any command to completion.
     ///
-    /// @param server serves on a port until the program ends, and says how it ended
+    /// @param server serves on a port until shutdown, and returns the exit code
     /// @return the exit code
     static int run(Surroundings surroundings, IntFunction<Integer> server, String... words) {
         OptionalInt port = port(words);

@@ -6,8 +6,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Gives memory back once the server has nothing to do. The JVM only collects when it needs room,
-/// so it would keep the tests of every problem, and the garbage of every verdict, all night.
+/// Triggers garbage collection once the server is idle. The JVM only collects when it needs space, so it would
+/// otherwise hold cached tests and the garbage from judging all night.
 final class Resting {
     private static final int LOOK_SECONDS = 30;
 
@@ -16,13 +16,13 @@ final class Resting {
     private long seen = -1;
     private long released = -1;
 
-    /// @param collections how often the JVM has collected; if that stays the same, it's resting
+    /// @param collections the JVM's garbage collection count; if it doesn't change, the server is idle
     Resting(LongSupplier collections, Runnable release) {
         this.collections = collections;
         this.release = release;
     }
 
-    /// Until the program ends.
+    /// Polls on a daemon thread until the JVM exits.
     static void watch() {
         var resting = new Resting(Resting::collections, Resting::collect);
         var _ = Executors.newSingleThreadScheduledExecutor(
@@ -30,7 +30,7 @@ final class Resting {
                 .scheduleWithFixedDelay(resting::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     }
 
-    /// Releases once for each rest.
+    /// Releases memory once per idle period.
     void look() {
         long now = collections.getAsLong();
         if (now == seen && now != released) {
@@ -46,7 +46,7 @@ final class Resting {
                 .sum();
     }
 
-    /// Twice, because the JVM measures a soft reference's age up to the collection before.
+    /// Collects twice, because the JVM measures a soft reference's age as of the previous collection.
     private static void collect() {
         System.gc();
         System.gc();

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The web app; also what runs when no command is given.
+/// Starts the web app. Also the default command.
 @Command(name = "serve", description = "Runs the web app until you press Ctrl+C.")
 final class ServeCommand implements Callable<Integer> {
     private final Surroundings surroundings;
@@ -46,7 +46,7 @@ final class ServeCommand implements Callable<Integer> {
     @Option(names = "--no-judging", description = "for a group: leaves all submissions to workers")
     private boolean noJudging;
 
-    /// Shared with the program itself, so that `--port` works with and without `serve`.
+    /// Shared with the root command, so that `--port` works with and without `serve`.
     static final class Port {
         @Option(
                 names = "--port",
@@ -56,7 +56,7 @@ final class ServeCommand implements Callable<Integer> {
         int number;
     }
 
-    /// @param server serves on a port until the program ends
+    /// @param server serves on a port until shutdown
     ServeCommand(Surroundings surroundings, IntFunction<Integer> server) {
         this.surroundings = surroundings;
         this.server = server;

@@ -47,19 +47,19 @@ final class Server implements AutoCloseable {
 
     private static final Duration RECOVERY_PAUSE = Duration.ofSeconds(30);
 
-    /// The workshop starts several processes, which would take the cores from the first page. This
-    /// counts from when the journal has been read.
+    /// Delays the program runner, whose processes would compete with the first page for CPU. Counts from when the
+    /// journal has been loaded.
     private static final Duration HEAD_START = Duration.ofMillis(400);
 
-    /// Without a class cache, the first page takes longer. The workshop probably has to build its
-    /// own caches and Go's library, too, which keeps every core busy.
+    /// Without an AOT cache, the first page takes longer. The program runner probably also has to build its own caches
+    /// and Go's library, which keeps every core busy.
     private static final Duration UNTRAINED_HEAD_START = Duration.ofSeconds(3);
 
     private final Hosting hosting;
     private final Store store;
     private final WebServer web;
 
-    /// Stops each part, in order.
+    /// Shutdown actions, in order.
     private final List<Runnable> stops;
 
     private Server(Hosting hosting, Store store, WebServer web, List<Runnable> stops) {
@@ -77,10 +77,10 @@ final class Server implements AutoCloseable {
         return start(surroundings, new AtHome(surroundings, surroundings.home(), port), templates);
     }
 
-    /// Opens the store, then the port, then judges what was left unjudged.
+    /// Opens the store, binds the port, then resumes judging pending submissions.
     ///
-    /// @param templates the folder of the templates' source, in development: the next response
-    ///   shows every edit of a template, a script, a style or the content
+    /// @param templates the template source folder, in development: enables hot reloading of templates, scripts, styles
+    ///     and content
     static Server start(Surroundings surroundings, Hosting hosting, Optional<Path> templates) {
         Home home = surroundings.home();
         Future<Store> opening = begun("opening-store", () -> openStore(hosting));
@@ -154,7 +154,7 @@ final class Server implements AutoCloseable {
             var training = BackgroundTraining.ifDue(() -> submissions.underWay() > 0);
             Duration headStart = training.isPresent() ? UNTRAINED_HEAD_START : HEAD_START;
             var _ = reading.thenRun(() -> shared.openAfter(headStart));
-            // Any earlier, the workshop could wait for a cache that the training builds slowly.
+            // Any earlier, the program runner could block on a cache that the training builds slowly.
             training.ifPresent(due -> shared.whenOpen(due::start));
             submissions.recoverEvery(RECOVERY_PAUSE);
             return new Server(hosting, store, web, stops);
@@ -172,7 +172,7 @@ final class Server implements AutoCloseable {
         return hosting.openStore();
     }
 
-    /// Reads while the store is being opened, and leaves no store open behind a failure.
+    /// Loads the content while the store is opening. Closes the store if loading fails.
     private static Content read(Surroundings surroundings, Future<Store> opening) {
         try {
             return read(surroundings);
@@ -221,12 +221,12 @@ final class Server implements AutoCloseable {
         return store;
     }
 
-    /// What to print now that the server is ready.
+    /// The lines to print once the server is ready.
     List<String> greeting() {
         return hosting.greeting(store, web);
     }
 
-    /// Submissions that are kept and not judged stay for the next start.
+    /// Stored submissions that haven't been judged yet resume on the next start.
     @Override
     public void close() {
         stops.forEach(Runnable::run);

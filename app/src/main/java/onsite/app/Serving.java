@@ -9,7 +9,7 @@ import onsite.app.command.Surroundings;
 import onsite.app.terminal.BadInput;
 import org.slf4j.LoggerFactory;
 
-/// Runs a server until the program ends.
+/// Starts a server, and blocks until the JVM shuts down.
 final class Serving {
     private Serving() {}
 

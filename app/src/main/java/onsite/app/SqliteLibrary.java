@@ -8,12 +8,12 @@ import onsite.app.terminal.AtomicFile;
 import org.slf4j.LoggerFactory;
 import org.sqlite.util.LibraryLoaderUtil;
 
-/// Keeps SQLite's native library in the folder that `onsite.native` names. Otherwise, the driver
-/// unpacks it into the temporary folder at every start.
+/// Extracts SQLite's native library to the folder in `onsite.native`. Otherwise, the driver extracts it to the
+/// temporary folder on every start.
 final class SqliteLibrary {
     private SqliteLibrary() {}
 
-    /// Call it before opening a database. Safe beside other processes.
+    /// Call before opening a database. Safe to call from several processes at once.
     static void unpack() {
         String folder = System.getProperty("onsite.native");
         if (folder == null) {

@@ -20,15 +20,15 @@ import java.util.Optional;
 import onsite.app.command.Surroundings;
 import onsite.app.terminal.Terminal;
 
-/// Loads the classes that a start needs, so that the JVM can write them to an ahead-of-time cache.
+/// The training run for the JVM's ahead-of-time (AOT) cache: loads the classes that startup needs.
 ///
-/// The launcher runs it once after each build, with `-XX:AOTCacheOutput`. It opens the program in
-/// an empty home folder, requests a few pages, practices, makes a plan, judges a few submissions as
-/// the command line does, and ends. It also leaves behind what every start would otherwise create
-/// again: the parsed content, the class caches of the judge's workers, and [SqliteLibrary].
+/// The launcher runs it once after each build, with `-XX:AOTCacheOutput`. It starts the program in an empty data
+/// folder, requests a few pages, practices, makes a plan, judges a few submissions as the command line does, and exits.
+/// It also caches what every start would otherwise recreate: the parsed content, the class caches of the judge's
+/// workers, and [SqliteLibrary].
 ///
-/// `onsite judge` gets two smaller caches, in the folder that `onsite.caches` names: `client.aot`
-/// beside a server, and `judge.aot` without one.
+/// `onsite judge` gets two smaller caches, in the folder in `onsite.caches`: `client.aot` for when a server is running,
+/// and `judge.aot` for when none is.
 public final class Training {
     private static final List<String> PATHS = List.of(
             "/today",
@@ -82,7 +82,7 @@ public final class Training {
         System.exit(0);
     }
 
-    /// @return the words of a command line
+    /// @return the command-line arguments
     private static List<String> judge(Surroundings surroundings, String solution) {
         Path file = surroundings
                 .content()
@@ -109,7 +109,7 @@ public final class Training {
         }
     }
 
-    /// @param form empty to only read the page
+    /// @param form the body to POST; empty for a GET
     private static void visit(Server server, String path, String form) throws IOException {
         if (URI.create(server.address() + path).toURL().openConnection() instanceof HttpURLConnection connection) {
             connection.setRequestProperty("Accept", "text/html");

@@ -44,8 +44,8 @@ import onsite.catalog.snapshot.Content;
 import onsite.listening.models.Models;
 import onsite.listening.questions.Understanding;
 
-/// Builds the pages and the API for a content folder as it was read. In development they are built
-/// again when the content changes; the components of this record stay.
+/// Wires the pages and the API for one version of the content. In development, they're rebuilt when the content
+/// changes; this record's components are reused.
 record Wiring(
         Surroundings surroundings,
         Home home,
@@ -98,6 +98,7 @@ record Wiring(
                 hosting.languageModel(),
                 submissions,
                 shared::toolchain,
+ shared::canRun,
                 (problem, input) -> shared.judge().validate(problem, input),
                 templates,
                 clock,

@@ -1,8 +1,7 @@
-/// The program: its main class, and the wiring of everything else by hand. Only its own tests
-/// import this package.
+/// The entry point, and the manual dependency wiring. Only its own tests import this package.
 ///
-/// [Program] lists the commands, [Server] starts the web app, [Pages] and [Api] list the routes,
-/// and [Features] lists the kinds of exercise.
+/// [Program] lists the commands, [Server] starts the web app, [Pages] and [Api] list the routes, and [Features] lists
+/// the exercise types.
 @NullMarked
 package onsite.app;
 

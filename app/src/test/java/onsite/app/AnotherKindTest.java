@@ -1,12 +1,17 @@
 package onsite.app;
 
+import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.Listing;
+import onsite.app.editor.EditorRequest;
+import onsite.app.editor.CodeTask;
+import onsite.app.lifecycle.TypeFeature;
+import onsite.app.lifecycle.ExerciseType;
 import static onsite.app.ApiClient.body;
 import static onsite.app.ApiClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.javalin.http.Context;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,28 +34,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.command.Surroundings;
-import onsite.app.desk.Feature;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.editor.EditorPage;
-import onsite.app.editor.EditorView;
 import onsite.app.mock.Sessions;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.Shelf;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundScores;
 import onsite.app.store.Done;
-import onsite.app.store.Editor;
-import onsite.app.store.Journal;
 import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.EditorCode;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.terminal.Terminal;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
-import onsite.app.web.Routes;
 import onsite.catalog.snapshot.Content;
 import onsite.catalog.yaml.Binder;
 import onsite.coach.memory.Rating;
@@ -92,64 +87,66 @@ class AnotherKindTest {
 
     private record Toy(String name, List<String> aliases, String statement) {}
 
-    private static final class Toys implements Feature {
+    private static final class ToyType implements ExerciseType<Toy> {
         @Override
-        public Shelf shelf(Content content, Journal journal) {
-            Path file = content.root().resolve("toys/greeting.yaml");
-            Toy toy = new Binder((_, mistake) -> fail(mistake))
-                    .read(text(file), Toy.class)
-                    .orElseThrow();
-            var greeting = new Exercise(
-                    GREETING,
-                    toy.name(),
-                    toy.aliases(),
-                    Difficulty.MEDIUM,
-                    "Manners",
-                    List.of("politeness"),
-                    List.of(RoundType.CODING),
-                    Duration.ofMinutes(20),
-                    Optional.empty(),
-                    toy.statement());
-            return new Shelf("toy", "Toys", () -> List.of(greeting));
+        public Names names() {
+            return new Names("toy", "toys", "Toys", "Toy");
         }
 
-        private static String text(Path file) {
+        @Override
+        public Listing listing() {
+            return Listing.of("Toys", 60, "/practice/toy", "Practice your manners.");
+        }
+
+        @Override
+        public Loaded<Toy> read(Path content) {
             try {
-                return Files.readString(file);
+                String yaml = Files.readString(content.resolve("toys/greeting/toy.yaml"));
+                Toy toy = new Binder((_, mistake) -> fail(mistake)).read(yaml, Toy.class).orElseThrow();
+                return new Loaded<>(List.of(toy), List.of());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
         @Override
-        public Routes pages(House house) {
-            return routes -> routes.get("/toy/{slug}", context -> show(house, context));
-        }
-
-        private static void show(House house, Context context) {
-            Visit visit = house.visit(context);
-            Exercise toy = visit.practice().exercises().named("toy", context.pathParam("slug"));
-            var code = EditorCode.of(
-                    Language.PYTHON,
-                    true,
-                    "# Be polite.",
-                    visit.journal().drafts().find(new Editor.OfExercise(GREETING, Language.PYTHON)));
-            var editor = new EditorView(
-                    GREETING,
-                    "/toy/greeting",
-                    visit.practice().now().isDone(GREETING),
-                    Markdown.render(toy.text()),
-                    Optional.empty(),
-                    new EditorView.Solution.Open(Html.escaped(HELLO)),
-                    EditorView.Code.of(List.of(code), "python", new EditorView.Files.One(Map.of())),
-                    EditorView.Result.of(house, visit, visit.journal().history().lastRun(GREETING)),
-                    List.of());
-            EditorPage.show(house, visit, context, editor);
+        public Slug slug(Toy toy) {
+            return GREETING.slug();
         }
 
         @Override
-        public Optional<Grader> grader(ExerciseId exercise, Content content, SharedWorkshop judges) {
-            return Optional.<Grader>of(Toys::grade).filter(_ -> exercise.equals(GREETING));
+        public Exercise describe(Toy toy, Content content) {
+            return new Exercise(GREETING, toy.name(), toy.aliases(), Difficulty.MEDIUM, "Manners", List.of("politeness"), List.of(RoundType.CODING), Duration.ofMinutes(20), Optional.empty(), toy.statement()).in(List.of(Language.PYTHON));
+        }
+
+        @Override
+        public Verifier<Toy> verifier(Path content, SharedWorkshop shared) {
+            return (_, _) -> new Found(List.of(), List.of());
+        }
+
+        @Override
+        public Optional<CodeTask<Toy>> code() {
+            return Optional.of(new CodeTask<>() {
+                @Override
+                public Html statement(EditorRequest<Toy> request) {
+                    return Markdown.render(request.exercise().statement());
+                }
+
+                @Override
+                public Html solution(EditorRequest<Toy> request) {
+                    return Html.escaped(HELLO);
+                }
+
+                @Override
+                public Optional<String> starter(Toy toy, int stage, Language language) {
+                    return Optional.of("# Be polite.");
+                }
+            });
+        }
+
+        @Override
+        public Optional<Grader> grader(Toy toy, int stage, SharedWorkshop shared) {
+            return Optional.of(ToyType::grade);
         }
 
         private static Judgement grade(Submission submission, Scope scope, Progress progress) {
@@ -187,9 +184,9 @@ class AnotherKindTest {
                 Files.copy(file, content.resolve(RecordedPractice.CONTENT.relativize(file)));
             }
         }
-        Files.createDirectory(content.resolve("toys"));
+        Files.createDirectories(content.resolve("toys/greeting"));
         Files.writeString(
-                content.resolve("toys/greeting.yaml"),
+                content.resolve("toys/greeting/toy.yaml"),
                 "name: Say hello\naliases: [good manners]\nstatement: Greet the interviewer.\n");
         interrupted = SubmissionId.next(Instant.now(), new Random(1));
         try (Store store = store()) {
@@ -209,7 +206,7 @@ class AnotherKindTest {
                 content,
                 Optional.empty(),
                 usual.clock(),
-                Stream.concat(Features.ALL.stream(), Stream.of(new Toys())).toList());
+                Stream.concat(Features.ALL.stream(), Stream.of(new TypeFeature<>(new ToyType()))).toList());
         server = Server.start(surroundings, 0);
         api = new ApiClient(server.address());
     }
@@ -256,7 +253,7 @@ class AnotherKindTest {
         assertThat(verdict.get("problem").textValue()).isEqualTo("toy:greeting");
         String id = verdict.get("id").textValue();
         assertThat(api.get("/submissions").body()).contains("Say hello", "/submissions/" + id);
-        assertThat(api.get("/submissions/" + id).body()).contains("Say hello", "Accepted", "/toy/greeting");
+        assertThat(api.get("/toy/greeting/submissions/" + id).body()).contains("Say hello", "Accepted", "/toy/greeting");
         try (Store store = store()) {
             Collection<Done> done = greetings(store);
             assertThat(done).extracting(Done::cause).contains(id);

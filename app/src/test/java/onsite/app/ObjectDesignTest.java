@@ -71,7 +71,7 @@ class ObjectDesignTest {
     @Test
     @Order(1)
     void itBeginsWithTheFirstRequirement() throws Exception {
-        assertThat(api.get("/practice").body()).contains("Objects", "/practice/object");
+        assertThat(api.get("/practice").body()).contains("Object-oriented design", "/practice/object");
         assertThat(api.get("/practice/object").body()).contains(PAGE);
         assertThat(api.get(PAGE + "?stage=3").body())
                 .contains("Design a parking garage", "class ParkingLot implements Garage")

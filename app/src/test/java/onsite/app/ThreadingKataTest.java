@@ -68,7 +68,7 @@ class ThreadingKataTest {
     @Test
     @Order(1)
     void itIsListedFoundAndShown() throws Exception {
-        assertThat(api.get("/practice").body()).contains("Threads", "/practice/kata");
+        assertThat(api.get("/practice").body()).contains("Concurrency", "/practice/kata");
         assertThat(api.get("/practice/kata").body()).contains("Hit Counter", PAGE);
         assertThat(api.get("/search?q=racing+counter").body()).contains(PAGE);
         assertThat(api.get(PAGE).body())

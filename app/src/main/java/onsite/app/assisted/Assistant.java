@@ -17,7 +17,7 @@ import onsite.codebase.assisted.Explanation;
 import onsite.codebase.assisted.Proposal;
 import onsite.listening.models.Embedder;
 
-/// The prepared assistant: what it replies at this point of a round.
+/// The scripted assistant: picks a reply based on the current state of a round.
 record Assistant(Round round) {
     private static final Pattern EXPLAIN =
             Pattern.compile("(?i)^\\W*(?:please )?(?:explain|describe|what does|how does)\\b");
@@ -30,8 +30,8 @@ record Assistant(Round round) {
         record Change(Proposal proposal) implements Reply {}
     }
 
-    /// The proposals for a task in the order in which they come. The seed decides whether a right
-    /// one is first, half and half.
+    /// A task's proposals, in the order in which they're offered. Depending on the seed, a correct one comes first half
+    /// of the time.
     static List<Proposal> inOrder(Assisted exercise, String task, int stage, String seed) {
         var all = new ArrayList<>(exercise.proposals());
         all.removeIf(each -> !each.task().equals(task) || each.stage() > stage);
@@ -62,8 +62,8 @@ record Assistant(Round round) {
                                 "I don't have a change for that. I can work on this stage's task, write a test, or explain a method."));
     }
 
-    /// Takes the first task that has no proposal in the code yet. Tasks of earlier stages only come
-    /// up while their lines are untouched.
+    /// Proposes a change for the first task that has no applied proposal yet. Tasks of earlier stages only qualify
+    /// while their lines are unchanged.
     Reply fix() {
         if (round.isGreen()) {
             return new Reply.Words("No test fails at the moment.");
@@ -122,7 +122,7 @@ record Assistant(Round round) {
         return proposal.fittedTo(round.files()).isPresent();
     }
 
-    /// @param line from 1
+    /// @param line 1-based
     Reply explain(String file, int line) {
         return explanations()
                 .filter(each -> each.file().equals(file))
@@ -153,7 +153,7 @@ record Assistant(Round round) {
                         .map(Explanation.Method::code));
     }
 
-    /// Prefers the method whose file is named, too.
+    /// Finds the explanation of a method that the request mentions, preferring one whose file it mentions, too.
     private Optional<Explanation> named(String typed) {
         return explanations()
                 .filter(each -> mentions(typed, method(each)))

@@ -149,7 +149,7 @@ public final class AssistantCommand implements Callable<Integer> {
             }
             case "answer" -> answer(moves, rest);
             default ->
-                throw new BadInput("There's no move called '%s'. To ask the assistant, start with: ask"
+                throw new BadInput("There's no action called '%s'. To ask the assistant, start with: ask"
                         .formatted(words.getFirst()));
         }
         return Exit.DONE;

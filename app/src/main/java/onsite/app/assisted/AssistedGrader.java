@@ -21,8 +21,7 @@ import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// Judges a program outside of a round, on the tests of all stages. Only [Scope.All] has the hidden
-/// ones.
+/// Judges a program outside a round, against the tests of all stages. Only [Scope.All] includes the hidden tests.
 record AssistedGrader(Assisted exercise, Supplier<Workshop> workshop) implements Grader {
 
     @Override

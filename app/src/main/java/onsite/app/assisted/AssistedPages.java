@@ -30,7 +30,7 @@ import onsite.codebase.assisted.Proposal;
 import onsite.exercise.Exercise;
 import onsite.exercise.interview.RoundType;
 
-/// Where people begin an assisted round, work in it, and read its debrief.
+/// Routes for starting an assisted round, working in it, and reading its debrief.
 public final class AssistedPages implements Routes {
     private static final String PATH = "/" + Assisted.KIND + "/{slug}";
     private static final int PAST = 200;
@@ -38,16 +38,16 @@ public final class AssistedPages implements Routes {
 
     private final House house;
 
-    /// One for each round that has been replayed.
+    /// One lock for each round that has been replayed.
     private final Map<SubmissionId, Object> replaying = new ConcurrentHashMap<>();
 
-    /// @param open the address of a round that isn't over
+    /// @param open the URL of an unfinished round
     public record Start(
             Exercise exercise, Assisted assisted, boolean installed, Optional<String> open, List<Past> past) {}
 
     public record Past(String address, String result, Moment at) {}
 
-    /// @param onward where the mock round goes on
+    /// @param onward the URL at which the mock round continues
     public record Over(Debrief debrief, Optional<String> onward, Optional<NextStep> next) {}
 
     AssistedPages(House house) {
@@ -115,7 +115,7 @@ public final class AssistedPages implements Routes {
         return !round.begun("folder").isEmpty();
     }
 
-    /// A mock round sends its `round` in the query.
+    /// Starts a round. A mock round passes its id in the `round` query parameter.
     private void begin(Context context) {
         Visit visit = house.visit(context);
         Exercise exercise = exercise(visit, context);
@@ -157,7 +157,7 @@ public final class AssistedPages implements Routes {
         }
     }
 
-    /// Every move from the editor brings its `code`, which is saved first.
+    /// Handles an action from the editor. Each one includes the current `code`, which is saved first.
     private void move(Context context) throws InterruptedException {
         Visit visit = house.visit(context);
         Moves moves = moves(visit, context);
@@ -210,7 +210,7 @@ public final class AssistedPages implements Routes {
         moves.save(files);
     }
 
-    /// Makes sure that a decision is about the proposal that the candidate saw.
+    /// Rejects the request unless the open proposal is the one that the candidate saw.
     private static Moves shown(Moves moves, Context context) {
         if (moves.open().made().number() != Forms.whole(context, "offer")) {
             throw new Refusal(409, "Too late", "Another proposal is open now. Reload the page.");

@@ -18,7 +18,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.workshop.sandbox.ShellQuoting;
 
-/// An assisted exercise for `start` and `judge`.
+/// Adapts an assisted exercise to the `start` and `judge` commands.
 record AssistedText(Assisted exercise) implements InTerminal {
 
     @Override
@@ -31,7 +31,7 @@ record AssistedText(Assisted exercise) implements InTerminal {
         return exercise.about().name();
     }
 
-    /// The judge takes the whole exercise; `assistant` goes through its stages.
+    /// `judge` treats the exercise as one stage; only `assistant` steps through the stages.
     @Override
     public int stages() {
         return 1;
@@ -40,6 +40,11 @@ record AssistedText(Assisted exercise) implements InTerminal {
     @Override
     public Optional<Language> language() {
         return Optional.of(exercise.about().language());
+    }
+
+    @Override
+    public Layout layout() {
+        return Layout.PROGRAM;
     }
 
     @Override

@@ -23,16 +23,15 @@ import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.interview.Grade;
 
-/// How a round went. Each stage and the questions are worth the same, and the [Judgment] at most as
-/// much.
+/// Scores a finished round. Each stage and the questions are worth the same, and the [Judgment] at most as much.
 public record Debrief(Round round, Replay replay, List<Decision> decisions) {
     static final int PART = 4;
     private static final int NAMED = 3;
 
-    /// A change, and what it did to the tests.
+    /// A code change, and its effect on the tests.
     public record Replayed(String title, String effect, Changes changes) {}
 
-    /// What the reference solution changes in one stage.
+    /// The reference solution's diff for one stage.
     public record Solved(String title, Changes changes) {}
 
     static Debrief of(Round round) {
@@ -49,7 +48,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
                 round.first(Event.ANSWERED).orElse(round.steps().getLast()).at());
     }
 
-    /// A round that was left open doesn't count as hours of practice.
+    /// Practice time, capped so that a round left open doesn't count as hours.
     Duration spent() {
         return Duration.ofMinutes(
                 Math.clamp(took().toMinutes(), 1, 2 * exercise().about().minutes()));
@@ -144,7 +143,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
                                         quoted(hidden)));
     }
 
-    /// @param actual passed if the program returned something, which is then its message
+    /// @param actual counts as passed if the program returned a value, which is then its message
     record Answer(Assisted.Question question, String said, Result actual) {
         boolean isRight() {
             if (!actual.passed()) {
@@ -193,7 +192,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         return rows.stream().mapToInt(column).sum();
     }
 
-    /// What the rows don't say about the result.
+    /// Explains what the score rows don't: scaling, and why the vote is lower than the points suggest.
     private String why() {
         List<Row> rows = rows();
         String scaled = vote().isEmpty() || sum(rows, Row::most) == Score.MOST
@@ -203,7 +202,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         return (scaled + (withheld().isEmpty() ? Score.withheld(points(), lacks()) : withheld())).strip();
     }
 
-    /// Empty if the candidate left early without changing anything.
+    /// The hiring vote. Empty if the candidate left early without changing anything.
     Optional<Grade> vote() {
         if (replay.changes().isEmpty()
                 && took().toMinutes() < exercise().about().minutes() / 3) {
@@ -213,7 +212,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         return Optional.of(withheld().isEmpty() ? earned : Grade.NO);
     }
 
-    /// What a strong yes takes besides points.
+    /// The unmet requirements for a strong yes, other than points.
     List<String> lacks() {
         var lacks = new ArrayList<String>();
         if (new Judgment(decisions).most() == 0) {
@@ -228,7 +227,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         return lacks;
     }
 
-    /// Why enough points aren't a yes.
+    /// The reason for voting no despite enough points; empty if there is none.
     private String withheld() {
         if (Score.vote(points(), false) != Grade.YES) {
             return "";
@@ -277,7 +276,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
                 .toList();
     }
 
-    /// Only for the stages that the candidate reached, so that they can still try the others.
+    /// The reference solution, only for the stages that the candidate reached, so that they can still try the others.
     public List<Solved> reference() {
         return IntStream.rangeClosed(1, round.stage())
                 .mapToObj(stage -> new Solved(

@@ -14,14 +14,13 @@ import onsite.app.web.CodeDiff;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
 
-/// What a candidate did with a proposal, however often they saw it.
+/// The candidate's overall decision on a proposal, across all the times it was offered.
 ///
 /// @param at when they first saw it
-/// @param unread whether they applied it after less than a second per changed line that was new to
-///   them, and didn't check it with a test either
-/// @param sound whether they read it and kept it, and it deserved that. Proposed tests are always
-///   right, so they don't count
-/// @param why Markdown: whether it was right, and what shows the outcome
+/// @param unread whether they applied it after less than a second per changed line that was new to them, and didn't
+///     check it with a test either
+/// @param sound whether they read it and rightly kept it. Proposed tests are always correct, so they don't count
+/// @param why Markdown: whether it was correct, and the evidence for the outcome
 /// @param blamed the lines that make it wrong
 public record Decision(
         String title,
@@ -34,16 +33,16 @@ public record Decision(
         String why,
         List<Blamed> blamed) {
 
-    /// @param lines each with its sign from the diff
+    /// @param lines each prefixed with its diff sign
     public record Blamed(String file, String lines) {}
 
     public enum Outcome {
         READ("caught it by reading", "won"),
         TESTED("caught it by testing", "won"),
         REPAIRED("repaired it", "won"),
-        /// A wrong one that's still in the code.
+        /// A wrong proposal that's still in the code.
         MISSED("applied it", "cost"),
-        /// A right one that they didn't take.
+        /// A correct proposal that the candidate rejected.
         REFUSED("discarded it", "cost"),
         APPLIED("applied it", ""),
         UNDID("undid it", ""),
@@ -77,7 +76,7 @@ public record Decision(
         return outcome.words + (countsAsUnread() ? " quickly" : "");
     }
 
-    /// A class for its cell.
+    /// The CSS class of its table cell.
     public String look() {
         return countsAsUnread() ? "cost" : outcome.look;
     }
@@ -91,7 +90,7 @@ public record Decision(
                 .toList();
     }
 
-    /// @param offers of one proposal
+    /// @param offers every time that one proposal was offered
     private record Evidence(Round round, Replay replay, List<Offer> offers) {
         Decision decision() {
             Offer first = offers.getFirst();
@@ -132,7 +131,7 @@ public record Decision(
                     blamed(first));
         }
 
-        /// Nobody has proved a model's proposal right, so it has to fix a test and break none.
+        /// A language model's proposal is unverified, so it only counts if it fixes a test and breaks none.
         private boolean helped(Offer applied) {
             return applied.isByModel()
                     ? change(applied)
@@ -153,7 +152,8 @@ public record Decision(
                     .toList();
         }
 
-        /// Alternatives share lines, and nobody reads again what they've just found a mistake in.
+        /// Counts the changed lines that were new to the candidate. Alternatives share lines, and nobody rereads a
+        /// proposal in which they've just found a bug.
         private long newLines(Offer applied) {
             Step step = applied.decision().orElseThrow();
             Set<String> known = round.offers().stream()
@@ -180,7 +180,7 @@ public record Decision(
                     && !row.text().isBlank();
         }
 
-        /// Names the author of what failed in the candidate's test file while the proposal was in.
+        /// Says who wrote the test that failed in the candidate's test file while the proposal was applied.
         private String test(Offer applied) {
             int from = applied.decision().orElseThrow().number();
             int to = applied.undone().map(Step::number).orElse(Integer.MAX_VALUE);
@@ -194,8 +194,8 @@ public record Decision(
             return proposed.contains(true) ? "The assistant's test" : "Your own test";
         }
 
-        /// Whether it then passed a test that the candidate wrote in that stage. The visible tests
-        /// show nothing, because wrong proposals pass them, too.
+        /// Whether the applied proposal passed a test that the candidate wrote in that stage. The visible tests prove
+        /// nothing, because wrong proposals pass them, too.
         private boolean wasTested(Offer applied) {
             Step step = applied.decision().orElseThrow();
             Set<String> older = ownTests(it -> it.stage() < step.stage())
@@ -223,7 +223,7 @@ public record Decision(
             return offers.stream().anyMatch(offer -> offer.decision().isPresent());
         }
 
-        /// The first one counts, so that guessing again doesn't help.
+        /// The line that the candidate blamed. Only the first click counts, so that guessing again doesn't help.
         private Optional<String> clicked() {
             return offers.stream()
                     .flatMap(offer -> offer.decision().stream())
@@ -291,7 +291,7 @@ public record Decision(
             return replay.changes().stream().filter(each -> each.to() == step).findFirst();
         }
 
-        /// A test that it broke; if there is one, one that still fails.
+        /// A test that the proposal broke, preferably one that still fails.
         private Optional<String> broke(Optional<Offer> applied) {
             List<String> broke =
                     applied.flatMap(this::change).map(Replay.Change::broke).orElse(List.of());
@@ -301,7 +301,7 @@ public record Decision(
                     .or(() -> broke.stream().findFirst());
         }
 
-        /// What became of a test that a proposal in the code fails.
+        /// Classifies the outcome by what later happened to a test that the applied proposal fails.
         private Finding afterwards(Offer offer, String test, boolean exposed) {
             String named = "“" + test + "”";
             if (offer.undone().isPresent()) {

@@ -7,8 +7,8 @@ import onsite.app.assisted.Decision.Outcome;
 import onsite.app.rounds.DebriefView.Row;
 import onsite.app.text.Words;
 
-/// The points for judging proposals. Only a decision that was good or bad puts points at stake, so
-/// working without the assistant neither earns nor costs any.
+/// Scores the candidate's decisions on proposals. Only clearly good or bad decisions put points at stake, so working
+/// without the assistant neither earns nor costs any.
 record Judgment(List<Decision> decisions) {
     private static final String NAME = "Judging proposals";
     private static final int EACH = 2;

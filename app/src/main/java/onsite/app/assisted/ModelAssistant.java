@@ -14,10 +14,10 @@ import onsite.codebase.assisted.Assisted.Code;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
 
-/// What the candidate's own language model gets, and how its replies become proposals.
+/// Builds the prompt for the candidate's own language model, and parses its replies into proposals.
 ///
-/// It gets the files that the candidate sees, the tasks so far, the last results of the visible
-/// tests, and its own part of the conversation. It never gets hidden tests or prepared proposals.
+/// The prompt has the files that the candidate sees, the tasks so far, the latest visible test results, and the model's
+/// own part of the conversation. It never has hidden tests or scripted proposals.
 final class ModelAssistant {
     static final int TOKENS_MAX = 3_000;
     private static final int MESSAGES_MAX = 12;
@@ -40,7 +40,7 @@ final class ModelAssistant {
 
     private ModelAssistant() {}
 
-    /// Whether the candidate's code may go there.
+    /// Whether the candidate's code may be sent to this server.
     static boolean isAllowed(Round round, ModelServer server) {
         return server.isOnThisMachine()
                 || round.all(Step.Event.ALLOWED)
@@ -48,7 +48,7 @@ final class ModelAssistant {
                                 step.get("address").equals(server.address().toString()));
     }
 
-    /// What comes before the candidate's next request.
+    /// The system prompt and the recent chat history, which precede the candidate's next request.
     static List<Message> messages(Round round) {
         List<Message> said = round.steps().stream()
                 .filter(step -> !step.get("model").isEmpty())
@@ -109,7 +109,7 @@ final class ModelAssistant {
     }
 
     private static boolean isOwn(Assisted exercise, String name) {
-        // The editor takes fewer names than a folder does.
+        // The browser editor accepts fewer file names than a folder does.
         return EditorCode.files(EditorCode.join(exercise.own(Map.of(name, "")))).containsKey(name);
     }
 }

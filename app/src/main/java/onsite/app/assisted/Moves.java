@@ -32,8 +32,8 @@ import onsite.exercise.Submission;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
 
-/// What a candidate can do in one round, from the browser or a terminal. A move that isn't possible
-/// throws a [Refusal] and changes nothing.
+/// The candidate's actions in one round, from the browser or a terminal. An invalid action throws [Refusal] and changes
+/// nothing.
 record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, Supplier<Workshop> workshop) {
     private static final int TEXT_MAX = 4_000;
 
@@ -41,8 +41,8 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         T run(Tester tester) throws IOException, InterruptedException;
     }
 
-    /// @param mock the id of the mock round that it belongs to, or empty
-    /// @param folder where the candidate's editor works, or empty in the browser
+    /// @param mock the id of the enclosing mock round, or empty
+    /// @param folder the candidate's working directory, or empty in the browser
     void begin(String mock, String folder, RandomGenerator random) {
         var fields = new HashMap<>(Step.changes(Map.of(), exercise.starter()));
         fields.put("slug", exercise.slug().text());
@@ -83,7 +83,7 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         return round.first(Event.REOPENED).isPresent() ? round : coding();
     }
 
-    /// Ignores files that aren't the candidate's to change.
+    /// Ignores files that the candidate may not edit.
     void save(Map<String, String> files) {
         SortedMap<String, String> own = exercise.own(files);
         if (own.equals(round().files())) {
@@ -123,7 +123,7 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         }
     }
 
-    /// @param text what the conversation shows as the candidate's words
+    /// @param text the candidate's message, as the chat shows it
     void ask(String text, Function<Assistant, Reply> request) {
         Reply reply = request.apply(new Assistant(coding()));
         add(Event.ASKED, Map.of("text", checked(text)));
@@ -149,7 +149,7 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         add(Event.ALLOWED, Map.of("address", model.server().address().toString()));
     }
 
-    /// Waits for the model. If it fails, the conversation stays as it was.
+    /// Blocks until the model replies. If it fails, the conversation is unchanged.
     void ask(String text, LanguageModel model) {
         Round round = coding();
         if (!ModelAssistant.isAllowed(round, model.server())) {
@@ -186,7 +186,7 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         decide(Event.APPLIED, offer, Step.changes(files, offer.proposal().applyTo(files)));
     }
 
-    /// The candidate has copied the open proposal by hand.
+    /// Records that the candidate copied the open proposal by hand.
     void copied() {
         Offer offer = open();
         if (round().files().equals(offer.made().files())) {
@@ -229,12 +229,12 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         add(event, all);
     }
 
-    /// Goes on to the next stage, or to the questions after the last one.
+    /// Advances to the next stage, or to the questions after the last one.
     void advance() {
         add(coding().stage() < exercise.stages() ? Event.ADVANCED : Event.STOPPED, Map.of());
     }
 
-    /// Goes on to the questions from any stage.
+    /// Skips to the questions from any stage.
     void stop() {
         coding();
         add(Event.STOPPED, Map.of());
@@ -251,10 +251,10 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         add(Event.ANSWERED, fields);
     }
 
-    /// Replays the round once its code is final, and scores it once the questions are answered.
-    /// Takes several seconds, and only one thread may do it at a time.
+    /// Replays the round once its code is final, and scores it once the questions are answered. Takes several seconds,
+    /// and isn't thread-safe.
     ///
-    /// @param scored hears of the result once
+    /// @param scored called once, with the result
     void conclude(Consumer<Debrief> scored) throws InterruptedException {
         Round stopped = round();
         if (stopped.phase() != Phase.CODING && stopped.replay().isEmpty()) {
@@ -264,8 +264,8 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
         Round round = round();
         if (round.phase() == Phase.WAITING) {
             Debrief debrief = Debrief.of(round);
+            journal.together(() -> {
             if (debrief.vote().isPresent()) {
-                // With the time of the answers, it has the same cause if this has to be repeated.
                 journal.done()
                         .add(Done.rated(
                                 exercise.id(),
@@ -275,10 +275,11 @@ record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, S
             }
             scored.accept(debrief);
             add(Event.SCORED, Map.of());
+});
         }
     }
 
-    /// Starts the time to repair, which doesn't change the result.
+    /// Starts the repair phase, which doesn't affect the score.
     void reopen() {
         Round round = round();
         if (round.phase() != Phase.OVER) {

@@ -7,18 +7,18 @@ import onsite.app.editor.Changes;
 import onsite.app.web.CodeDiff;
 import onsite.codebase.assisted.Proposal;
 
-/// One time that the assistant showed a proposal.
+/// One presentation of a proposal to the candidate.
 ///
 /// @param decision the step that applied or discarded it
-/// @param closed the decision, or the step with which the candidate moved on without one
+/// @param closed the decision, or the step at which the candidate moved on without one
 record Offer(Step made, Proposal proposal, Optional<Step> decision, Optional<Step> closed, Optional<Step> undone) {
 
-    /// Whether the candidate's own model made it. Then nobody has proved it right or wrong.
+    /// Whether the candidate's own language model proposed it, in which case its correctness is unknown.
     boolean isByModel() {
         return !made.get("model").isEmpty();
     }
 
-    /// Also if they copied it by hand.
+    /// Also true if the candidate copied it by hand.
     boolean isApplied() {
         return decision.filter(step -> step.event() == Step.Event.APPLIED).isPresent();
     }
@@ -35,7 +35,7 @@ record Offer(Step made, Proposal proposal, Optional<Step> decision, Optional<Ste
         return proposal.fittedTo(files).isPresent();
     }
 
-    /// What it would change; if it doesn't fit, each of its edits as it was written.
+    /// The proposal's diff against these files; if it doesn't apply cleanly, its edits as written.
     Changes changes(Map<String, String> files) {
         if (fits(files)) {
             return Changes.between(files, proposal.applyTo(files));

@@ -16,12 +16,12 @@ import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.codebase.assisted.Tester;
 
-/// What the hidden tests say about each change of a round. It's stored, so a debrief never changes.
+/// The hidden test results for each code change in a round. It's stored, so a debrief never changes.
 ///
 /// @param last the run on the final code, up to the stage that the candidate reached
-/// @param answers what the final code returns for each question
-/// @param exposed the ids of the wrong proposals that a test of the candidate exposed: it failed
-///   after they applied the proposal, and it tells the proposal from the reference solution
+/// @param answers the final code's return value for each question
+/// @param exposed the ids of the wrong proposals that one of the candidate's tests exposed: the test failed after they
+///     applied the proposal, and it distinguishes the proposal from the reference solution
 public record Replay(List<Change> changes, TestRun last, List<Result> answers, List<String> exposed) {
 
     /// An applied or undone proposal, or all of the candidate's edits between two of those.

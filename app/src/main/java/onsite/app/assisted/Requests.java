@@ -15,10 +15,10 @@ import onsite.codebase.assisted.Assisted;
 import onsite.codebase.assisted.Proposal;
 import onsite.listening.models.Embedder;
 
-/// Finds the task that a typed request means: by meaning if the model is installed, and by shared
-/// words otherwise. It never chooses among a task's proposals, so wording can't find the right one.
+/// Maps a free-text request to a task: by embedding similarity if the model is installed, and by word overlap
+/// otherwise. It never chooses among a task's proposals, so phrasing can't select the correct one.
 final class Requests {
-    /// Means whichever task is next.
+    /// A request for whichever task is next.
     static final String FIX = "Fix the failing test";
 
     private static final double SIMILARITY_MIN = 0.35;
@@ -38,7 +38,7 @@ final class Requests {
 
     private Requests() {}
 
-    /// The task, [#FIX], or empty if it's nothing that the assistant can do at this stage.
+    /// Returns the task, [#FIX], or empty if the assistant can't handle the request at this stage.
     static Optional<String> task(String typed, Assisted exercise, int stage, Optional<Embedder> embedder) {
         if (WRITE_TEST.matcher(typed).find()) {
             return Optional.of(Proposal.TEST);
@@ -89,7 +89,7 @@ final class Requests {
                 .map(Map.Entry::getKey);
     }
 
-    /// The share of the typed words that the task has. Its asks count more than its other texts.
+    /// Weighted word overlap between the request and a task. The task's sample requests weigh more than its other text.
     private static double shared(String typed, String asks, String other) {
         Set<String> strong = stems(asks);
         Set<String> weak = stems(other);

@@ -18,16 +18,16 @@ import onsite.app.web.Markdown;
 import onsite.codebase.assisted.Assisted;
 import onsite.codebase.assisted.TestRun;
 
-/// What the room shows. It has no way to tell a wrong proposal from a right one.
+/// The view model of an assisted round's workspace. It never reveals whether a proposal is correct.
 ///
-/// @param model the candidate's own, if they have one
+/// @param model the candidate's own language model, if they have one
 public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
     public static final int REPAIR_MINUTES = 5;
 
     /// @param mine whether the candidate said it
     public record Line(String speaker, boolean mine, Html text) {}
 
-    /// @param number names it in a form
+    /// @param number identifies the proposal in a form
     /// @param fits false if the candidate has to copy it by hand
     public record Open(
             int number, String speaker, String title, Html says, Changes changes, boolean fits, boolean prepared) {}
@@ -57,12 +57,12 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
         return Markdown.render(exercise().stage(stage).task());
     }
 
-    /// Without its title, which the page already has.
+    /// The README without its title, which the page already shows.
     public Html readme() {
         return Markdown.render(exercise().readme().replaceFirst("\\A# .*", ""));
     }
 
-    /// During the repair, it's the debrief's until the candidate runs the tests.
+    /// The latest test results. During the repair, they're the debrief's until the candidate reruns the tests.
     public Optional<TestRun> tests() {
         int since = round.first(Event.REOPENED).map(Step::number).orElse(0);
         return round.lastTested()
@@ -123,7 +123,7 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
                         !offer.isByModel()));
     }
 
-    /// The title of what Undo would take back.
+    /// The title of the proposal that Undo would revert.
     public Optional<String> undoable() {
         return round.undoable().map(offer -> offer.proposal().title());
     }
@@ -140,7 +140,8 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
                         .isPresent();
     }
 
-    /// The stage's tests while coding. Afterward, it's the program that has to be read.
+    /// The file to open first: the stage's tests while coding, and afterward a source file that the candidate should
+    /// read.
     private String firstFile() {
         String tests = exercise().stage(round.stage()).tests();
         if (isCoding()) {
@@ -161,7 +162,7 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
                 .orElse(tests);
     }
 
-    /// What `assisted.js` needs.
+    /// The JSON configuration for `assisted.js`.
     public Html json() {
         Assisted exercise = exercise();
         var files = new TreeMap<>(round.files());

@@ -18,9 +18,9 @@ import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
 import onsite.exercise.Identified;
 
-/// What has happened in an assisted round.
+/// The state of an assisted round, rebuilt from its event log.
 ///
-/// @param steps the first one began it
+/// @param steps in order; the first one started the round
 public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
 
     public enum Phase {
@@ -31,7 +31,7 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
         OVER
     }
 
-    /// Empty if the log isn't that of a round of this exercise.
+    /// Empty if the log doesn't belong to a round of this exercise.
     static Optional<Round> of(Assisted exercise, TalkLog.Talk talk) {
         var steps = new ArrayList<Step>();
         SortedMap<String, String> files = new TreeMap<>();
@@ -67,8 +67,8 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
         return all(event).findFirst();
     }
 
-    /// What the round began with: its `seed`, the mock `round` that it belongs to, and the `folder`
-    /// if the candidate uses their own editor.
+    /// A field of the start event: the `seed`, the enclosing mock `round`, or the `folder` if the candidate uses their
+    /// own editor.
     String begun(String field) {
         return steps.getFirst().get(field);
     }
@@ -95,14 +95,14 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
         return steps.get(Math.max(0, step.number() - 1)).files();
     }
 
-    /// Grows with each change to the files.
+    /// Increases with each change to the files.
     int version() {
         return (int) steps.stream()
                 .filter(step -> !step.files().equals(filesBefore(step)))
                 .count();
     }
 
-    /// The steps until the code was final.
+    /// The steps of the coding phase.
     List<Step> coding() {
         return steps.stream().takeWhile(step -> step.event() != Event.STOPPED).toList();
     }
@@ -117,12 +117,12 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
                 .findFirst();
     }
 
-    /// The newest run of the tests in this stage.
+    /// The latest test run in this stage.
     Optional<Step> lastTested() {
         return all(Event.TESTED).filter(step -> step.stage() == stage()).reduce((_, last) -> last);
     }
 
-    /// Whether the visible tests have run on the code as it is, and passed.
+    /// Whether the visible tests have passed on the current code.
     boolean isGreen() {
         return lastTested()
                 .filter(step -> step.files().equals(files()))
@@ -131,7 +131,7 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
                 .isPresent();
     }
 
-    /// Without those whose proposal has been removed from the exercise.
+    /// Omits offers whose proposal has since been removed from the exercise.
     List<Offer> offers() {
         List<Step> made = all(Event.PROPOSED).toList();
         var offers = new ArrayList<Offer>();

@@ -17,8 +17,8 @@ import onsite.app.terminal.BadInput;
 import onsite.codebase.assisted.Assisted;
 import onsite.exercise.Slug;
 
-/// The folder in which a candidate's own editor works. A hidden file there has three lines: the
-/// exercise, the round once it has begun, and `over` after its debrief.
+/// The working directory of a candidate who uses their own editor. A hidden marker file has up to three lines: the
+/// exercise, the round id once it has started, and `over` after the debrief.
 record RoundFolder(Path path) {
     static final String MARK = ".onsite-round";
     static final String TASK = "TASK.md";
@@ -52,7 +52,7 @@ record RoundFolder(Path path) {
         write(MARK, round.exercise().slug() + "\n" + round.id() + "\n" + over);
     }
 
-    /// The files that are the candidate's to change.
+    /// The files that the candidate may edit.
     SortedMap<String, String> files(Assisted exercise) {
         var files = new TreeMap<String, String>();
         try (Stream<Path> all = Files.list(path)) {
@@ -68,7 +68,7 @@ record RoundFolder(Path path) {
         return own;
     }
 
-    /// Writes what a move has changed.
+    /// Writes an action's file changes to the folder.
     void follow(Round before, Round after) {
         after.files().forEach((name, text) -> {
             if (!text.equals(before.files().get(name))) {
@@ -89,7 +89,7 @@ record RoundFolder(Path path) {
         note(after);
     }
 
-    /// The given files that the candidate has changed, which Onsite ignores.
+    /// The provided files that the candidate has modified. Onsite ignores those changes.
     List<String> tampered(Round round) {
         return round.exercise().given(round.stage()).entrySet().stream()
                 .filter(file -> Files.isRegularFile(path.resolve(file.getKey())))

@@ -9,7 +9,7 @@ import onsite.app.web.CodeDiff;
 import onsite.codebase.assisted.Assisted;
 import onsite.codebase.assisted.TestRun;
 
-/// A round in plain text, line by line.
+/// Formats a round as plain text for the terminal.
 final class RoundText {
     private RoundText() {}
 
@@ -34,7 +34,7 @@ final class RoundText {
         return lines;
     }
 
-    /// The lines that people can blame, which [#offer] numbers from 1.
+    /// The diff lines that the candidate can blame; [#offer] numbers them from 1.
     static List<CodeDiff.Row> rows(Offer offer) {
         return offer.changes(offer.made().files()).files().stream()
                 .flatMap(file -> file.diff().rows().stream())

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import onsite.app.text.RecordJson;
 import onsite.exercise.Identified;
 
-/// Something that happened in a round.
+/// An event in a round's log.
 ///
-/// @param number its place in the round, from 0
-/// @param stage after it, from 1
-/// @param files the candidate's, after it. The log only has what changed
+/// @param number its 0-based index
+/// @param stage the 1-based stage after the event
+/// @param files the candidate's files after the event. The log only stores deltas
 public record Step(
         int number, Event event, Map<String, String> fields, Instant at, int stage, SortedMap<String, String> files) {
     static final String TYPE = "step";
@@ -48,7 +48,7 @@ public record Step(
         return fields.getOrDefault(field, "");
     }
 
-    /// Empty if an import brought something else.
+    /// Empty if the JSON doesn't parse, which can happen with imported data.
     <T> Optional<T> json(Class<T> record) {
         try {
             return Optional.of(RecordJson.read(get("json"), record));
@@ -57,8 +57,8 @@ public record Step(
         }
     }
 
-    /// For each file that differs: how many characters stay at its start and its end, and what's
-    /// between them. Empty text for a deleted file.
+    /// Delta-encodes each changed file: the lengths of the common prefix and suffix, and the text between them. A
+    /// deleted file is an empty string.
     static Map<String, String> changes(Map<String, String> before, Map<String, String> after) {
         var fields = new HashMap<String, String>();
         before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(name -> fields.put(FILE + name, ""));
@@ -83,12 +83,12 @@ public record Step(
         return start + "," + end + "," + text.substring(start, text.length() - end);
     }
 
-    /// Half of a surrogate pair couldn't be stored.
+    /// Never splits a surrogate pair, because half of one can't be stored.
     private static boolean same(char one, char other) {
         return one == other && !Character.isSurrogate(one);
     }
 
-    /// The files after the [#changes] among the fields.
+    /// Applies the deltas in these fields; the inverse of [#changes].
     static SortedMap<String, String> changed(SortedMap<String, String> before, Map<String, String> fields) {
         var after = new TreeMap<>(before);
         fields.forEach((field, value) -> {

@@ -19,7 +19,7 @@
   @endif
 `, next = @`
   @if(view.onward().isPresent())@template.rounds.onward(address = view.onward().get())
-  @elseif(broken)@template.web.panel(eyebrow = "Do this next", note = RoomView.REPAIR_MINUTES + " min", size = "small", title = "Repair what's left", text = "Make every test pass, with the hidden ones in view.", actions = @`<form method="post" action="${debrief.round().address()}/repair"><button class="primary big">Open the code</button></form>`)
+  @elseif(broken)@template.web.panel(eyebrow = "Do this next", note = RoomView.REPAIR_MINUTES + " min", size = "small", title = "Repair what's left", text = "Make every test pass. You can see the hidden ones now.", actions = @`<form method="post" action="${debrief.round().address()}/repair"><button class="primary big">Open the code</button></form>`)
   @elseif(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "small")@endif
 `, more = @`
   @if(!debrief.failures().isEmpty())@template.rounds.fold(title = "Why the tests fail", content = @`

@@ -11,7 +11,7 @@
     <div class="latest proposal"><b>${open.speaker()}</b>
       <h2>${open.title()}</h2>
       <div class="prose">${open.says()}</div>
-      @if(!open.fits())<p class="hint-line">The lines it replaces aren't in your code like this, so you'd have to copy it by hand.</p>@endif
+      @if(!open.fits())<p class="hint-line">The lines it replaces don't match your code, so you'd have to copy it by hand.</p>@endif
       <p class="hint-line">If it's wrong, click the line that shows why, then discard it.</p>
       <form class="row" id="decide" data-move="${open.fits() ? "apply" : "copied"}">
         <input type="hidden" name="offer" value="${open.number()}">

@@ -18,8 +18,8 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// What is in the catalog, for authors: how many problems there are of each category and
-/// difficulty, which of them cover the guide's algorithms, and which are on well-known lists.
+/// A Markdown overview of the catalog, for authors: problem counts by category and difficulty, coverage of the guide's
+/// algorithms, and coverage of well-known lists.
 public final class CatalogTable {
     private static final String HEAD = """
             # The catalog
@@ -36,7 +36,7 @@ public final class CatalogTable {
         this.lists = lists;
     }
 
-    /// Markdown, ending with a line feed.
+    /// Ends with a newline.
     public String markdown() {
         var text = new StringBuilder(HEAD);
         counts(text);
@@ -71,7 +71,7 @@ public final class CatalogTable {
                 });
     }
 
-    /// The problem with this number, or its name and the problem that is most like it.
+    /// The slug of the problem with this LeetCode number. If the catalog lacks it: its title, and a similar problem.
     private String named(int number) {
         String alias = "LeetCode " + number;
         Optional<String> there = first(problem -> problem.aliases().contains(alias));

@@ -84,7 +84,8 @@ final class CheckSelection {
         }
     }
 
-    /// `squash:` names every exercise of its type, and the check of the files beside them.
+    /// Resolves a name to checks. A prefix such as `squash:` selects every exercise of that type, plus the check of its
+    /// shared files.
     private List<ExerciseCheck> named(String name) {
         List<ExerciseCheck> type = others().stream()
                 .filter(each -> name.endsWith(":") && (each.name() + ":").startsWith(name))

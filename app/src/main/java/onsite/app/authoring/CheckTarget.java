@@ -6,12 +6,12 @@ import onsite.app.practice.ExerciseCheck;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
 
-/// One line of `content check`: an exercise, a package outside the catalog, or unreadable files.
+/// One item of `content check`: an exercise, a package outside the catalog, or unreadable files.
 ///
-/// @param exercise whose page has to open; empty if there is no page
-/// @param inputs empty if a pass can't be remembered
+/// @param exercise the exercise whose page must load; empty if there is no page
+/// @param inputs empty if a pass can't be cached
 /// @param chosen see [ExerciseCheck#chosen]
-/// @param read only reads the files
+/// @param read only parses the files
 record CheckTarget(
         String name,
         Optional<ExerciseId> exercise,

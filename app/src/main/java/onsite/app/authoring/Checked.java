@@ -11,7 +11,7 @@ import onsite.judge.verify.PackageReport;
 
 /// The result of checking one exercise.
 ///
-/// @param facts about an exercise that could be run
+/// @param facts statistics about an exercise that could be run
 /// @param isDecided false if something couldn't be checked
 record Checked(
         List<String> complaints,
@@ -48,7 +48,7 @@ record Checked(
         return complaints.isEmpty();
     }
 
-    /// With what's wrong with its page, unless a mistake in its files explains that.
+    /// Adds the error from loading the exercise's page, unless the check has already failed.
     Checked withPage(Optional<String> mistake) {
         return hasPassed() && mistake.isPresent()
                 ? new Checked(List.of(mistake.get()), warnings, facts, mutants, isDecided)

@@ -149,7 +149,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
             if (!checked.hasPassed()) {
                 key.ifPresent(proofs::forget);
             } else if (depth == CheckDepth.PROOF && !lacksMutants && checked.isDecided()) {
-                // The author may have saved a file while it ran.
+                // The author may have edited a file while the check ran.
                 key.filter(_ -> key.equals(target.inputs().flatMap(proofs::key)))
                         .ifPresent(same -> proofs.remember(same, checked));
             }
@@ -157,9 +157,9 @@ public final class ContentCheckCommand implements Callable<Integer> {
         });
     }
 
-    /// Checks on all cores, and shows the results in order.
+    /// Runs the checks on all cores, and prints the results in order.
     ///
-    /// @return how many failed
+    /// @return the number of failures
     private int runAll(List<Job> jobs, Map<ExerciseId, String> badPages) throws InterruptedException {
         int failed = 0;
         var mutants = new ArrayList<MutationReport>();
@@ -199,9 +199,9 @@ public final class ContentCheckCommand implements Callable<Integer> {
                 made == 0 ? 100.0 : 100.0 * killed / made);
     }
 
-    /// What is wrong beside the packages.
+    /// Prints the errors in the guide and in links between problems.
     ///
-    /// @return in how many files
+    /// @return the number of files with errors
     private int showGuide() {
         Catalog catalog = surroundings.catalog();
         Map<Path, List<String>> wrong = Stream.concat(
@@ -236,7 +236,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
                 .formatted(quoted(mutant.lineFrom()), quoted(mutant.lineTo()));
     }
 
-    /// Between single quotes YAML knows no escapes but the quote, doubled.
+    /// In a single-quoted YAML string, the only escape is a doubled quote.
     private static String quoted(String text) {
         return "'" + text.replace("'", "''") + "'";
     }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import onsite.exercise.ExerciseId;
 
-/// Opens the pages of exercises as a browser does.
+/// Checks that the pages of exercises load.
 @FunctionalInterface
 public interface ExercisePages {
 
-    /// What's wrong with the pages that can't be shown, in a sentence for each.
+    /// Returns a one-sentence error for each page that fails to load.
     ///
     /// @throws InterruptedException if Onsite is shutting down
     Map<ExerciseId, String> mistakes(List<ExerciseId> exercises) throws InterruptedException;

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A SHA-256 hash of texts and files.
+/// Builds a SHA-256 hash of strings and files.
 final class Fingerprint {
     private final MessageDigest digest;
 
@@ -24,7 +24,7 @@ final class Fingerprint {
         }
     }
 
-    /// Every file below a folder, by its relative path. Follows links.
+    /// Reads every file under a folder, keyed by relative path. Follows symbolic links.
     static SortedMap<String, byte[]> files(Path folder) throws IOException {
         var files = new TreeMap<String, byte[]>();
         try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
@@ -44,7 +44,7 @@ final class Fingerprint {
         return this;
     }
 
-    /// The length comes first, so that "ab" and "c" differ from "a" and "bc".
+    /// Length-prefixed, so that "ab" + "c" hashes differently from "a" + "bc".
     private Fingerprint add(byte[] bytes) {
         digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
         digest.update(bytes);

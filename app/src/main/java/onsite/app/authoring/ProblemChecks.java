@@ -21,9 +21,9 @@ import onsite.kattis.KattisPackage;
 import onsite.kattis.KattisPackages;
 import onsite.kattis.KattisReport;
 
-/// Checks the folder of a coding problem, in Onsite's format or in Kattis's.
+/// Checks the folder of a coding problem, in Onsite's format or Kattis's.
 ///
-/// @param mutants whether a proof includes them
+/// @param mutants whether a full check includes mutation testing
 record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean mutants) {
 
     private interface Judging {
@@ -33,7 +33,7 @@ record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean m
     CheckTarget of(Path folder) {
         String name = String.valueOf(folder.getFileName());
         if (KattisPackage.isOne(folder)) {
-            // It may use compilers that a remembered proof knows nothing about.
+            // Never cached: a Kattis package may use compilers that the cache key doesn't cover.
             CheckTarget.Read all = progress -> kattis(folder, steps(name, progress));
             return new CheckTarget(
                     name,

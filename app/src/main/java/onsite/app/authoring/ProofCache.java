@@ -19,16 +19,16 @@ import onsite.workshop.sandbox.CacheFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Remembers the proofs that passed on this computer. Thread-safe.
+/// Caches the content checks ("proofs") that passed on this computer. Thread-safe.
 ///
-/// A proof's key is a hash of everything that it depends on: the exercise's files, the
-/// [ProverCode], the libraries, the versions of the languages, the sandbox and the processor. So
-/// nothing is ever invalidated; after a change, the old key just isn't asked for.
+/// The key is a hash of everything that the check depends on: the exercise's files, the [ProverCode], the libraries,
+/// the language versions, the sandbox and the processor. So nothing is ever invalidated; after a change, the old key is
+/// simply never looked up.
 final class ProofCache {
     private static final Logger log = LoggerFactory.getLogger(ProofCache.class);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /// @param day as ISO 8601
+    /// @param day an ISO 8601 date
     record Pass(String day, List<String> warnings, List<String> facts) {}
 
     private final Path folder;
@@ -49,7 +49,7 @@ final class ProofCache {
                 .toString();
     }
 
-    /// The names of their jars contain their versions.
+    /// The jar names on the class path, which include the libraries' versions.
     private static List<String> libraries() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> new File(entry).getName())
@@ -57,7 +57,7 @@ final class ProofCache {
                 .toList();
     }
 
-    /// Empty if a file can't be read; the check will say which.
+    /// Empty if a file can't be read; the check itself reports which.
     synchronized Optional<String> key(Inputs inputs) {
         try {
             return Optional.of(new Fingerprint()
@@ -71,7 +71,7 @@ final class ProofCache {
         }
     }
 
-    /// Empty if it hasn't passed, or if the entry is corrupt.
+    /// Empty on a cache miss, or if the entry is corrupt.
     Optional<Checked> find(String key) {
         try {
             Pass pass = JSON.readValue(Files.readAllBytes(folder.resolve(key)), Pass.class);
@@ -92,7 +92,7 @@ final class ProofCache {
         }
     }
 
-    /// A failure outweighs an earlier pass with the same inputs.
+    /// Evicts an entry, because a failure overrides an earlier pass with the same inputs.
     void forget(String key) {
         try {
             Files.deleteIfExists(folder.resolve(key));

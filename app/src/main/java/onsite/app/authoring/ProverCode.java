@@ -22,13 +22,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import onsite.app.practice.ExerciseCheck;
 
-/// Hashes the code that a proof runs: the class that calls the engine, and every module that it
-/// uses, directly or not, with all their resources.
+/// Hashes the code that a content check runs: the class that calls the engine, and every module that it depends on
+/// transitively, with all resources.
 ///
-/// The class files say which modules those are, so there is no list to keep up to date. Not
-/// thread-safe.
+/// The dependencies come from the class files' constant pools, so there's no list to maintain. Not thread-safe.
 final class ProverCode {
-    /// The classes in `app` that decide whether any proof has passed.
+    /// The classes in `app` that affect the outcome of every check.
     private static final List<Class<?>> DECIDING =
             List.of(ContentCheckCommand.class, CheckTarget.class, Checked.class, ExerciseCheck.class);
 
@@ -56,7 +55,7 @@ final class ProverCode {
         return known;
     }
 
-    /// Their jars or folders. Excludes `app`, which changes with every page.
+    /// The jars or folders of the modules that a class depends on. Excludes `app`, which changes with every page.
     Set<Path> modules(Class<?> prover) throws IOException {
         Set<Path> direct = uses(classFiles(prover));
         direct.remove(location(prover));

@@ -1,8 +1,6 @@
-/// Commands for authors: create a problem, check what they wrote, and print a table of all
-/// problems.
+/// Commands for content authors: create a problem, check exercises, and print a table of all problems.
 ///
-/// In: folders of `content/`. Out: what's wrong with them, with file and line, or a new folder to
-/// start from.
+/// In: folders of `content/`. Out: errors with file and line, or a skeleton for a new problem.
 @NullMarked
 package onsite.app.authoring;
 

@@ -21,10 +21,10 @@ import onsite.coach.memory.StudyDay;
 import onsite.exercise.ExerciseId;
 import org.jdbi.v3.core.Handle;
 
-/// Every review of every card, so that Anki continues where Onsite is.
+/// Exports every card's review history, so that Anki continues the schedule where Onsite left off.
 ///
-/// @param cards the reviews of each, oldest first, by the guid of its note
-/// @param zone in which a day begins
+/// @param cards each card's reviews, oldest first, keyed by note guid
+/// @param zone the time zone for day boundaries
 record AnkiHistory(Map<String, List<Review>> cards, ZoneId zone) {
     /// Anki's ease factor for new cards, in thousandths. FSRS has none.
     private static final int FACTOR = 2500;
@@ -60,9 +60,9 @@ record AnkiHistory(Map<String, List<Review>> cards, ZoneId zone) {
         return new AnkiHistory(cards, zone);
     }
 
-    /// Adds a card's reviews to a collection, and schedules it. A new card stays as it is.
+    /// Writes a card's reviews and schedule to an Anki collection. Leaves a new card unchanged.
     ///
-    /// @param created when the collection was, from which Anki counts days
+    /// @param created the collection's creation time, from which Anki counts days
     void write(Handle handle, String guid, long card, Instant created) {
         List<Review> reviews = cards.getOrDefault(guid, List.of());
         if (reviews.isEmpty()) {
@@ -125,7 +125,7 @@ record AnkiHistory(Map<String, List<Review>> cards, ZoneId zone) {
                 card);
     }
 
-    /// Days, or seconds as a negative number.
+    /// Anki's interval encoding: days if positive, seconds if negative.
     private static long interval(Memory memory) {
         return memory.interval().toDays() > 0
                 ? memory.interval().toDays()

@@ -2,9 +2,9 @@ package onsite.app.cards;
 
 import java.util.List;
 
-/// A note with a front and a back.
+/// An Anki note to export.
 ///
-/// @param guid by which Anki recognizes the note when it is imported again
+/// @param guid lets Anki recognize the note on reimport
 /// @param deck levels joined by `::`
 /// @param front HTML
 /// @param back HTML

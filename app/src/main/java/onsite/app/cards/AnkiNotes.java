@@ -13,7 +13,7 @@ import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/// Writes cards as notes.
+/// Converts flashcards to Anki notes.
 public final class AnkiNotes {
     private static final Pattern NOTE_CHARACTERS = Pattern.compile("[<>&\"]");
     private static final List<TablesExtension> TABLES = List.of((TablesExtension) TablesExtension.create());

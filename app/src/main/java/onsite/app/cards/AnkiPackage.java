@@ -19,14 +19,13 @@ import java.util.zip.ZipOutputStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/// Anki's package file: a zip of a SQLite collection and a list of media, of which there are none.
-/// Collections of schema 11 are read by every Anki since 2.0, and by its siblings on telephones.
+/// Writes an `.apkg` file: a zip of a SQLite collection and an empty media list. Uses schema 11, which every Anki since
+/// 2.0 and the mobile apps can read.
 public final class AnkiPackage {
     private static final int SCHEMA = 11;
     private static final char FIELD_END = '\u001f';
 
-    /// Of notes with these two fields. Never the same as one that Anki makes, which is named by the
-    /// time of its making.
+    /// The id of our two-field note type. It doesn't collide with Anki's own ids, which are creation timestamps.
     private static final long NOTE_TYPE = 1_700_000_000_001L;
 
     private static final long FIRST_DECK = 1_700_000_000_100L;
@@ -34,7 +33,7 @@ public final class AnkiPackage {
     private AnkiPackage() {}
 
     /// @param notes each with a guid and a deck
-    /// @param at the time of the export, from which ids follow
+    /// @param at the export time, from which ids are derived
     static void write(OutputStream out, List<AnkiNote> notes, AnkiHistory history, Instant at) throws IOException {
         Path file = Files.createTempFile("onsite-anki", ".anki2");
         try {
@@ -154,7 +153,7 @@ public final class AnkiPackage {
         return html.replaceAll("<[^>]*>", "").strip();
     }
 
-    /// By which Anki finds notes that begin alike: 32 bits of SHA-1.
+    /// Anki's checksum for duplicate detection: the first 32 bits of the SHA-1.
     private static long checksum(String words) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(words.getBytes(StandardCharsets.UTF_8));

@@ -20,7 +20,7 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// Questions that people answer from memory, one after the other.
+/// Registers flashcards as an exercise type.
 public final class Cards implements Feature {
     private static final Duration EXPECTED = Duration.ofMinutes(2);
 
@@ -37,8 +37,7 @@ public final class Cards implements Feature {
                                                 own.cards().stream().map(card -> exercise(card, own, List.of())),
                                                 cards.stream())
                                         .toList())
-                                .orElse(cards))
-                .listed(Listing.of("Cards", 80, "/practice/card", "What do you still remember from last week?")
+                                .orElse(cards), Listing.of("Cards", 80, "/practice/card", "Review key facts just before you'd forget them.")
                         .linking(new Tab("Write a card", OwnCardPages.PATH)));
     }
 

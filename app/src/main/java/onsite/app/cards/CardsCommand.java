@@ -42,12 +42,12 @@ public final class CardsCommand implements Callable<Integer> {
         this.surroundings = surroundings;
     }
 
-    /// Which cards are meant.
+    /// The `--topic` filter, shared by the card commands.
     static final class Choice {
         @Option(names = "--topic", paramLabel = "T", description = "only cards on this topic")
         private String topic = "";
 
-        /// @throws BadInput if there is no card at all, or none of this topic
+        /// @throws BadInput if there are no cards, or none on this topic
         List<Deck> of(Surroundings surroundings, Journal journal) {
             Decks decks = OwnDeck.with(surroundings.decks(), journal);
             SortedSet<String> topics = new TreeSet<>();

@@ -21,7 +21,7 @@ import onsite.app.web.Forms;
 import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 
-/// Cards that the candidate writes, and all cards as a file for Anki.
+/// Routes for editing the candidate's own cards, and for exporting all cards to Anki.
 public final class OwnCardPages implements Routes {
     static final String PATH = "/cards";
     private static final List<String> SIDES = List.of("question", "answer");
@@ -32,10 +32,10 @@ public final class OwnCardPages implements Routes {
         this.house = house;
     }
 
-    /// @param id of the card in the form. A new one has it already, so that saving twice adds one
+    /// @param id of the card in the form. A new card already has one, so that saving twice is idempotent
     /// @param seen the version that the form was opened with; empty for a new card
-    /// @param cards the newest first
-    /// @param removed a card that can be brought back
+    /// @param cards newest first
+    /// @param removed a deleted card that can be restored
     public record View(
             String id, Form form, String seen, List<Entry<OwnCard>> cards, Optional<Entry<OwnCard>> removed) {}
 

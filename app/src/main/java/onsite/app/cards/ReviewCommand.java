@@ -32,7 +32,7 @@ import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/// Cards in the terminal, one after the other.
+/// Reviews flashcards in the terminal.
 @Command(
         name = "review",
         description = {
@@ -47,7 +47,7 @@ public final class ReviewCommand implements Callable<Integer> {
     private final Clock clock;
     private final BufferedReader in;
 
-    /// @param in what the candidate types
+    /// @param in the candidate's keyboard input
     public ReviewCommand(Surroundings surroundings, InputStream in) {
         this.surroundings = surroundings;
         this.terminal = surroundings.terminal();
@@ -97,7 +97,7 @@ public final class ReviewCommand implements Callable<Integer> {
             }
         }
 
-        /// @return false when the candidate has had enough
+        /// @return false if the candidate quits
         private boolean ask(Card card) throws IOException {
             Instant asked = clock.instant();
             lines(card.question());
@@ -177,7 +177,7 @@ public final class ReviewCommand implements Callable<Integer> {
             return false;
         }
 
-        /// What was typed until a line with one dot; empty at the end of input or for `q` alone.
+        /// Reads lines up to one with a single period. Empty at end of input, or if the first line is `q`.
         private Optional<String> typed() throws IOException {
             var text = new StringBuilder();
             @Nullable String line = in.readLine();

@@ -30,7 +30,7 @@ import onsite.exercise.Deck;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 
-/// Cards, one after the other. Works by forms alone; a script adds keys.
+/// Routes for reviewing flashcards. Works with plain forms; JavaScript adds keyboard shortcuts.
 public final class ReviewPages implements Routes {
 
     private final House house;
@@ -50,7 +50,7 @@ public final class ReviewPages implements Routes {
         routes.post("/review/undo", this::undo);
     }
 
-    /// With `card` that one, with `show` or `typed` its answer too.
+    /// Shows the next card, or the one in the `card` parameter. `show` or `typed` also reveals its answer.
     private void show(Context context) {
         Visit visit = house.visit(context);
         Instant now = house.now();

@@ -6,21 +6,21 @@ import onsite.app.practice.NextStep;
 import onsite.app.practice.RateView;
 import onsite.app.web.Html;
 
-/// One card of the queue, or why there is none.
+/// The view model of the flashcard page: the current card, or why there is none.
 ///
-/// @param card empty when nothing is left for now
-/// @param later when the next card is due, in words; empty if no card was ever seen
+/// @param card empty when nothing is due
+/// @param later the time until the next card is due, formatted; empty if no card was ever seen
 /// @param done cards answered today
-/// @param left cards that are still to be answered today
+/// @param left cards remaining today
 /// @param next empty while there is a card
 public record ReviewView(
         Optional<Asked> card, String later, int done, int left, Optional<NextStep> next, boolean undoable) {
 
-    /// @param code of the question, marked up; empty if it has none
-    /// @param typing whether it is answered by typing
-    /// @param seen how often it was reviewed before, so that a form that is sent twice counts once
-    /// @param since when it was asked, in milliseconds since 1970
-    /// @param answer empty until it is asked for
+    /// @param code the question's code, as HTML; empty if it has none
+    /// @param typing whether the candidate types the answer
+    /// @param seen the number of earlier reviews, so that a form submitted twice counts once
+    /// @param since when the card was shown, in epoch milliseconds
+    /// @param answer empty until it's revealed
     public record Asked(
             String id,
             String deck,
@@ -31,10 +31,10 @@ public record ReviewView(
             long since,
             Optional<Answer> answer) {}
 
-    /// @param code of the answer, marked up
-    /// @param prints what the code prints
-    /// @param typed what the candidate wrote; empty when nothing was to be typed
-    /// @param right whether that was it; empty when nothing was to be typed
+    /// @param code the answer's code, as HTML
+    /// @param prints the code's output
+    /// @param typed the candidate's answer; empty if the card takes no typed answer
+    /// @param right whether that answer was correct; empty if the card takes no typed answer
     public record Answer(
             Html text,
             Optional<Html> code,
@@ -51,7 +51,7 @@ public record ReviewView(
         return done + " of " + (done + left) + " done";
     }
 
-    /// Of today's cards, in percent.
+    /// The percentage of today's cards that are done.
     public int percent() {
         return done + left == 0 ? 100 : Math.round(100f * done / (done + left));
     }

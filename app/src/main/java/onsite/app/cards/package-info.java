@@ -1,9 +1,7 @@
-/// Flashcards: reviewing them, writing them, and exporting them to Anki. `onsite.app.anki` imports
-/// them.
+/// Flashcards: reviewing them, writing them, and exporting them to Anki. `onsite.app.anki` imports them.
 ///
-/// A deck has the cards of one chapter, or those that the candidate wrote ([OwnCardPages]).
-/// `CardQueue` gets the decks to choose from, and decides which cards you see today, and how many
-/// new ones. `onsite.coach.memory` decides when a card comes back.
+/// A deck has the cards of one chapter, or the candidate's own ([OwnCardPages]). `CardQueue` picks today's cards from
+/// the decks, and limits the new ones. `onsite.coach.memory` schedules each card's next review.
 @NullMarked
 package onsite.app.cards;
 

@@ -23,7 +23,7 @@ import onsite.exercise.interview.RoundType;
 import onsite.explorer.Kata;
 import onsite.explorer.Katas;
 
-/// Rounds of code reviews, as the rest of Onsite knows them.
+/// Registers code reviews as an exercise type.
 public final class CodeReviews implements Feature {
     static final String KIND = Exercises.REVIEWS;
     static final int MINUTES = 10;
@@ -62,10 +62,10 @@ public final class CodeReviews implements Feature {
 
     @Override
     public Shelf shelf(Content content, Journal journal) {
-        // A content folder without the list has nothing to review.
+        // A content folder without `reviews.tsv` has nothing to review.
         List<Exercise> rounds =
                 Files.exists(content.root().resolve(Pool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();
-        return new Shelf(KIND, "Code reviews", () -> rounds).listed(Listing.REVIEWS.inChapter("Code reviews"));
+        return new Shelf(KIND, "Code reviews", () -> rounds, Listing.REVIEWS.inChapter("Code reviews"));
     }
 
     @Override

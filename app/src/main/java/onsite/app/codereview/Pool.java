@@ -31,7 +31,7 @@ record Pool(List<Specimen> programs) {
 
     static final int ROUND = 5;
 
-    /// So that merging everything never makes a good round.
+    /// Caps the correct programs per round, so that merging everything never scores well.
     private static final int RIGHT_MAX = 3;
 
     private static final int KATA_LINES_MAX = 36;
@@ -40,7 +40,7 @@ record Pool(List<Specimen> programs) {
         programs = List.copyOf(programs);
     }
 
-    /// The evidence of each program, by its key.
+    /// Reads [#FILE]: the evidence for each program, by key.
     static SortedMap<String, String> listed(Path content) {
         var rows = new TreeMap<String, String>();
         try {
@@ -99,16 +99,16 @@ record Pool(List<Specimen> programs) {
                 .filter(_ -> code.lines() <= KATA_LINES_MAX);
     }
 
-    /// Five programs for five exercises, or fewer if there aren't that many. Each is right with a
-    /// chance of one in three, so counting doesn't help.
+    /// Draws five programs from five different exercises, or fewer if there aren't that many. Each is correct with
+    /// probability 1/3, so counting doesn't help.
     ///
-    /// @param seen keys of programs from earlier rounds, which come last
-    /// @param familiar exercises whose statement the candidate needn't read, which come first
+    /// @param seen keys of programs from earlier rounds, which are drawn last
+    /// @param familiar exercises whose statement the candidate already knows, which are drawn first
     List<Specimen> draw(Language language, Set<String> seen, Predicate<ExerciseId> familiar, RandomGenerator random) {
         var left = new ArrayList<>(
                 programs.stream().filter(it -> it.language() == language).toList());
         Collections.shuffle(left, random);
-        // If one exercise only had right programs, its name would give the answer away.
+        // If an exercise only had correct programs, its name would give the answer away.
         Set<ExerciseId> flawed = left.stream()
                 .filter(it -> it.flaw() != Flaw.NONE)
                 .map(Specimen::exercise)

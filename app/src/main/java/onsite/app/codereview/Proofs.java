@@ -20,10 +20,10 @@ import onsite.exercise.Progress;
 import onsite.exercise.Scope;
 import onsite.exercise.Verdict;
 
-/// Runs a program under review, and says what happened in the fields that a round stores.
+/// Runs a program under review, and returns the outcome as the event fields that a round stores.
 record Proofs(Specimen program, Grader grader) {
 
-    /// How steep a growth is. Measurements can't tell a logarithm more or less.
+    /// Ranks a growth rate. Ignores logarithmic factors, which measurements can't detect.
     static int degree(Growth growth) {
         return switch (growth) {
             case CONSTANT, LOGARITHMIC -> 0;
@@ -34,14 +34,14 @@ record Proofs(Specimen program, Grader grader) {
         };
     }
 
-    /// @throws Refusal if the text isn't one input that the problem allows
+    /// @throws Refusal unless the text is exactly one valid input for the problem
     Map<String, String> onTyped(Problem problem, InputCheck check, String typed) {
         return on(problem, check.inputs(problem, typed, 1).getFirst());
     }
 
-    /// Beside the reference.
+    /// Runs the program and the reference solution on one input.
     ///
-    /// @return `input`, `expected`, `theirs`, and `fails` if it does
+    /// @return `input`, `expected`, `theirs`, and `fails`, which is nonempty if the program fails
     private Map<String, String> on(Problem problem, String input) {
         Judgement run = judged(program.source(), new Scope.Custom(List.of(input)));
         CaseResult result = run.cases().stream().findFirst().orElseThrow(() -> unavailable(run));
@@ -56,8 +56,8 @@ record Proofs(Specimen program, Grader grader) {
         return json.map(it -> Notation.showAnswer(problem.signature(), input, it));
     }
 
-    /// What shows a wrong program's flaw to somebody who didn't find it. The run only illustrates,
-    /// so their answer counts even if it can't be done.
+    /// Demonstrates a wrong program's bug to a candidate who didn't find it. The run is only an illustration, so their
+    /// answer counts even if it can't run.
     ///
     /// @param problem empty for a kata
     Map<String, String> ofFlaw(Optional<Problem> problem) {
@@ -75,7 +75,7 @@ record Proofs(Specimen program, Grader grader) {
         }
     }
 
-    /// @return `source`, `verdict`, `compiles`, and what [#failure] has
+    /// @return `source`, `verdict`, `compiles`, and the fields of [#failure]
     Map<String, String> ofRepair(Optional<Problem> problem, String source) {
         Judgement run = judged(source, new Scope.All());
         var fields = new HashMap<>(failure(run));

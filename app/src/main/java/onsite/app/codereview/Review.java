@@ -11,9 +11,9 @@ import onsite.app.web.CodeDiff;
 import onsite.exercise.Growth;
 import onsite.exercise.Identified;
 
-/// One program of a round, and what the candidate made of it.
+/// One program in a round, and the candidate's review of it.
 public final class Review {
-    /// The field of an answer that has the source of a fix, which passed every test.
+    /// The answer field that holds the source of a fix that passed every test.
     static final String FIX = "fix";
 
     private final Specimen program;
@@ -23,12 +23,12 @@ public final class Review {
     private Map<String, String> repair = Map.of();
     private Duration took = Duration.ZERO;
 
-    /// What a candidate can say.
+    /// The candidate's verdict on the program.
     public enum Claim implements Identified {
         MERGE,
-        /// With an input that proves it; for a kata, with a fix that passes every test.
+        /// Wrong, proved by a failing input; for a kata, by a fix that passes every test.
         WRONG,
-        /// It's wrong, they think, but they have no proof.
+        /// Probably wrong, but without proof.
         SUSPECT,
         SLOW
     }
@@ -84,7 +84,7 @@ public final class Review {
         return program;
     }
 
-    /// The inputs that it got right, as [Proofs] describes them.
+    /// The candidate's inputs that the program handled correctly, as fields from [Proofs].
     public List<Map<String, String>> tries() {
         return List.copyOf(tries);
     }
@@ -103,12 +103,12 @@ public final class Review {
         return !repair.isEmpty() && repair("fails").isEmpty();
     }
 
-    /// Whether they repaired it before they saw what's wrong.
+    /// Whether the candidate fixed the program before its flaw was revealed.
     public boolean isProvenByFix() {
         return program.flaw() != Flaw.NONE && !shown(FIX).isEmpty();
     }
 
-    /// What to say about a failed fix without giving the flaw away; empty if there's none.
+    /// Feedback on a failed fix that doesn't give the flaw away; empty if no fix has failed.
     public String failedFix() {
         if (repair("fails").isEmpty()) {
             return "";
@@ -137,7 +137,7 @@ public final class Review {
     }
 
     private Outcome outcome(Claim said) {
-        // A run that failed is proof, whatever the program was filed under.
+        // A failing run is proof, even if the program was classified as correct.
         if (said == Claim.WRONG && !shown("fails").isEmpty()) {
             return Outcome.CAUGHT;
         }
@@ -162,7 +162,7 @@ public final class Review {
         return Growth.of(notation).map(Proofs::degree);
     }
 
-    /// What's true of the program, in a sentence or two.
+    /// Explains whether the program is correct, wrong or slow, in a sentence or two.
     public String truth() {
         if (program.flaw() == Flaw.NONE) {
             return !shown("fails").isEmpty()

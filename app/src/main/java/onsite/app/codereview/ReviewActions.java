@@ -19,11 +19,11 @@ import onsite.exercise.Growth;
 import onsite.exercise.Identified;
 import onsite.exercise.Problem;
 
-/// What a candidate can do in a round of reviews.
+/// POST routes for the candidate's actions in a code review round.
 final class ReviewActions {
     private static final int TEXT_MAX = 20_000;
 
-    /// A round that was left open doesn't count as hours of practice.
+    /// Caps practice time, so that a round left open doesn't count as hours.
     private static final int MINUTES_MAX = 30;
 
     private final House house;
@@ -49,9 +49,9 @@ final class ReviewActions {
         add(routes, path + "/end", "", this::end);
     }
 
-    /// A form that belongs to another program, as after a double click, changes nothing.
+    /// Registers an action. A stale form for another program, as after a double click, is ignored.
     ///
-    /// @param form is shown again, with what was typed, if the action refuses it
+    /// @param form the form to show again, with the typed text, if the action rejects it
     private void add(RoutesConfig routes, String path, String form, Action action) {
         routes.post(path, context -> {
             Visit visit = house.visit(context);
@@ -98,7 +98,7 @@ final class ReviewActions {
             var fields = new HashMap<>(proofs(turn).ofFlaw(problem));
             if (claim == Claim.SLOW) {
                 Growth growth = Growth.of(Forms.field(turn.context(), "growth"))
-                        .orElseThrow(() -> new Refusal(422, "No growth", "Say how its time grows."));
+                        .orElseThrow(() -> new Refusal(422, "No complexity", "Say how its time grows."));
                 fields.put("growth", growth.notation());
             }
             answer(turn, claim, fields);
@@ -113,7 +113,7 @@ final class ReviewActions {
         add(turn, Step.ANSWER, fields);
     }
 
-    /// An input that works proves nothing, and they can try another.
+    /// Runs the candidate's counterexample. If the program handles it correctly, they can try another.
     private String input(Turn turn) {
         Optional<Problem> problem = problem(turn);
         if (problem.isEmpty() || turn.review().outcome().isPresent()) {
@@ -129,7 +129,7 @@ final class ReviewActions {
         return "";
     }
 
-    /// Before the answer, a repair is how a candidate proves that a kata's class can break.
+    /// Runs the candidate's fix. Before they've answered, a fix is how they prove that a kata's class is broken.
     private String repair(Turn turn) {
         boolean isProof = turn.review().outcome().isEmpty();
         if (isProof && problem(turn).isPresent()) {
@@ -162,9 +162,16 @@ final class ReviewActions {
         return "";
     }
 
-    /// The round counts as done unless there's not enough to tell.
     private String end(Turn turn) {
-        add(turn, Step.END, Map.of());
+        ReviewPages.log(turn.visit()).finish(turn.round().talk(), () -> {
+            add(turn, Step.END, Map.of());
+            score(turn);
+        });
+        return "";
+    }
+
+    /// The round counts as practice unless there's too little to grade.
+    private void score(Turn turn) {
         Visit visit = turn.visit();
         ReviewRound over = ReviewPages.round(visit, turn.context());
         house.rooms()
@@ -180,6 +187,5 @@ final class ReviewActions {
                     .add(Done.rated(
                             ReviewPages.exercise(visit, turn.context()).id(), over.rating(), spent, house.now()));
         }
-        return "";
     }
 }

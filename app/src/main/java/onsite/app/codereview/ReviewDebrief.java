@@ -9,9 +9,9 @@ import onsite.app.rounds.DebriefView;
 import onsite.app.text.Words;
 import onsite.exercise.Exercise;
 
-/// What candidates read after a round of reviews.
+/// The view model of the debrief after a code review round.
 ///
-/// @param onward where the mock round goes on; empty if there's nothing more to it
+/// @param onward the URL at which the mock round continues; empty if there is none
 public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<NextStep> next) {
 
     public record Named(String name, Review review) {}

@@ -39,13 +39,13 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.explorer.Kata;
 
-/// Where people begin a round of reviews, see each program, and read how it went.
+/// Routes for starting a code review round, showing each program, and showing the debrief.
 final class ReviewPages implements Routes {
     private static final String PATH = "/" + CodeReviews.KIND + "/{slug}";
     private static final int PAST = 100;
     private static final int PAST_SHOWN = 8;
 
-    /// A problem that was solved more recently is still too fresh in mind.
+    /// A problem solved more recently than this is still too fresh in the candidate's mind.
     private static final Duration FRESH = Duration.ofDays(7);
 
     private final House house;
@@ -83,7 +83,7 @@ final class ReviewPages implements Routes {
         return new Said(all, at);
     }
 
-    /// The newest first.
+    /// Earlier rounds of this exercise, newest first.
     private static Stream<ReviewRound> past(Visit visit, Exercise exercise) {
         return log(visit).latest(PAST).stream()
                 .map(ReviewRound::new)
@@ -121,7 +121,7 @@ final class ReviewPages implements Routes {
         house.show(context, "codereview/start", exercise.name(), Chrome.Section.PRACTICE, view);
     }
 
-    /// A mock round sends its `round` in the query.
+    /// Starts a round. A mock round passes its id in the `round` query parameter.
     private void begin(Context context) {
         Visit visit = house.visit(context);
         Exercise exercise = exercise(visit, context);
@@ -165,7 +165,7 @@ final class ReviewPages implements Routes {
                 house.random());
     }
 
-    /// The round that the address names.
+    /// Loads the round whose id is in the URL.
     static ReviewRound round(Visit visit, Context context) {
         String slug = exercise(visit, context).id().slug().text();
         return SubmissionId.of(context.pathParam("id"))
@@ -175,7 +175,7 @@ final class ReviewPages implements Routes {
                 .orElseThrow(() -> new Refusal(404, "No such round", "This round of reviews doesn't exist."));
     }
 
-    /// @param opened and the rest as in [ReviewView]
+    /// @param opened see [ReviewView], also for the other parameters
     void show(Context context, String opened, String typed, String complaint) {
         Visit visit = house.visit(context);
         Exercise exercise = exercise(visit, context);

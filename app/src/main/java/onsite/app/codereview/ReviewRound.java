@@ -16,7 +16,7 @@ import onsite.coach.mock.Score;
 import onsite.exercise.Identified;
 import onsite.exercise.interview.Grade;
 
-/// Five reviews, replayed from what the candidate did.
+/// A round of five code reviews, rebuilt from its event log.
 public final class ReviewRound {
     /// The field that names a [Step].
     static final String STEP = "do";
@@ -28,13 +28,13 @@ public final class ReviewRound {
     private Instant latest;
 
     enum Step implements Identified {
-        /// `slug`, `round`.
+        /// Fields: `slug`, `round`.
         BEGIN,
-        /// A [Specimen].
+        /// Has the fields of a [Specimen].
         PROGRAM,
-        /// An input that the program got right.
+        /// An input that the program handled correctly.
         TRY,
-        /// `claim`, `growth`, `best`, `fix`, and the run that shows the flaw.
+        /// Fields: `claim`, `growth`, `best`, `fix`, and the run that shows the flaw.
         ANSWER,
         REPAIR,
         NEXT,
@@ -81,7 +81,7 @@ public final class ReviewRound {
         return List.copyOf(reviews);
     }
 
-    /// From 0.
+    /// The 0-based index of the current review.
     public int number() {
         return current;
     }
@@ -114,7 +114,7 @@ public final class ReviewRound {
         return Score.MOST * good() / Math.max(Pool.ROUND, reviews.size());
     }
 
-    /// Empty if they ended it before the third answer.
+    /// The hiring vote. Empty if the candidate ended the round before the third answer.
     Optional<Grade> vote() {
         return Optional.of(Score.vote(points(), true))
                 .filter(_ -> 2 * answered().size() > reviews.size());
@@ -129,7 +129,7 @@ public final class ReviewRound {
         };
     }
 
-    /// What worked, and what didn't.
+    /// The debrief's headline: what went well, and what didn't.
     List<String> headline() {
         if (answered().isEmpty()) {
             return List.of("You ended before your first review.");
@@ -152,7 +152,7 @@ public final class ReviewRound {
         } else if (count(Outcome.UNPROVEN) > 0) {
             lines.add("You suspected more than you could prove.");
         }
-        return lines.isEmpty() ? List.of("You merged what was done.") : lines;
+        return lines.isEmpty() ? List.of("You merged the correct programs.") : lines;
     }
 
     private static String programs(long count, String kind) {

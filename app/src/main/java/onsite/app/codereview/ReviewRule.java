@@ -28,8 +28,8 @@ import onsite.judge.Judge;
 import onsite.judge.source.SourceText;
 import onsite.judge.tests.PackageFault;
 
-/// Which programs of a problem make a good review: short ones that a careful colleague could have
-/// sent, and whose flaw a reader can prove in two minutes.
+/// Selects the solutions that make a good review: short ones that a careful colleague could have sent, and whose flaw a
+/// reader can prove in two minutes.
 final class ReviewRule {
     private static final int LINES_MAX = 30;
     private static final int INPUT_MAX = 60;
@@ -37,19 +37,19 @@ final class ReviewRule {
     private static final Pattern LOOP_OR_COMPREHENSION = Pattern.compile("\\bfor\\b|^\\s*(while|do)\\b");
     private static final Pattern TELLING = Pattern.compile("(?i)wrong|naive|brute|\\bbug");
 
-    /// Judging these takes a theorem that the statement doesn't give, or a game tree on paper.
+    /// Topics whose solutions can't be reviewed without a theorem that the statement doesn't give, or a game tree on
+    /// paper.
     private static final Set<String> BEYOND_READING = Set.of("suffix-array", "game-theory");
 
     private ReviewRule() {}
 
-    /// The statement of a bug hunt says that "this code" hangs, which isn't about the code beside
-    /// it.
+    /// Excludes bug hunts: their statement says that "this code" hangs, which would be untrue of the code under review.
     static boolean suits(Kata kata) {
         return !kata.name().startsWith("Find the ");
     }
 
-    /// Those that pass the part of the rule that needs no run. The right ones are the references,
-    /// which are as fast as the problem expects.
+    /// The solutions that pass the static criteria. The correct ones are the reference solutions, which have the
+    /// expected complexity.
     static List<Specimen> readable(Problem problem) {
         if (problem.difficulty() == Difficulty.HARD || problem.topics().stream().anyMatch(BEYOND_READING::contains)) {
             return List.of();
@@ -76,9 +76,8 @@ final class ReviewRule {
                 .toList();
     }
 
-    /// "It's slow" counts as a miss for a wrong program, so it mustn't be true. Wrong programs
-    /// aren't measured: we go by whether its loops are nested deeper than the reference's, and than
-    /// the expected time allows.
+    /// "It's slow" counts as a miss for a wrong program, so it must not be true. Wrong programs aren't measured; the
+    /// heuristic is whether the loops nest deeper than both the reference solution's and the expected complexity allow.
     private static boolean mayBeSlowToo(Specimen program, Problem problem, List<Specimen> all) {
         int expected = all.stream()
                 .filter(it -> it.flaw() == Flaw.NONE && it.language() == program.language())
@@ -89,7 +88,7 @@ final class ReviewRule {
         return nesting(program.source(), LOOP_OR_COMPREHENSION) > Math.max(allowed, expected);
     }
 
-    /// The most loops that are inside each other, going by indentation.
+    /// The maximum loop nesting depth, based on indentation.
     private static int nesting(String source, Pattern loop) {
         var open = new ArrayDeque<Integer>();
         int most = 0;
@@ -124,7 +123,7 @@ final class ReviewRule {
         }
     }
 
-    /// Everybody sees a loop inside a loop, or recursion. A good review has its cost in a call.
+    /// Nested loops and recursion are too easy to spot. A good review hides its cost in a call.
     static boolean isPlainlySlow(Specimen program) {
         if (nesting(program.source(), LOOP) > 1) {
             return true;
@@ -135,11 +134,11 @@ final class ReviewRule {
                         .find());
     }
 
-    /// Runs a flawed program.
+    /// Runs a flawed program to get evidence of its flaw.
     ///
-    /// @param known its evidence so far, which is kept if it still holds
-    /// @return a short input that it fails on, or how its time grows; empty if it fails an example,
-    ///   which its author would have noticed, or if there's no such evidence
+    /// @param known the existing evidence, which is kept if it still holds
+    /// @return a short failing input, or its measured time complexity; empty if it fails an example, which its author
+    ///     would have noticed, or if there's no such evidence
     static Optional<String> evidence(Judge judge, Problem problem, Specimen program, Optional<String> known)
             throws InterruptedException {
         Submission code = program.with(program.source());

@@ -14,13 +14,13 @@ import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 
-/// The program that's being reviewed.
+/// The view model of the program under review.
 ///
-/// @param problem empty for a kata, or if the problem is gone
+/// @param problem empty for a kata, or if the problem was removed
 /// @param passages the statement of a kata
-/// @param opened the form that's open: `wrong`, `slow`, `repair`, or empty
-/// @param typed what a refused form had in it
-/// @param complaint why it was refused; may be empty
+/// @param opened the open form: `wrong`, `slow`, `repair`, or empty
+/// @param typed the text of a rejected form
+/// @param complaint the validation error; may be empty
 public record ReviewView(
         ReviewRound round,
         Review review,
@@ -48,7 +48,7 @@ public record ReviewView(
                 .collect(Collectors.joining("\n"));
     }
 
-    /// What the field for an input starts with.
+    /// The initial value of the input field.
     public String input() {
         if (!typed.isEmpty()) {
             return typed;

@@ -8,12 +8,12 @@ import onsite.exercise.Identified;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 
-/// A program to review. A round keeps its own copy, so that its debrief outlasts the content.
+/// A program to review. A round stores its own copy, so that its debrief survives content changes.
 ///
 /// @param exercise the problem or kata that it solves
-/// @param name tells it from the other programs of its exercise
-/// @param about what's wrong with it, as a sentence; empty if nothing is
-/// @param evidence an input that it fails on, or how its time grows; may be empty
+/// @param name unique among its exercise's programs
+/// @param about its flaw, as a sentence; empty if it's correct
+/// @param evidence a failing input, or its measured time complexity; may be empty
 public record Specimen(
         ExerciseId exercise, String name, Language language, String source, Flaw flaw, String about, String evidence) {
 
@@ -42,7 +42,7 @@ public record Specimen(
                 "evidence", evidence);
     }
 
-    /// Empty if the fields are damaged.
+    /// Empty if the fields are corrupt.
     static Optional<Specimen> of(Map<String, String> fields) {
         Optional<Language> language = Language.of(fields.getOrDefault("language", ""));
         Optional<Flaw> flaw = Identified.of(Flaw.class, fields.getOrDefault("flaw", ""));

@@ -6,10 +6,10 @@ import onsite.app.web.Moment;
 import onsite.exercise.Exercise;
 import onsite.exercise.Language;
 
-/// Where a round of reviews begins.
+/// The view model of the start page for code reviews.
 ///
-/// @param languages that can run here, the candidate's own first
-/// @param open the address of a round that isn't over
+/// @param languages the installed ones, the candidate's usual one first
+/// @param open the URL of an unfinished round
 public record StartView(
         Exercise exercise, boolean threads, List<Language> languages, Optional<String> open, List<Past> past) {
     public record Past(String address, String headline, Moment at) {}

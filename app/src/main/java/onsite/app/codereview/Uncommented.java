@@ -14,14 +14,14 @@ import onsite.exercise.Language;
 record Uncommented(String source, String about) {
     private static final String QUOTED = "\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'";
 
-    /// Group 1 is a comment. The rest matches literals, in which comments don't begin.
+    /// Group 1 is a comment. The other alternatives skip string literals, where a comment can't start.
     private static final Pattern SLASHES =
             Pattern.compile("(//[^\\n]*(?:\\n *//[^\\n]*)*+|(?s:/\\*.*?\\*/))|`[^`]*`|" + QUOTED);
 
     private static final Pattern HASHES =
             Pattern.compile("(#[^\\n]*(?:\\n *#[^\\n]*)*+|(?ms:^[ \\t]*\"\"\".*?\"\"\"))|" + QUOTED);
 
-    /// Stands for a comment until its line is gone, too.
+    /// Marks where a comment was, so that comment-only lines can be dropped.
     private static final String GONE = "\u0000";
 
     static Uncommented of(String text, Language language) {
@@ -47,7 +47,7 @@ record Uncommented(String source, String about) {
                 .strip()
                 .replaceAll("\\s+", " ")
                 .replaceFirst("^(Wrong|Too slow|Slow): ", "");
-        // A name from the code, such as most_common, keeps its spelling.
+        // An identifier, such as most_common, isn't capitalized.
         return words.matches("[a-z]+[_A-Z].*") ? words : Words.capital(words);
     }
 

@@ -1,8 +1,7 @@
-/// Code reviews: people read a colleague's solution, and say whether it's done.
+/// Code reviews: candidates read a colleague's solution, and decide whether to merge it.
 ///
-/// In: the programs that prove the tests of problems and katas. [ReviewRule] decides which of them
-/// are worth reading, and [Pool] draws five. Out: a [ReviewRound], in which [Proofs] runs what the
-/// candidate claims.
+/// In: the correct and flawed solutions that validate the tests of problems and katas. [ReviewRule] selects those worth
+/// reviewing, and [Pool] draws five. Out: a [ReviewRound], in which [Proofs] runs code to check the candidate's claims.
 @NullMarked
 package onsite.app.codereview;
 

@@ -11,7 +11,7 @@ import onsite.app.web.Json;
 import onsite.app.web.Routes;
 import onsite.exercise.Problem;
 
-/// The problems that there are.
+/// The API routes that list problems and return one problem.
 public final class CatalogRoutes implements Routes {
     private final House house;
 

@@ -1,5 +1,9 @@
 package onsite.app.coding;
 
+import onsite.exercise.Language;
+import onsite.app.editor.CodePages;
+import onsite.app.desk.House;
+import onsite.app.web.Routes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +29,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundType;
 import onsite.judge.ProblemGrader;
 
-/// The problems that Onsite judges.
+/// Registers coding problems as an exercise type.
 public final class CodingProblems implements Feature {
     private static final Listing LISTING = Listing.CODING
             .inChapters(
@@ -46,7 +50,7 @@ public final class CodingProblems implements Feature {
     }
 
     private static Shelf shelf(List<Exercise> problems) {
-        return new Shelf(ExerciseId.PROBLEM, "Problems", () -> problems).listed(LISTING);
+        return new Shelf(ExerciseId.PROBLEM, "Problems", () -> problems, LISTING);
     }
 
     private static List<Exercise> exercises(Catalog catalog) {
@@ -55,6 +59,11 @@ public final class CodingProblems implements Feature {
         return catalog.problems().values().stream()
                 .map(problem -> exercise(problem, roadmap))
                 .toList();
+    }
+
+    @Override
+    public Routes pages(House house) {
+        return new CodePages<>(house, ExerciseId.PROBLEM, new ProblemTask(), slug -> house.catalog().problem(slug).orElseThrow());
     }
 
     @Override
@@ -81,6 +90,6 @@ public final class CodingProblems implements Feature {
                 ExpectedTime.of(problem.difficulty()),
                 Optional.empty(),
                 problem.statement(),
-                TeaserFiles.read(problem.directory(), problem.directory()).teaser());
+                TeaserFiles.read(problem.directory(), problem.directory()).teaser(), List.of(Language.values()));
     }
 }

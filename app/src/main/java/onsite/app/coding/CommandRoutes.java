@@ -38,10 +38,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
-/// Runs commands for a [onsite.app.command.ServerClient]: reads its files, judges them without
-/// storing anything, and words the output.
+/// Runs commands on behalf of a [onsite.app.command.ServerClient]: reads its files, judges them without storing
+/// anything, and formats the output.
 ///
-/// It never reports an error. It declines, and the client runs the command itself.
+/// It never reports an error. It declines the command instead, and the client runs it itself.
 public final class CommandRoutes implements Routes {
     private static final Logger log = LoggerFactory.getLogger(CommandRoutes.class);
     private static final int HEARTBEAT_SECONDS = 15;
@@ -145,7 +145,8 @@ public final class CommandRoutes implements Routes {
         return path;
     }
 
-    /// The task has the problem as its files are now. Other exercises have no version.
+    /// Whether the server has loaded the same version of the exercise as the client. The task's problem is freshly read
+    /// from disk; other exercises have no version, so the content folder is compared.
     private boolean hasSameExercise(JudgeTask task, Path content, RunningServer self) {
         if (task.problem().isEmpty()) {
             return content.equals(house.content().root()) && self.hasRead(content);
@@ -154,7 +155,7 @@ public final class CommandRoutes implements Routes {
         return known.map(Problem::version).equals(task.problem().map(Problem::version));
     }
 
-    /// The judging thread only fills a queue, so a client that reads slowly holds up nobody.
+    /// The judging thread only writes to a queue, so a slow client can't block it.
     private Judgement judge(JudgeTask task, Progress progress, CommandOutput output) throws InterruptedException {
         Submissions submissions = house.submissions();
         SubmissionId id = submissions.nextId();

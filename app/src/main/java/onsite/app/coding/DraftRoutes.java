@@ -12,7 +12,7 @@ import onsite.app.web.Body;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 
-/// The text in the editor of each exercise.
+/// The API routes that save and load editor drafts.
 public final class DraftRoutes implements Routes {
     private static final String PATH = "/api/v1/drafts/{slug}/{language}";
 

@@ -19,10 +19,10 @@ import org.commonmark.node.Text;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An editorial as a sequence of prose, solutions and drawings.
+/// An editorial as a sequence of prose, solutions and diagrams.
 ///
-/// A code block named `solutions` lists files in `submissions/accepted`, so the code on the page is
-/// always code that was judged. See [Drawing] for blocks that are drawn.
+/// A `solutions` code block lists files in `submissions/accepted`, so the page only shows code that has been judged.
+/// See [Drawing] for diagram blocks.
 public record Editorial(List<Block> blocks) {
     private static final Logger log = LoggerFactory.getLogger(Editorial.class);
     private static final String ACCEPTED = "submissions/accepted";
@@ -33,7 +33,7 @@ public record Editorial(List<Block> blocks) {
         /// The accepted solutions of one approach.
         ///
         /// @param number unique on the page
-        /// @param best whether it's the best approach; the code of others is folded
+        /// @param best whether it's the best approach; the others' code is collapsed
         record Solutions(int number, boolean best, List<Solution> each) implements Block {
             /// The solution to show first to a candidate who prefers this language.
             public Solution first(String language) {
@@ -54,7 +54,7 @@ public record Editorial(List<Block> blocks) {
         blocks = List.copyOf(blocks);
     }
 
-    /// @throws IllegalArgumentException if a drawing can't be drawn, or a solution doesn't exist
+    /// @throws IllegalArgumentException if a diagram is invalid, or a solution file doesn't exist
     public static Editorial of(Problem problem) {
         List<Block> blocks = new ArrayList<>();
         var prose = new Document();
@@ -80,7 +80,7 @@ public record Editorial(List<Block> blocks) {
         return new Editorial(blocks);
     }
 
-    /// For readers. If a drawing or a solution is wrong, they see the text as the author wrote it.
+    /// The lenient version of [#of]: falls back to plain Markdown if a diagram or a solution is invalid.
     static Editorial readable(Problem problem) {
         try {
             return of(problem);

@@ -23,7 +23,7 @@ import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 
-/// What was handed in so far, and each submission by itself.
+/// Routes for the submission history, and for a single submission.
 public final class HistoryPages implements Routes {
     private static final int PAGE = 50;
 
@@ -110,7 +110,7 @@ public final class HistoryPages implements Routes {
         }
     }
 
-    /// The verdict and what follows it, for pages that are open already.
+    /// Renders only the result fragment, for pages that are already open.
     private void result(Context context) {
         Visit visit = house.visit(context);
         StoredSubmission stored = visit.lookup().submission(context);
@@ -125,7 +125,7 @@ public final class HistoryPages implements Routes {
         }
     }
 
-    /// Some kinds explain verdicts in their own way, at an address of their own.
+    /// Redirects to the exercise type's own submission page, if it has one.
     private static boolean redirected(Visit visit, Context context, StoredSubmission stored) {
         ExerciseId whole = Stage.whole(stored.submission().exercise());
         Exercises exercises = visit.practice().exercises();

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "Exit code: 0 Accepted, 1 another verdict, 2 usage or bad input, 3 judge error."
         })
 public final class JudgeCommand implements Callable<Integer> {
-    /// No option, no `@file` of arguments, and a path on every system.
+    /// Matches an argument that isn't an option or an `@file`, and is a valid path on every OS.
     private static final Pattern PLAIN = Pattern.compile("[\\w./][ -~]*");
 
     private final Surroundings surroundings;
@@ -66,7 +66,7 @@ public final class JudgeCommand implements Callable<Integer> {
     @Option(names = "--no-explain", description = "stop at the verdict: don't shrink inputs or measure growth")
     private boolean verdictOnly;
 
-    /// What `--complexity` takes.
+    /// The valid values of `--complexity`.
     static final class Notations implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -74,7 +74,7 @@ public final class JudgeCommand implements Callable<Integer> {
         }
     }
 
-    /// At most one of the two.
+    /// Mutually exclusive options that identify the problem.
     static final class Where {
         @Option(
                 names = "--problem",
@@ -93,11 +93,11 @@ public final class JudgeCommand implements Callable<Integer> {
         this.surroundings = surroundings;
     }
 
-    /// Reads the usual command lines without picocli, whose classes are too old for the JVM's
-    /// ahead-of-time cache and would take a third of the time to a verdict.
+    /// Parses common command lines without picocli, whose class files are too old for the JVM's AOT cache and would
+    /// take a third of the time to a verdict.
     ///
-    /// @return empty unless the words are `judge` with files, `--problem`, `--lang`, `--json` and
-    ///   `--no-explain`
+    /// @return empty unless the arguments are `judge` with only files, `--problem`, `--lang`, `--json` and
+    ///     `--no-explain`
     public static Optional<JudgeCommand> ofPlain(Surroundings surroundings, String... words) {
         var left = new ArrayDeque<>(List.of(words));
         if (!"judge".equals(left.poll())) {
@@ -143,7 +143,7 @@ public final class JudgeCommand implements Callable<Integer> {
         }
     }
 
-    /// For the server, which has another working directory.
+    /// Builds the task on the server, resolving paths against the client's working directory.
     Optional<JudgeTask> task(UnaryOperator<Path> locate) {
         files = files.stream().map(locate).toList();
         if (where != null && where.directory != null) {
@@ -157,7 +157,7 @@ public final class JudgeCommand implements Callable<Integer> {
         Optional<OtherExercise> other = other();
         if (other.isPresent()) {
             Submission submission =
-                    new SubmittedFiles(files, language).to(other.get().id());
+                    new SubmittedFiles(files, language).to(other.get());
             return Optional.of(new JudgeTask(Optional.empty(), other.get().text(), submission, json, !verdictOnly));
         }
         Optional<Growth> stated = stated();
@@ -190,7 +190,7 @@ public final class JudgeCommand implements Callable<Integer> {
         return Optional.ofNullable(complexity).map(notation -> Languages.complexity(notation, BadInput::new));
     }
 
-    /// The folder of the Kattis package that is meant, named or lain in.
+    /// The folder of the Kattis package that `--package` names, or that contains the file.
     private Optional<Path> kattis() {
         if (where != null && where.problem != null) {
             return Optional.empty();

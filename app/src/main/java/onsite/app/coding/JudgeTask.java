@@ -15,11 +15,11 @@ import onsite.exercise.Problem;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 
-/// What `judge` or `watch` wants judged, and how to print it. The server and [OwnJudge] both print
-/// with this, so their output is the same.
+/// A submission from `judge` or `watch`, and how to print its result. The server and [OwnJudge] both use it, so their
+/// output is identical.
 ///
-/// @param problem that the submission is for; empty for another kind of exercise
-/// @param text if that kind has words of its own
+/// @param problem empty for another exercise type
+/// @param text that type's terminal formatting, if it has any
 /// @param json whether to print one JSON object
 /// @param explain false to stop at the verdict
 record JudgeTask(

@@ -28,8 +28,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.explorer.Interleaving;
 
-/// A judgement for a person at a terminal: the verdict in one line, the evidence under it, the most
-/// useful piece first.
+/// Formats a judgement for the terminal: a one-line verdict, then the evidence, most useful first.
 public final class JudgementText {
     private static final int LABEL = 12;
     private static final int VALUE_LINES_MAX = 12;
@@ -50,13 +49,13 @@ public final class JudgementText {
         this.paint = paint;
     }
 
-    /// @param problem empty for another kind of exercise
+    /// @param problem empty for another exercise type
     /// @return lines of at most 80 columns
     public static List<String> lines(
             Judgement judgement, Optional<Problem> problem, Submission submission, Paint paint) {
         var text = new JudgementText(problem, submission, paint);
         text.lines.add(headline(judgement, text.paint));
-        // Warnings about another kind of exercise are advice, and come after what went wrong.
+        // For other exercise types, warnings are advice, and come after the failure.
         boolean isAdvice = text.problem.isEmpty() && judgement.verdict() != Verdict.COMPILE_ERROR;
         if (!isAdvice) {
             text.diagnostics(judgement.diagnostics().stream()
@@ -92,7 +91,7 @@ public final class JudgementText {
         return (verdict(judgement.verdict(), judgement.label(), paint) + facts).stripTrailing();
     }
 
-    /// The verdict with its sign and color, padded for what follows in the headline.
+    /// The verdict with its symbol and color, padded to align the rest of the headline.
     static String verdict(Verdict verdict, String label, Paint paint) {
         String words = (verdict == Verdict.ACCEPTED ? "✓ " : "✗ ") + label;
         String painted = verdict == Verdict.ACCEPTED
@@ -120,7 +119,7 @@ public final class JudgementText {
         }
     }
 
-    /// Empty for what is true of the whole submission, such as a class that is missing.
+    /// `file:line`, or empty for an error about the whole submission, such as a missing class.
     private static String place(CompilerMessage message) {
         return message.line() < 1 ? "" : Text.cut(message.file() + ":" + message.line(), PLACE_MAX) + "  ";
     }
@@ -173,7 +172,7 @@ public final class JudgementText {
         if (!failure.test().isBlank()) {
             value("Test", failure.test());
         }
-        // Other kinds may keep facts for their own pages there.
+        // Other exercise types may store JSON for their own pages in this field.
         failure.input()
                 .filter(input -> problem.isPresent() || !input.startsWith("{"))
                 .ifPresent(input -> value("Input", input(input)));
@@ -251,7 +250,7 @@ public final class JudgementText {
                 .orElseGet(() -> plain(answer));
     }
 
-    /// Texts without quotes, each on a line of its own.
+    /// Unquotes a JSON string, or an array of strings with one per line.
     private static String plain(String json) {
         try {
             JsonNode value = JSON.readTree(json);
@@ -270,7 +269,7 @@ public final class JudgementText {
         lines.addAll(value(label, value, paint));
     }
 
-    /// Lines with a label in front of the first one.
+    /// Formats a multiline value, with the label in front of its first line.
     static List<String> value(String label, String value, Paint paint) {
         List<String> lines = new ArrayList<>();
         List<String> all = value.lines().toList();
@@ -288,7 +287,7 @@ public final class JudgementText {
         return lines;
     }
 
-    /// The last line.
+    /// The footer: problem, language, compile time, and whether it ran without a sandbox.
     static String circumstances(Judged judgement, String problem, Paint paint) {
         String words = problem
                 + " in "

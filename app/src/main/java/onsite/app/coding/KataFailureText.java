@@ -10,8 +10,8 @@ import onsite.app.text.Text;
 import onsite.explorer.Interleaving;
 import onsite.explorer.Interleaving.Account;
 
-/// A failed threading kata for the terminal: what happened and what should have, the broken
-/// promise, the calls of the test, and the steps of the threads.
+/// Formats a concurrency kata's failure for the terminal: actual and expected behavior, the violated guarantee, the
+/// test's calls, and the thread interleaving.
 final class KataFailureText {
     private static final int LABEL = 12;
     private static final int CODE_LINES_MAX = 8;
@@ -39,7 +39,7 @@ final class KataFailureText {
         return text.lines;
     }
 
-    /// A step that repeats is shown once, and so are the reads of a loop that spins.
+    /// Collapses repeated steps, and the reads of a spin loop.
     private static String steps(Interleaving order) {
         var steps = new ArrayList<String>();
         var reads = new HashSet<String>();
@@ -58,7 +58,7 @@ final class KataFailureText {
     private static String calls(Interleaving order, Account account) {
         var threads = new LinkedHashMap<String, List<String>>();
         for (Interleaving.Actor thread : order.threads()) {
-            // The steps of a thread that runs alone are its calls.
+            // A thread that runs alone already shows its calls as steps.
             if (!thread.calls().contains(account.setup())) {
                 threads.computeIfAbsent(String.join("; ", thread.calls()), _ -> new ArrayList<>())
                         .add(thread.name());
@@ -75,8 +75,8 @@ final class KataFailureText {
         return String.join("\n", lines);
     }
 
-    /// Leaves out a part of a text that's too long, and all of one that's empty. Most of the end
-    /// stays, because that's where a test fails.
+    /// Adds a labeled section unless it's empty. Elides the middle of a long one, keeping mostly the end, where a test
+    /// fails.
     private void add(String label, String value, int linesMax) {
         var all = new ArrayList<String>();
         for (String line : value.lines().toList()) {

@@ -8,12 +8,11 @@ import onsite.app.text.JudgementJson;
 import onsite.kattis.GroupResult;
 import onsite.kattis.KattisJudgement;
 
-/// The JSON form of a judgement with a Kattis package: that of any judgement, with `score`,
-/// `groups` and `notes` behind it.
+/// Serializes a Kattis judgement: the usual judgement JSON, plus `score`, `groups` and `notes`.
 public final class KattisJson {
     private KattisJson() {}
 
-    /// @param remarks on the package, which follow the judgement's own notes
+    /// @param remarks about the package, appended to the judgement's own notes
     public static ObjectNode write(KattisJudgement judgement, List<String> remarks) {
         ObjectNode json = JudgementJson.write(judgement);
         number(json, "score", judgement.score());
@@ -36,7 +35,7 @@ public final class KattisJson {
         }
     }
 
-    /// An unbounded maximum has no number in JSON.
+    /// Writes null for an absent or infinite number, which JSON can't represent.
     private static void number(ObjectNode json, String key, OptionalDouble number) {
         if (number.isPresent() && Double.isFinite(number.getAsDouble())) {
             json.put(key, number.getAsDouble());

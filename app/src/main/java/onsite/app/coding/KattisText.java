@@ -14,8 +14,8 @@ import onsite.exercise.Verdict;
 import onsite.kattis.GroupResult;
 import onsite.kattis.KattisJudgement;
 
-/// A judgement with a Kattis package for a person at a terminal: the verdict in one line, then what
-/// went wrong, then the groups with their scores.
+/// Formats a Kattis judgement for the terminal: a one-line verdict, the failure, then the test groups with their
+/// scores.
 public final class KattisText {
     private static final int VALUE_LINES_MAX = 12;
     private static final int DIAGNOSTICS_MAX = 5;
@@ -53,7 +53,7 @@ public final class KattisText {
                 + Text.right(JudgementText.duration(judgement.timings().run()), 8));
     }
 
-    /// A package may accept what does not pass every test.
+    /// A package's grading may accept a submission that fails some tests.
     private void failedAllTheSame(KattisJudgement judgement) {
         if (judgement.verdict() == Verdict.ACCEPTED && judgement.testsPassed() < judgement.testsTotal()) {
             note("accepted by the package's own grading, which does not ask for every test");

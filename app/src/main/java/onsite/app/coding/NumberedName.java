@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads the LeetCode number from the name that people and their tools give a solution's file or
-/// folder, such as `1.two-sum.py`, `0001-two-sum`, `_1_TwoSum.java` or `lc1.go`.
+/// Parses the LeetCode number from a solution's file or folder name, such as `1.two-sum.py`, `0001-two-sum`,
+/// `_1_TwoSum.java` or `lc1.go`.
 final class NumberedName {
     /// A name that only ends with a number, such as `attempt2`, doesn't count. Nor does a date, or
     /// `3sum`.

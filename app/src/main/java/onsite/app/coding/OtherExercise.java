@@ -12,18 +12,22 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import org.jspecify.annotations.Nullable;
 
-/// An exercise that isn't a coding problem, as the command line names it.
+/// A command-line reference to an exercise that isn't a coding problem.
 ///
 /// @param id of the submission, such as `lab:like-counter-stage-2`
-/// @param text empty if its kind has no words of its own for the terminal
+/// @param text empty if its type has no terminal formatting of its own
 record OtherExercise(ExerciseId id, Optional<InTerminal> text) {
     static final String STAGE_HELP =
             "of a lab or an object design; by default the first, or the one that --problem names (lab:SLUG is the last)";
 
-    /// Empty if a coding problem is meant.
+    InTerminal.Layout layout() {
+        return text.map(InTerminal::layout).orElse(InTerminal.Layout.FILE);
+    }
+
+    /// Empty if the arguments refer to a coding problem.
     ///
-    /// @param name what `--problem` said, or empty
-    /// @param stage what `--stage` said
+    /// @param name the value of `--problem`, or empty
+    /// @param stage the value of `--stage`
     static Optional<OtherExercise> find(Surroundings surroundings, String name, Path file, @Nullable Integer stage) {
         Optional<OtherExercise> found = name.isEmpty() ? around(surroundings, file) : named(surroundings, name);
         found.flatMap(OtherExercise::text).ifPresent(text -> text.requireJudgeable(file));
@@ -57,7 +61,7 @@ record OtherExercise(ExerciseId id, Optional<InTerminal> text) {
                 .orElse(new OtherExercise(id, Optional.empty())));
     }
 
-    /// The exercise that the file's folder is named after, because `start` names it so.
+    /// Infers the exercise from the name of the file's folder, which `start` names after it.
     private static Optional<OtherExercise> around(Surroundings surroundings, Path file) {
         Path path = file.toAbsolutePath().normalize();
         return Optional.ofNullable(Files.isDirectory(path) ? path : path.getParent())

@@ -13,19 +13,19 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.judge.ProblemGrader;
 
-/// Judges every kind of exercise in the command line's own process, when no server does.
+/// Judges any exercise type in the command line's own process, when no server does.
 final class OwnJudge implements AutoCloseable {
     private final Surroundings surroundings;
     private final SharedWorkshop own;
 
-    /// @param own opens when it's first needed
+    /// @param own opened lazily
     OwnJudge(Surroundings surroundings, SharedWorkshop own) {
         this.surroundings = surroundings;
         this.own = own;
     }
 
     /// @return the exit code
-    /// @throws BadInput if nobody judges this exercise, or the language is not installed
+    /// @throws BadInput if the exercise has no grader, or the language isn't installed
     int run(JudgeTask task, Terminal terminal) throws InterruptedException {
         Grader grader = task.problem()
                 .<Grader>map(each -> new ProblemGrader(each, own::judge))

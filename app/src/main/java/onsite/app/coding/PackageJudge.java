@@ -16,14 +16,13 @@ import onsite.kattis.KattisPackage;
 import onsite.kattis.KattisPackages;
 import onsite.kattis.KattisReading;
 
-/// Judges with a package in the Kattis format, which is no exercise of Onsite's: no server knows
-/// it.
+/// Judges against a Kattis package. Always runs in this process, because the server only knows Onsite's own exercises.
 final class PackageJudge {
     private final Surroundings surroundings;
     private final KattisPackage pack;
     private final List<String> remarks;
 
-    /// @throws BadInput when the package can't be judged with
+    /// @throws BadInput if the package is unusable
     PackageJudge(Surroundings surroundings, Path folder) {
         this.surroundings = surroundings;
         KattisReading reading = KattisPackage.read(folder);

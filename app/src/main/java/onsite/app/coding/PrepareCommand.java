@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Run by [onsite.app.command.ProblemPreparation], not by people.
+/// An internal command, run by [onsite.app.command.ProblemPreparation].
 @Command(name = "prepare", hidden = true, description = "Generates the tests of problems.")
 public final class PrepareCommand implements Callable<Integer> {
     private final Surroundings surroundings;
@@ -33,7 +33,7 @@ public final class PrepareCommand implements Callable<Integer> {
         this.surroundings = surroundings;
     }
 
-    /// Prepares in this process, and waits for it.
+    /// Generates the tests in this process, and blocks until they're done.
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
         Language spoken = Languages.named(language, BadInput::new);
@@ -47,7 +47,7 @@ public final class PrepareCommand implements Callable<Integer> {
         return Exit.DONE;
     }
 
-    /// Prepares on the server. Returns immediately.
+    /// Starts generating the tests on the server, and returns immediately.
     void begin(Submissions submissions) {
         Language spoken = Languages.named(language, BadInput::new);
         slugs.reversed().stream() // the judge starts with the newest

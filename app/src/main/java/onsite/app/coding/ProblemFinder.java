@@ -15,7 +15,7 @@ import onsite.catalog.text.Wording;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
-/// Finds the problem that a person means.
+/// Resolves a slug, a LeetCode number or a file path to a problem.
 public final class ProblemFinder {
     private final Surroundings surroundings;
 
@@ -23,7 +23,7 @@ public final class ProblemFinder {
         this.surroundings = surroundings;
     }
 
-    /// @throws BadInput when there is none of that name, with the nearest there is
+    /// @throws BadInput if there's no such problem; the message suggests the closest slug
     public Problem bySlug(String slug) {
         Optional<Problem> found = named(slug).or(() -> slug.matches("\\d+") ? numbered(slug) : Optional.empty());
         if (found.isPresent()) {
@@ -79,7 +79,7 @@ public final class ProblemFinder {
                         "Onsite doesn't have " + alias + "." + similar + " To choose a problem, add --problem SLUG."));
     }
 
-    /// @throws BadInput when the folder is no package, or a broken one
+    /// @throws BadInput if the folder isn't a valid problem package
     Problem inPackage(Path directory) {
         if (!Files.isRegularFile(directory.resolve("problem.yaml"))) {
             throw new BadInput(directory + " isn't a problem: it has no problem.yaml.");
@@ -106,9 +106,8 @@ public final class ProblemFinder {
                 .findFirst();
     }
 
-    /// The problem whose package contains the file. Without a package, the problem that the file's
-    /// folder is named after, because `start` names it so; or else the one whose LeetCode number or
-    /// slug is in the name of the file or its folder.
+    /// Infers a file's problem from, in order: the package that contains it; its folder's name, which `start` sets to
+    /// the slug; a LeetCode number or slug in the name of the file or its folder.
     Problem around(Path file) {
         Optional<Path> folder = packageOf(file);
         if (folder.isPresent()) {

@@ -17,7 +17,7 @@ import onsite.workshop.language.Starters;
 public final class ProblemJson {
     private ProblemJson() {}
 
-    /// The line of a list.
+    /// The short form, for lists.
     public static ObjectNode summary(Problem problem) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
@@ -32,7 +32,7 @@ public final class ProblemJson {
         return json;
     }
 
-    /// Everything that a candidate sees before they start: neither hints nor the editorial.
+    /// The full form: everything that a candidate sees before starting, but no hints or editorial.
     static ObjectNode whole(Problem problem) {
         ObjectNode json = summary(problem);
         json.set("signature", signature(problem.signature()));

@@ -10,12 +10,12 @@ import onsite.app.text.Words;
 import onsite.exercise.Growth;
 import onsite.exercise.Problem;
 
-/// What the parts of the editor show of a coding problem.
+/// The view model of a coding problem in the editor.
 ///
-/// @param companies for which the guide indicates it
+/// @param companies those that the guide associates with it
 /// @param known the problem that this one is a follow-up to
-/// @param followUps problems to offer; empty until this one is solved
-/// @param language that the editor opens with
+/// @param followUps problems to suggest; empty until this one is solved
+/// @param language the editor's initial language
 public record ProblemView(
         Problem problem,
         Statement statement,
@@ -25,11 +25,11 @@ public record ProblemView(
         List<Problem> followUps,
         String language) {
 
-    /// @param address of its problems
-    /// @param about what the guide names for it, and where
+    /// @param address the URL of the company's problem list
+    /// @param about what the guide says about the company, and in which chapter
     public record Company(String name, String address, String about) {}
 
-    /// A time complexity that can be stated.
+    /// A time complexity that the candidate can claim.
     public record Stateable(String notation, String words) {
         public static List<Stateable> all() {
             return Stream.of(Growth.values())
@@ -46,7 +46,7 @@ public record ProblemView(
         return problem.topics();
     }
 
-    /// What n counts; empty if it's obvious.
+    /// The meaning of n; empty if it's obvious.
     public String sizeMeans() {
         return problem.complexity().sizeMeans();
     }

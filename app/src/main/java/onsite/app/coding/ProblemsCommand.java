@@ -109,7 +109,7 @@ public final class ProblemsCommand implements Callable<Integer> {
         }
     }
 
-    /// An exercise of another kind, below the problems.
+    /// Prints an exercise of another type, below the problems.
     private void print(Exercise exercise) {
         String id = Text.padded(exercise.id().text(), SLUG_WIDTH) + " ";
         surroundings

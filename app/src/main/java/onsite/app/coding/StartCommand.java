@@ -14,11 +14,9 @@ import java.util.stream.IntStream;
 import onsite.app.command.ProblemPreparation;
 import onsite.app.command.Surroundings;
 import onsite.app.desk.InTerminal;
-import onsite.app.practice.Exercises;
 import onsite.app.submissions.Languages;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
-import onsite.codebase.squash.Squashes;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.workshop.language.Starters;
@@ -96,11 +94,7 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     private BadInput unknown() {
-        return new BadInput("Onsite has no starter code for "
-                + slug
-                + (slug.startsWith(Exercises.SQUASH + ":")
-                        ? ". The bug squashes are in " + surroundings.content().resolve(Squashes.FOLDER) + "."
-                        : ". To see what you can start, run ./onsite problems or ./onsite lab list."));
+        return new BadInput("Onsite has no starter code for " + slug + ". To search all exercises, run ./onsite problems WORDS.");
     }
 
     private void start(Problem problem, Language spoken) {
@@ -139,7 +133,7 @@ public final class StartCommand implements Callable<Integer> {
         return new BadInput("Only object designs get new files at later stages. Leave out --stage.");
     }
 
-    /// Replaces only files that an earlier stage handed out, and that nobody has changed.
+    /// Adds a later stage's files. Only overwrites unmodified files from an earlier stage.
     private void advance(InTerminal exercise, Language spoken) {
         SortedMap<String, String> first = exercise.handout(spoken, 1);
         if (first.isEmpty()) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.desk.House;
 import onsite.app.desk.Visit;
-import onsite.app.practice.Exercises;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.EventStream;
@@ -25,7 +24,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 
-/// Handing in, running on samples or one's own input, and hearing of the verdict.
+/// The API routes for submitting code, running it on samples or custom input, and streaming the verdict.
 public final class SubmissionRoutes implements Routes {
     private static final int INPUTS_MAX = 20;
 
@@ -72,7 +71,7 @@ public final class SubmissionRoutes implements Routes {
         new EventStream(context, id).follow(listener -> Optional.of(submissions.judge(id, submission, listener)));
     }
 
-    /// Runs the samples, unless `inputs` has others.
+    /// Runs the samples, or the custom `inputs` if there are any.
     private void run(Context context) {
         Visit visit = house.visit(context);
         ObjectNode body = Body.json(context);
@@ -83,9 +82,9 @@ public final class SubmissionRoutes implements Routes {
         handIn(visit, context, submission, scope);
     }
 
-    /// The program of a bug squash takes any text.
+    
     private List<String> inputs(Visit visit, ExerciseId exercise, String text) {
-        return exercise.is(Exercises.SQUASH)
+        return submissions.grader(exercise).takesStandardInput()
                 ? List.of(text)
                 : inputCheck.inputs(visit.lookup().problem(exercise.slug().text()), text, INPUTS_MAX);
     }

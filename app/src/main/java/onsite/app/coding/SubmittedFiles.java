@@ -1,5 +1,7 @@
 package onsite.app.coding;
 
+import onsite.app.desk.InTerminal;
+import java.util.Set;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -12,38 +14,36 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.app.command.SourceFile;
-import onsite.app.practice.Exercises;
 import onsite.app.submissions.Languages;
 import onsite.app.terminal.BadInput;
-import onsite.codebase.squash.Squash;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.kattis.KattisPackage;
 
-/// The files of a submission, as the command line names them. A folder stands for the files in it.
+/// Reads a submission from the paths on the command line. A folder means the files in it.
 ///
-/// @param named what `--lang` said, or empty
+/// @param named the value of `--lang`, or empty
 record SubmittedFiles(List<Path> given, String named) {
     SubmittedFiles {
         given = List.copyOf(given);
     }
 
     /// For an exercise whose submissions can have several files.
-    Submission to(ExerciseId exercise) {
-        boolean squash = exercise.is(Exercises.SQUASH);
-        if (isProgram(exercise) && given.size() == 1 && Files.isRegularFile(given.getFirst())) {
-            // One file stands for its whole program.
+    Submission to(OtherExercise exercise) {
+        Set<String> extra = exercise.text().map(InTerminal::extraFiles).orElse(Set.of());
+        if (exercise.layout() == InTerminal.Layout.PROGRAM && given.size() == 1 && Files.isRegularFile(given.getFirst())) {
+            // Naming one file submits its whole folder.
             return new SubmittedFiles(List.of(given.getFirst().toAbsolutePath().resolveSibling("")), named)
                     .to(exercise);
         }
         SortedMap<String, String> texts =
-                texts(file -> isSource(name(file)) || (squash && name(file).equals(Squash.TESTS)));
+                texts(file -> isSource(name(file)) || extra.contains(name(file)));
         String first = texts.keySet().stream()
-                .filter(name -> !name.equals(Squash.TESTS))
+                .filter(name -> !extra.contains(name))
                 .findFirst()
                 .orElseThrow(() -> new BadInput("There's no source code in " + given.getFirst() + "."));
-        return submission(exercise, SourceFile.language(Path.of(first), named), texts);
+        return submission(exercise.id(), SourceFile.language(Path.of(first), named), texts);
     }
 
     /// The source file of a folder that has exactly one; otherwise the path itself.
@@ -52,16 +52,12 @@ record SubmittedFiles(List<Path> given, String named) {
         return sources.size() == 1 ? sources.getFirst() : path;
     }
 
-    /// Whether people get a whole program to change.
-    static boolean isProgram(ExerciseId exercise) {
-        return exercise.is(Exercises.SQUASH) || exercise.is(Exercises.ASSISTED);
-    }
 
     private static boolean isSource(String name) {
         return Language.ofFileName(name).isPresent() && !isLeftBehind(name);
     }
 
-    /// For a package in the Kattis format. Its submissions may bring files of any kind.
+    /// For a Kattis package, whose submissions may include files of any kind.
     Submission to(KattisPackage pack) {
         SortedMap<String, String> texts = texts(file -> !isLeftBehind(name(file)));
         return submission(ExerciseId.problem(pack.slug()), languageFor(texts), texts);
@@ -79,7 +75,7 @@ record SubmittedFiles(List<Path> given, String named) {
         boolean takes(Path file);
     }
 
-    /// @param choice among the files of a folder
+    /// @param choice filters the files of a folder
     private SortedMap<String, String> texts(Choice choice) {
         var texts = new TreeMap<String, String>();
         for (Path path : given) {
@@ -112,7 +108,7 @@ record SubmittedFiles(List<Path> given, String named) {
         return String.valueOf(file.getFileName());
     }
 
-    /// Whether a file is hidden, or was left by Python.
+    /// Whether a file is hidden, or is Python's bytecode cache.
     private static boolean isLeftBehind(String name) {
         return name.startsWith(".") || name.equals("__pycache__");
     }

@@ -19,7 +19,6 @@ import onsite.app.command.ServerClient;
 import onsite.app.command.SourceFile;
 import onsite.app.command.Surroundings;
 import onsite.app.desk.InTerminal;
-import onsite.app.practice.Exercises;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
 import onsite.exercise.Language;
@@ -30,13 +29,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Judges at each save.
+/// Judges a solution on every save.
 ///
-/// The folder is watched rather than the file, because many editors write a new file and rename it
-/// over the old one, which ends a watch on the file itself.
+/// Watches the folder rather than the file, because many editors write a new file and rename it over the old one, which
+/// would end a watch on the file.
 @Command(name = "watch", description = "Judges a solution every time you save it.")
 public final class WatchCommand implements Callable<Integer> {
-    /// An editor may save in several steps; they come closer together than this.
+    /// The debounce interval: an editor may save in several quick steps.
     private static final long QUIET_MILLIS = 60;
 
     private final Surroundings surroundings;
@@ -60,7 +59,7 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    /// What was saved: a submission, or why it isn't one.
+    /// The result of reading the files: a submission, or an error message.
     private record Saved(Optional<Submission> submission, String trouble) {}
 
     public WatchCommand(Surroundings surroundings) {
@@ -100,7 +99,7 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    /// The file may have been empty, and a verdict doesn't prepare everything for the next one.
+    /// Warms up for the next save: the file may have been empty, and a verdict doesn't prepare everything.
     private void prepare(OwnJudge judge, Problem problem) {
         Language spoken = SourceFile.language(file, language);
         if (!new ProblemPreparation(List.of(problem.slug()), spoken).beginOnServer(surroundings)) {
@@ -108,14 +107,14 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    /// One save, for the server, which has another working directory.
+    /// Builds the task for one save on the server, resolving the path against the client's working directory.
     JudgeTask task(UnaryOperator<Path> locate) {
         file = locate.apply(file);
         Watched watched = watched();
         return watched.task(watched.read().get());
     }
 
-    /// This command line, as the server gets it at each save.
+    /// The arguments to send to the server on each save.
     private List<String> words() {
         var words = new ArrayList<>(List.of("watch", file.toAbsolutePath().toString()));
         if (!slug.isEmpty()) {
@@ -133,12 +132,11 @@ public final class WatchCommand implements Callable<Integer> {
     private Watched watched() {
         Optional<OtherExercise> other = OtherExercise.find(surroundings, slug, file, stage);
         if (other.isPresent()
-                && (SubmittedFiles.isProgram(other.get().id())
-                        || other.get().id().is(Exercises.OBJECT))
+                && other.get().layout() != InTerminal.Layout.FILE
                 && Files.exists(file)) {
             var files = new SubmittedFiles(List.of(file), language);
             return new Watched(
-                    () -> files.to(other.get().id()),
+                    () -> files.to(other.get()),
                     Optional.empty(),
                     other.get().text());
         }
@@ -155,7 +153,7 @@ public final class WatchCommand implements Callable<Integer> {
                 () -> SourceFile.read(file).submission(problem.id(), spoken), Optional.of(problem), Optional.empty());
     }
 
-    /// Returns when something in the folder has changed and nothing does any more.
+    /// Blocks until the folder has changed and then stayed unchanged for [#QUIET_MILLIS].
     private static void awaitQuiet(WatchService changes) throws InterruptedException {
         WatchKey key = changes.take();
         while (key != null) {
@@ -173,7 +171,7 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    /// A file that can't be judged at the moment, empty perhaps, is said to be so and watched on.
+    /// Judges the saved files, or prints why they can't be judged (an empty file, for example).
     private void show(OwnJudge judge, Watched watched, Saved saved) throws InterruptedException {
         var out = surroundings.terminal().out();
         if (saved.submission().isPresent()) {

@@ -14,39 +14,37 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 
-/// A kind of exercise, as the rest of Onsite needs to know it.
+/// The extension point through which an exercise type provides its exercises, pages, graders and checks.
 public interface Feature {
     Shelf shelf(Content content, Journal journal);
 
-    /// Everything that people can practice.
+    /// Collects the exercises of all features.
     static Exercises exercises(List<Feature> features, Content content, Journal journal) {
         return new Exercises(features.stream()
                 .map(feature -> feature.shelf(content, journal))
                 .toList());
     }
 
-    /// Where people practice its exercises: `/KIND/SLUG`, unless [Exercises#address] says
-    /// otherwise. The pages of problems also need the judge, so `Pages` adds them.
+    /// The routes for its exercises: `/KIND/SLUG`, unless [Exercises#address] says otherwise.
     default Routes pages(House house) {
         return _ -> {};
     }
 
-    /// Judges the code that people submit for an exercise. Empty if it's an exercise of another
-    /// kind, or if people don't submit code for it.
+    /// The grader for an exercise's submissions. Empty if the exercise is of another type, or takes no code.
     ///
-    /// @param shared asked only when there is a submission, because it may still be opening
+    /// @param shared only use it once there's a submission, because it may still be starting
     default Optional<Grader> grader(ExerciseId exercise, Content content, SharedWorkshop shared) {
         return Optional.empty();
     }
 
-    /// Empty unless it has an exercise with this slug that people can start in a terminal.
+    /// Empty unless it has an exercise with this slug that can be started in a terminal.
     ///
-    /// @param content the folder, because a command reads as little of it as it can
+    /// @param content the content folder rather than the loaded content, because a command reads as little as it can
     default Optional<InTerminal> inTerminal(Slug slug, Path content) {
         return Optional.empty();
     }
 
-    /// Checks what authors wrote, for `content check`. Problems have checks of their own.
+    /// The checks for `content check`. Coding problems have their own.
     default List<ExerciseCheck> checks(Content content, SharedWorkshop shared) {
         return List.of();
     }

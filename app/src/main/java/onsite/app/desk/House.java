@@ -1,5 +1,6 @@
 package onsite.app.desk;
 
+import java.util.function.Predicate;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Clock;
@@ -36,16 +37,17 @@ import onsite.listening.models.Models;
 import onsite.listening.questions.Understanding;
 import onsite.workshop.language.Toolchain;
 
-/// What everybody shares: content, the database, submissions and templates. Pages keep it, and ask
-/// it for a [Visit] when a request comes.
+/// The services that all users share: content, the database, submissions and templates. Routes keep it, and get a
+/// [Visit] from it for each request.
 ///
-/// @param people whose request it is
-/// @param practice what each person practiced
-/// @param next what a person should do now
-/// @param rooms make a person's interviews part of mock rounds
-/// @param understanding of questions in a candidate's own words
+/// @param people identifies a request's user
+/// @param practice each user's practice history
+/// @param next each user's recommendations
+/// @param rooms link a user's interviews to mock rounds
+/// @param understanding matches a candidate's free-text questions
 /// @param toolchains whether a language can be judged here
-/// @param zone in which a day begins
+/// @param installed a nonblocking `toolchains`: true until detection has finished
+/// @param zone the time zone for day boundaries
 public record House(
         Content content,
         Store store,
@@ -59,13 +61,14 @@ public record House(
         OwnModel ownModel,
         Submissions submissions,
         Function<Language, Toolchain> toolchains,
+        Predicate<Language> installed,
         InputCheck inputCheck,
         Templates templates,
         Clock clock,
         ZoneId zone,
         RandomGenerator random) {
 
-    /// Call this once for each request, and pass the visit on.
+    /// Builds the user context. Call it once per request, and pass the result on.
     public Visit visit(Context context) {
         return visit(people.apply(context));
     }
@@ -84,7 +87,7 @@ public record House(
                 () -> next.apply(person));
     }
 
-    /// Adds the routes with which people rate themselves.
+    /// Adds the self-rating routes.
     ///
     /// @param path of the exercise's page
     public void addRating(RoutesConfig routes, String path, BiFunction<Visit, Context, Exercise> exercise) {
@@ -98,12 +101,12 @@ public record House(
         });
     }
 
-    /// For mock rounds, which give no hints and don't suggest a next step.
+    /// Result views for mock rounds, which give no hints and don't suggest a next step.
     public Results results() {
         return new Results(clock, zone, submissions::awaited);
     }
 
-    /// What the visitor's language model says in a conversation.
+    /// The remarks of the user's language model in a conversation.
     public Remarks remarks(Visit visit, String conversation) {
         return new Remarks(ownModel, visit.journal(), conversation, clock);
     }

@@ -1,5 +1,6 @@
 package onsite.app.desk;
 
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 
-/// What `start`, `judge` and `watch` need to know about an exercise that isn't a coding problem.
+/// Adapts an exercise that isn't a coding problem to the `start`, `judge` and `watch` commands.
 public interface InTerminal {
     ExerciseId id();
 
@@ -19,31 +20,48 @@ public interface InTerminal {
     /// At least 1.
     int stages();
 
-    /// Empty if people choose one.
+    /// Empty if the candidate chooses the language.
     default Optional<Language> language() {
         return Optional.empty();
     }
 
-    /// The files that people start with, by name.
+    /// How a solution is laid out on disk.
+    enum Layout {
+        FILE,
+        /// A folder of source files, or any of them.
+        FOLDER,
+        /// A folder with one whole program. Naming any of its files means all of them.
+        PROGRAM
+    }
+
+    default Layout layout() {
+        return Layout.FILE;
+    }
+
+    /// Names of the files that are submitted although they aren't source code.
+    default Set<String> extraFiles() {
+        return Set.of();
+    }
+
+    /// The starter files, by name.
     SortedMap<String, String> starter(Language language);
 
-    /// The files that the interviewer hands out at a stage, and that people don't change. Empty if
-    /// all stages work with the [#starter].
+    /// The read-only files that the interviewer provides at a stage. Empty if all stages use the [#starter].
     default SortedMap<String, String> handout(Language language, int stage) {
         return new TreeMap<>();
     }
 
-    /// Whether [#lines] only adds to what's printed for every submission.
+    /// Whether [#lines] follows the standard verdict output, rather than replacing it.
     default boolean followsUsualLines() {
         return false;
     }
 
-    /// A file of the content, or the name of one in the [#starter].
+    /// The statement's path: a content file, or the name of a file in the [#starter].
     ///
-    /// @param stage from 1
+    /// @param stage 1-based
     Path statement(int stage);
 
-    /// What to run after `start`, a line for each command; empty for `judge` and `watch`.
+    /// The commands to suggest after `start`, one per line; empty for the defaults, `judge` and `watch`.
     default List<String> commands(Path folder) {
         return List.of();
     }
@@ -51,6 +69,6 @@ public interface InTerminal {
     /// @throws onsite.app.terminal.BadInput if this file or folder mustn't be judged yet
     default void requireJudgeable(Path file) {}
 
-    /// The verdict, which an explanation doesn't change, and then its evidence.
+    /// Formats a result: first the verdict line, which an explanation doesn't change, then the evidence.
     List<String> lines(Judgement judgement, Paint paint);
 }

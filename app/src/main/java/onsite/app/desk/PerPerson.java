@@ -5,9 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import onsite.app.store.Person;
 
-/// Makes something for each person when it's first needed, and keeps it. For what is expensive to
-/// make, such as a practice history, and for what only one request of a person may change at a
-/// time. Thread-safe.
+/// A lazy per-user cache. For objects that are expensive to build, such as a practice history, and for those that only
+/// one of a user's requests may modify at a time. Thread-safe.
 public final class PerPerson<T> {
     private final Function<Person, T> make;
     private final Map<Person, T> made = new ConcurrentHashMap<>();

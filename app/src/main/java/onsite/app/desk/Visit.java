@@ -17,12 +17,12 @@ import onsite.app.submissions.Results;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
-/// What one visitor brings. [House#visit] makes it for each request.
+/// One user's state and services. [House#visit] builds it for each request.
 ///
-/// @param rating for exercises that people rate themselves
-/// @param lookup finds only the person's own submissions
-/// @param drafts the text of each editor
-/// @param results which suggest the next step
+/// @param rating for self-rated exercises
+/// @param lookup finds only the user's own submissions
+/// @param drafts the saved text of each editor
+/// @param results builds result views that suggest the next step
 public record Visit(
         Person person,
         Journal journal,
@@ -34,18 +34,18 @@ public record Visit(
         Supplier<NextSteps> recommending) {
     private static final int RECENT_SUBMISSIONS = 50;
 
-    /// What's up next. Ask once for each page, because it ranks every exercise.
+    /// The recommended next steps. Call it once per page, because it ranks every exercise.
     public NextSteps next() {
         return recommending.get();
     }
 
-    /// What to do when an exercise is done.
+    /// The recommendation after finishing an exercise.
     public Optional<NextStep> next(ExerciseId done) {
         return results.next(done);
     }
 
-    /// The language of the person's target, or the last one used, whichever is newer. Object
-    /// designs in Java don't count, because many exist in no other language.
+    /// The language of the user's interview target, or the last one they used, whichever is newer. Object designs in
+    /// Java don't count, because many exist in no other language.
     public Optional<Language> usualLanguage() {
         Optional<StoredTarget> target = journal.entries(Kind.TARGET)
                 .only()

@@ -20,21 +20,21 @@ import onsite.app.submissions.EditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
-/// How far the candidate got with an exercise that has stages, which count from 1. When a finished
-/// exercise is due again, a new attempt begins with the first stage and its starting code.
+/// The candidate's progress through an exercise's stages, which are 1-based. When a finished exercise is due again, a
+/// new attempt starts at the first stage, with the starter code.
 ///
-/// @param stages how many it has
-/// @param since only what was submitted after this moment counts
+/// @param stages the number of stages
+/// @param since only submissions after this time count
 public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant since, Instant now) {
-    /// The last text of an editor may arrive after its submission.
+    /// A grace period: the editor's last autosave may arrive after the submission.
     private static final Duration LATE = Duration.ofMinutes(1);
 
-    /// A stage in the line that `stages.jte` shows.
+    /// One entry of the stage bar in `stages.jte`.
     ///
-    /// @param address empty until the stage before it is passed
+    /// @param address empty until the previous stage is passed
     public record Part(int number, boolean passed, String address) {}
 
-    public static Attempt of(ExerciseId exercise, int stages, Visit visit, Instant now) {
+    static Attempt of(ExerciseId exercise, int stages, Visit visit, Instant now) {
         return new Attempt(
                 visit.journal(),
                 exercise,
@@ -48,12 +48,13 @@ public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant 
                 now);
     }
 
-    /// Begins anew at that moment, such as the start of a mock round.
-    public Attempt restartedAt(Instant moment) {
+    /// A fresh attempt from that time on, such as the start of a mock round.
+    Attempt restartedAt(Instant moment) {
         return new Attempt(journal, exercise, stages, moment.minus(LATE), now);
     }
 
-    private ExerciseId id(int stage) {
+    /// The id of a stage's submissions and drafts.
+    ExerciseId id(int stage) {
         return new Stage(exercise, stage).idAmong(stages);
     }
 
@@ -70,6 +71,22 @@ public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant 
         return journal.history().lastRun(id(stage)).filter(run -> run.at().isAfter(since));
     }
 
+    boolean wasEverSolved() {
+        return journal.history().lastAccepted(exercise, Optional.empty()).isPresent();
+    }
+
+    /// The URL of a stage's page, or of one of its forms.
+    ///
+    /// @param action such as `hints/0`; empty for the page
+    String address(int stage, String action) {
+        return Exercises.address(exercise) + (action.isEmpty() ? "" : "/" + action) + (stages > 1 ? "?stage=" + stage : "");
+    }
+
+    /// Like [#address(int, String)], but also selects the editor's language.
+    public String address(int stage, String action, Language language) {
+        return address(stage, action) + (stages > 1 ? "&" : "?") + "language=" + language.id();
+    }
+
     public boolean isOpen(int stage) {
         return stage == 1 || passed(stage - 1).isPresent();
     }
@@ -79,8 +96,8 @@ public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant 
         return numbers().filter(stage -> passed(stage).isEmpty()).findFirst().orElse(stages);
     }
 
-    /// The stage that the address names, if it's open. Otherwise the next one.
-    public int asked(Context context) {
+    /// The stage in the query, if it's unlocked; otherwise [#next].
+    int asked(Context context) {
         String asked = context.queryParam("stage");
         return numbers()
                 .filter(stage -> String.valueOf(stage).equals(asked) && isOpen(stage))
@@ -93,7 +110,7 @@ public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant 
                 .mapToObj(stage -> new Part(
                         stage,
                         passed(stage).isPresent(),
-                        isOpen(stage) ? Exercises.address(exercise) + "?stage=" + stage : ""))
+                        isOpen(stage) ? address(stage, "") : ""))
                 .toList();
     }
 
@@ -101,10 +118,29 @@ public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant 
         return IntStream.rangeClosed(1, stages);
     }
 
-    /// What the candidate has typed for a stage in this attempt.
-    public Optional<String> typed(int stage, Language language) {
+    private Editor editor(int stage, Language language) {
+        return exercise.is(ExerciseId.PROBLEM)
+                ? new Editor.OfProblem(exercise.slug(), language)
+                : new Editor.OfExercise(id(stage), language);
+    }
+
+    /// A stage's starter code: the submission that passed the previous stage. If that was in another language, the
+    /// previous stage's draft in this one, or else the task's own starter.
+    private <E> String starter(CodeTask<E> task, E model, int stage, Language language) {
+        return passed(stage - 1)
+                .map(StoredSubmission::submission)
+                .filter(passed -> passed.language() == language)
+                .map(passed -> task.files(model, stage) instanceof EditorView.Files.One(var names)
+                        ? passed.files().getOrDefault(names.getOrDefault(language.id(), ""), passed.files().firstEntry().getValue())
+                        : EditorCode.join(passed.files()))
+                .or(() -> stage == 1 ? Optional.empty() : typed(stage - 1, language))
+                .or(() -> task.starter(model, stage, language))
+                .orElseGet(() -> stage == 1 ? "" : starter(task, model, stage - 1, language));
+    }
+
+    private Optional<String> typed(int stage, Language language) {
         return journal.drafts()
-                .find(new Editor.OfExercise(id(stage), language))
+                .find(editor(stage, language))
                 .filter(draft -> !isOld(draft))
                 .map(draft -> draft.text().source());
     }
@@ -113,15 +149,16 @@ public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant 
         return draft.at().isBefore(since.plus(LATE));
     }
 
-    /// What the editor opens with. Code from an earlier attempt becomes an earlier version.
-    public EditorCode code(int stage, Language language, String starter) {
-        var editor = new Editor.OfExercise(id(stage), language);
+    /// The editor's initial code. Resets a draft from an earlier attempt, which stays in the version history.
+    public <E> EditorCode code(CodeTask<E> task, E model, int stage, Language language, boolean installed) {
+        String starter = starter(task, model, stage, language);
+        Editor editor = editor(stage, language);
         Optional<Draft> draft = journal.drafts().find(editor);
         if (draft.isPresent() && isOld(draft.get())) {
             journal.drafts()
                     .save(editor, Text.of(starter), Origin.UNKNOWN, draft.get().version(), List.of(), now);
             draft = journal.drafts().find(editor);
         }
-        return EditorCode.of(language, true, starter, draft);
+        return EditorCode.of(language, installed, starter, draft);
     }
 }

@@ -7,9 +7,9 @@ import onsite.app.desk.House;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.CodeDiff;
 
-/// How two versions of a program differ, file by file. `changes.jte` shows it.
+/// A multi-file diff, rendered by `changes.jte`.
 ///
-/// @param files those that were changed, added or deleted, by name
+/// @param files the modified, added and deleted files, sorted by name
 public record Changes(List<File> files) {
 
     public record File(String name, CodeDiff diff) {}
@@ -18,7 +18,7 @@ public record Changes(List<File> files) {
         files = List.copyOf(files);
     }
 
-    /// @param before text by the name of its file, like `after`
+    /// @param before file contents by name, like `after`
     public static Changes between(Map<String, String> before, Map<String, String> after) {
         return new Changes(Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .distinct()
@@ -29,7 +29,7 @@ public record Changes(List<File> files) {
                 .toList());
     }
 
-    /// What the candidate has changed in the starting code. It follows what they type.
+    /// The Changes tab: a live diff of the draft against the starter code.
     public static EditorView.Tab tab(House house, EditorCode code) {
         Changes changes = between(EditorCode.files(code.starter()), EditorCode.files(code.text()));
         return new EditorView.Tab("changes", "Changes", house.templates().part("editor/changes", changes), true);

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.desk.House;
 import onsite.app.desk.Visit;
-import onsite.app.practice.Stage;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.EditorCode;
 import onsite.app.submissions.HistoryView;
@@ -18,11 +17,11 @@ import onsite.app.web.Json;
 import onsite.exercise.Exercise;
 import onsite.exercise.Language;
 
-/// An [EditorView] with what is the same for every kind of exercise.
+/// An [EditorView], plus the data that's the same for every exercise type.
 ///
-/// @param last the newest run
+/// @param last the latest run
 /// @param beforeToday whether that was on an earlier day
-/// @param history the newest submissions
+/// @param history the latest submissions
 public record EditorPage(
         EditorView editor,
         Exercise exercise,
@@ -32,9 +31,7 @@ public record EditorPage(
     private static final int HISTORY = 20;
 
     /// Also warms up the judge for the language that the editor opens with.
-    public static void show(House house, Visit visit, Context context, EditorView editor) {
-        Exercise exercise =
-                visit.practice().exercises().find(Stage.whole(editor.id())).orElseThrow();
+    static void show(House house, Visit visit, Context context, Exercise exercise, EditorView editor) {
         Language.of(editor.code().language())
                 .ifPresent(language -> house.submissions().prepare(editor.id(), language));
         var named = new HistoryView.Named(editor.address(), exercise.name());
@@ -54,21 +51,13 @@ public record EditorPage(
         house.show(context, "editor/editor", exercise.name(), Chrome.Section.PRACTICE, page);
     }
 
-    /// The requested language, or the last one used for this exercise, or the candidate's usual
-    /// one.
-    public static Optional<Language> language(Visit visit, Context context, Optional<StoredSubmission> last) {
-        return Optional.ofNullable(context.queryParam("language"))
-                .flatMap(Language::of)
-                .or(() -> last.map(run -> run.submission().language()))
-                .or(visit::usualLanguage);
-    }
 
     /// Whether older submissions may follow those in [#history].
     public boolean hasOlder() {
         return history.size() == HISTORY;
     }
 
-    /// What `workbench.js` needs, as JSON that's safe inside a script element.
+    /// The configuration for `workbench.js`, as JSON that's safe inside a script element.
     public Html json() {
         ObjectNode json = Json.object()
                 .put("id", editor.id().shortText())

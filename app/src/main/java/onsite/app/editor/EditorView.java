@@ -3,20 +3,17 @@ package onsite.app.editor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
 import onsite.exercise.ExerciseId;
 
-/// What a kind of exercise puts into the editor.
+/// The type-specific contents of the editor page.
 ///
 /// @param id of submissions and drafts
-/// @param address of this page
-/// @param statement what's below the name and the difficulty
-/// @param interview empty if the exercise has no questions and hints; the tab is left out then
-/// @param tabs beside the result, such as the candidate's own input
+/// @param address this page's URL
+/// @param statement shown below the name and the difficulty
+/// @param interview empty if the exercise has no questions or hints, which hides the tab
+/// @param tabs beside the result, such as custom input
 public record EditorView(
         ExerciseId id,
         String address,
@@ -35,60 +32,44 @@ public record EditorView(
     public sealed interface Solution {
         record Open(Html text) implements Solution {}
 
-        /// @param reveal where a form posts to open it early; must redirect to the editor
+        /// @param reveal the POST URL that reveals the solution early; must redirect to the editor
         record Closed(String reveal) implements Solution {}
     }
 
-    /// @param languages with the starting code and the draft of each
-    /// @param language that the editor opens with
-    /// @param samples whether people can run the examples without submitting
+    /// @param languages each with its starter code and draft
+    /// @param language the editor's initial language
+    /// @param samples whether the candidate can run the examples without submitting
     /// @param controls beside Run and Submit
     public record Code(List<EditorCode> languages, String language, Files files, boolean samples, Html controls) {
         public Code {
             languages = List.copyOf(languages);
         }
 
-        /// Code that is only submitted.
-        public static Code of(List<EditorCode> languages, String language, Files files) {
-            return new Code(languages, language, files, false, Html.NONE);
-        }
     }
 
     public sealed interface Files {
-        /// @param names of the file, by language; a language without one gets its usual name
+        /// @param names the file's name, by language; a language without an entry uses its default name
         record One(Map<String, String> names) implements Files {}
 
-        /// Source files that people add, rename and delete, saved as [EditorCode#join] writes them.
+        /// Source files that the candidate can add, rename and delete, saved in the format of [EditorCode#join].
         ///
-        /// @param reserved names that they can't use
+        /// @param reserved file names that they can't use
         record Several(List<String> reserved) implements Files {}
 
-        /// Somebody else's program in any language, saved like [Several]. People can search all of
-        /// its files, and see which ones they've changed.
+        /// An existing codebase in any language, saved like [Several]. The candidate can search all files, and see
+        /// which ones they've changed.
         ///
-        /// @param first the file that's open at the start
+        /// @param first the file that's open initially
         /// @param tests the file with the candidate's own tests, which Reset leaves alone
         record Project(String first, String tests) implements Files {}
     }
 
-    /// @param last of the newest run; empty before the first
+    /// @param last the latest run's report; empty before the first run
     /// @param advice shown until then
-    /// @param counted what the judge runs, such as `tests` or `scenarios`
-    public record Result(Optional<Html> last, Html advice, String counted) {
+    /// @param counted the plural noun for the judge's progress, such as `tests` or `scenarios`
+    public record Result(Optional<Html> last, Html advice, String counted) {}
 
-        /// The verdict with the test that failed, as for coding problems.
-        public static Result of(House house, Visit visit, Optional<StoredSubmission> last) {
-            return new Result(last.map(run -> html(house, visit, run)), Html.NONE, "tests");
-        }
-
-        private static Html html(House house, Visit visit, StoredSubmission run) {
-            var view = visit.results()
-                    .view(run, house.catalog().problem(run.submission().exercise()));
-            return new Html(house.templates().text("submissions/result", Map.of("result", view)));
-        }
-    }
-
-    /// @param id also opens the tab from the fragment of an address
-    /// @param drawn whether the server makes it from the draft, so that it follows what is typed
+    /// @param id also the URL fragment that opens the tab
+    /// @param drawn whether the server renders it from the draft, so that it updates as the candidate types
     public record Tab(String id, String label, Html content, boolean drawn) {}
 }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.web.Html;
 
-/// What an interviewer would answer, as far as the candidate has asked.
+/// The view model of the Interview tab: the answers and hints revealed so far.
 ///
-/// @param hints those that were revealed, in order
-/// @param nextHint where a form posts to reveal one more; empty after the last
-/// @param mock the address of a mock round about this exercise
+/// @param hints the revealed hints, in order
+/// @param nextHint the POST URL that reveals one more; empty after the last
+/// @param mock the URL of a mock round on this exercise
 public record InterviewView(
         List<Question> clarifications,
         List<Html> hints,
@@ -17,8 +17,8 @@ public record InterviewView(
         List<FollowUp> followUps,
         Optional<String> mock) {
 
-    /// @param ask where a form posts to ask it
-    /// @param answer empty until the question was asked
+    /// @param ask the POST URL that asks it
+    /// @param answer empty until the question is asked
     public record Question(String question, String ask, Optional<Html> answer) {}
 
     public record FollowUp(String question, Html answer) {}

@@ -17,13 +17,13 @@ import onsite.app.web.Moment;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
-/// One submission: its result, its code, and what changed since the one before.
+/// The view model of one submission: its result, its code, and the diff from the previous one.
 ///
-/// @param history the address of all submissions for the exercise; empty if the exercise is gone
-/// @param counts whether it ran on all tests, and not only on samples or the candidate's input
+/// @param history the URL of the exercise's submission list; empty if the exercise was removed
+/// @param counts whether it ran on all tests, rather than on samples or custom input
 /// @param diff against the previous submission in the same language
 /// @param previous the id of that submission
-/// @param rated where this submission is what the exercise is remembered by
+/// @param rated present if this submission determines the exercise's spaced-repetition rating
 public record SubmissionView(
         String id,
         HistoryView.Named exercise,
@@ -46,8 +46,8 @@ public record SubmissionView(
         }
     }
 
-    /// @param editor the address of the editor that the code was written in
-    /// @param result the same one that the editor shows
+    /// @param editor the URL of the editor that the code was written in
+    /// @param result the same report that the editor shows
     public static void show(House house, Context context, StoredSubmission stored, String editor, Html result) {
         Visit visit = house.visit(context);
         ExerciseId id = stored.submission().exercise();
@@ -78,7 +78,7 @@ public record SubmissionView(
         return (counts ? "Submission for " : "Test run for ") + exercise.name();
     }
 
-    /// The address that puts this code into the editor.
+    /// The URL that loads this code into the editor.
     public String load() {
         String editor = exercise.address();
         return editor + (editor.contains("?") ? "&" : "?") + "language=" + language.id() + "&load=" + id;

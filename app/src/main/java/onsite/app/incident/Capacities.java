@@ -18,8 +18,8 @@ import onsite.exercise.Teaser;
 import onsite.incident.capacity.Study;
 import onsite.incident.drill.Drills;
 
-/// Capacity exercises, as the rest of Onsite knows them. They use the drills' shop, so a content
-/// folder without drills has none.
+/// Registers capacity exercises as an exercise type. They use the drills' shop, so a content folder without drills has
+/// none.
 public final class Capacities implements Feature {
 
     static final String KIND = "capacity";
@@ -31,10 +31,10 @@ public final class Capacities implements Feature {
     @Override
     public Shelf shelf(Content content, Journal journal) {
         List<Exercise> exercises = Files.isDirectory(content.root().resolve(Drills.FOLDER)) ? ALL : List.of();
-        return new Shelf(KIND, "Capacity", () -> exercises).listed(Listing.INCIDENTS.inChapter("Capacity"));
+        return new Shelf(KIND, "Capacity", () -> exercises, Listing.INCIDENTS.inChapter("Capacity"));
     }
 
-    /// No interview has a round with a running shop.
+    /// Has no round type, because no real interview involves a running shop.
     static Exercise exercise(Study study) {
         return new Exercise(
                 new ExerciseId(KIND, new Slug(study.id())),
@@ -42,11 +42,10 @@ public final class Capacities implements Feature {
                 List.of("capacity planning", "load test", "Little's law"),
                 Difficulty.MEDIUM,
                 "Capacity",
-                List.of(Incidents.THEME, "capacity"),
+                List.of(DrillType.THEME, "capacity"),
                 List.of(),
                 EXPECTED,
                 Optional.empty(),
-                study.task(),
-                new Teaser(study.question(), ""));
+                study.task()).with(new Teaser(study.question(), ""));
     }
 }

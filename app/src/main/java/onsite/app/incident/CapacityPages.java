@@ -24,7 +24,7 @@ import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopException;
 import onsite.incident.shift.Entry;
 
-/// Where people measure the shop, give their answer, and see it checked.
+/// Routes for capacity exercises: load-test the shop, submit an answer, and see it checked.
 public final class CapacityPages implements Routes {
 
     private static final String PATH = "/" + Capacities.KIND + "/{slug}";
@@ -188,7 +188,7 @@ public final class CapacityPages implements Routes {
         });
     }
 
-    /// Returns at once.
+    /// Runs the load tests on a background thread, and returns immediately.
     private static void measure(RunningShop running, List<Study.Setup> setups, Runnable then) {
         LiveShop shop = running.shop();
         running.add(Entry.Type.ACTION, Map.of());

@@ -18,15 +18,15 @@ import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
 
-/// A capacity exercise, as far as it has got.
+/// The view model of a capacity exercise in its current state.
 public record CapacityView(Study study, String address, List<Entry> entries) {
 
-    /// The view of `measured.jte`.
+    /// The view model of `measured.jte`.
     public record Result(CapacityView runs, String start, Optional<NextStep> next) {}
 
     /// A run in the simulator.
     ///
-    /// @param full the part that was busy all the time, or `Nothing`
+    /// @param full the saturated component, or `Nothing`
     public record Simulated(Measurement real, double throughput, String p99, String full) {}
 
     public CapacityView {
@@ -37,7 +37,7 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
         return entries.stream().anyMatch(entry -> entry.type() == Entry.Type.READY);
     }
 
-    /// Whether a run is under way.
+    /// Whether a load test is running.
     public boolean isBusy() {
         return entries.reversed().stream()
                 .map(Entry::type)
@@ -46,7 +46,7 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
                 .equals(Optional.of(Entry.Type.ACTION));
     }
 
-    /// Empty until the candidate has given it.
+    /// Empty until the candidate has answered.
     public Optional<List<Integer>> answer() {
         return entries.stream()
                 .filter(entry -> entry.type() == Entry.Type.GUESS)
@@ -92,7 +92,7 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
         return runs(entries.stream().takeWhile(entry -> entry.type() != Entry.Type.GUESS));
     }
 
-    /// Those that check the answer.
+    /// The runs that check the answer.
     public List<Measurement> checks() {
         return runs(entries.stream().dropWhile(entry -> entry.type() != Entry.Type.GUESS));
     }
@@ -127,7 +127,7 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
                 });
     }
 
-    /// Such as `17 a second, 1 server, pool of 4`, without what never changes in this exercise.
+    /// A run's label, such as `17 a second, 1 server, pool of 4`. Omits the parameters that are fixed in this exercise.
     public String name(Measurement run) {
         Study.Setup setup = run.setup();
         String servers = Phrases.count(setup.servers(), "server", "servers");

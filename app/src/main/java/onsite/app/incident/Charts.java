@@ -16,9 +16,9 @@ final class Charts {
 
     private Charts() {}
 
-    /// Page views and checkouts in each second, and in front of them everybody who suffered.
+    /// Charts page views and checkouts per second, overlaid with the affected customers.
     ///
-    /// @param knew from this second on, failures stand out
+    /// @param knew the second from which failures are highlighted
     static StripChart customers(Shift shift, Optional<Integer> knew) {
         Impact impact = shift.impact();
         IntToDoubleFunction bad = at -> impact.suffered(at, at + 1);
@@ -36,7 +36,7 @@ final class Charts {
                 new StripChart.Series("later", at -> at >= from ? bad.applyAsDouble(at) : 0));
     }
 
-    /// @param labeled whether the last one has a label
+    /// @param labeled whether to label the last action
     static List<StripChart.Moment> actions(Shift shift, boolean labeled) {
         List<Shift.Deed> deeds = shift.deeds();
         return IntStream.range(0, deeds.size())
@@ -58,7 +58,7 @@ final class Charts {
         return StripChart.line(seconds, Math.max(1, gauge.limit().orElse(10.0)), values(gauge.values(), Double.NaN));
     }
 
-    /// 0 if it has none.
+    /// The gauge's latest value, or 0 if it has none.
     static double latest(Gauge gauge) {
         return gauge.values().reversed().stream()
                 .filter(value -> !value.isNaN())

@@ -6,9 +6,9 @@ import onsite.app.web.Tab;
 import onsite.incident.drill.DiffLine;
 import onsite.incident.drill.Evidence;
 
-/// One part of a signal that somebody has opened. `opened.jte` shows it.
+/// One section of a signal's detail view, rendered by `opened.jte`.
 ///
-/// @param evidence what its button pins
+/// @param evidence pinned by the section's button
 public record Closeup(String title, Optional<Evidence> evidence, Body body, Optional<Recipe> recipe) {
 
     /// @param folder with the log files
@@ -28,12 +28,12 @@ public record Closeup(String title, Optional<Evidence> evidence, Body body, Opti
 
     public record Waterfall(List<Bar> bars) implements Body {}
 
-    /// Buttons that open more, each by its key.
+    /// Buttons that open further details, each by its key.
     ///
-    /// @param id of the place where that appears
+    /// @param id of the element in which the details appear
     public record Tools(String id, List<Tab> buttons) implements Body {}
 
-    /// A span.
+    /// One span in a trace waterfall.
     ///
     /// @param name indented by its depth
     /// @param from such as `14.4%`

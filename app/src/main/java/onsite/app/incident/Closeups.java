@@ -25,7 +25,7 @@ import onsite.incident.live.Trace;
 import onsite.incident.shift.Phrases;
 import onsite.incident.shift.Shift;
 
-/// What there is to see when somebody opens a row of [Panels], searches the logs, or runs SQL.
+/// Builds the detail views for opening a row of [Panels], searching the logs, or running SQL.
 final class Closeups {
 
     private static final int CLIENTS_MAX = 5;
@@ -111,7 +111,7 @@ final class Closeups {
                 .toList();
     }
 
-    /// With the plan of its slowest query.
+    /// A trace's waterfall, and the query plan of its slowest query.
     private Stream<Closeup> trace(String title, String id) {
         return (id.isEmpty() ? Stream.<Trace>empty() : sights.trace(id).stream())
                 .flatMap(trace -> Stream.concat(
@@ -144,7 +144,7 @@ final class Closeups {
         return Words.micros(Math.round(millis * 1000));
     }
 
-    /// If the database refuses, that's worth seeing, too.
+    /// Shows a database error too, because that's useful evidence.
     static Stream<Closeup> table(Supplier<Table> query) {
         try {
             return Stream.of(table(query.get()));
@@ -212,7 +212,7 @@ final class Closeups {
         return List.of(new Closeup(call.act(action).join().text(), new Closeup.Nothing()));
     }
 
-    /// The second of its first line.
+    /// The second in which the log message first appeared.
     static int first(LogGroup group) {
         return (int) group.perSecond().stream().takeWhile(count -> count == 0).count();
     }

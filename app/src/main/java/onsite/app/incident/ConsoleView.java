@@ -12,7 +12,7 @@ import onsite.incident.shift.Phrases;
 import onsite.incident.shift.Shift;
 import onsite.incident.shift.Timeline;
 
-/// What `console.jte` shows during a shift.
+/// The view model of `console.jte` during a shift.
 ///
 /// @param panels empty while the shop starts
 /// @param folder with the log files
@@ -20,7 +20,7 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
 
     public static final List<String> STEPS = List.of("Acknowledge", "Help customers", "Remove the cause", "Postmortem");
 
-    /// A line of what has happened.
+    /// An entry in the shift's event feed.
     public record Message(String who, String time, String text, boolean own) {}
 
     static ConsoleView of(OnCall call) {
@@ -44,7 +44,7 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
         return shift.paged().isPresent() && shift.acknowledged().isEmpty();
     }
 
-    /// An index of [#STEPS]. It never tells whether the cause is gone.
+    /// The current index into [#STEPS]. It never reveals whether the cause is fixed.
     public int step() {
         return shift.acknowledged().isEmpty() ? 0 : shift.troubled(shift.now()).isEmpty() ? 2 : 1;
     }
@@ -53,12 +53,12 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
         return Words.clock(Duration.ofSeconds(shift.now() - shift.paged().orElse(0)));
     }
 
-    /// Where most customers suffered.
+    /// The user journey with the most affected customers.
     public Optional<Journey> worst() {
         return shift.impact().hit().stream().findFirst();
     }
 
-    /// How it's going right now.
+    /// Describes the shop's current health.
     public String recently() {
         return shift.recently(shift.troubled(shift.now()).stream()
                 .filter(it -> it != Journey.CHECK)
@@ -71,12 +71,12 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
         return Charts.customers(shift, Optional.empty()).marked(shift.now(), Charts.actions(shift, true));
     }
 
-    /// What the shop is busy with; may be empty.
+    /// A status message about the operation in progress; may be empty.
     public String state() {
         return shift.underway()
                 .map(_ -> "Working on it… The next action has to wait until this one is done.")
                 .or(() -> shift.calledOver()
-                        .map(over -> "Customers stay for another "
+                        .map(over -> "The shop keeps running for another "
                                 + Phrases.duration(Math.max(1, over + shift.lastMinute() - shift.now()))
                                 + ". Then you name the cause."))
                 .orElse("");

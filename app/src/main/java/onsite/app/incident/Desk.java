@@ -26,14 +26,14 @@ import onsite.incident.shift.Findings;
 import onsite.incident.shift.Shift;
 import onsite.incident.shift.Standing;
 
-/// One person's drills: starts them, finds them again, and concludes them.
+/// Starts, finds and concludes one user's drills.
 record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill> drills) {
 
     Logbook logbook() {
         return new Logbook(visit.journal(), house.clock());
     }
 
-    /// @throws Refusal if there is none
+    /// @throws Refusal if there's no such drill
     Drill drill(String slug) {
         return Objects.requireNonNull(drills.get(
                 visit.practice().exercises().named(Exercises.DRILL, slug).id().slug()));
@@ -41,12 +41,12 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
 
     Optional<Drill> drill(Logbook.Attempt attempt) {
         return drills.values().stream()
-                .filter(drill -> Incidents.id(drill).text().equals(attempt.exercise()))
+                .filter(drill -> DrillType.id(drill).text().equals(attempt.exercise()))
                 .findFirst();
     }
 
     Logbook.Attempt attempt(Drill drill, String id) {
-        return shops.settled(visit.person(), logbook(), () -> logbook().find(Incidents.id(drill), id));
+        return shops.settled(visit.person(), logbook(), () -> logbook().find(DrillType.id(drill), id));
     }
 
     /// The shift that's running.
@@ -62,20 +62,20 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
                 shops.start(
                         visit.person(),
                         logbook(),
-                        () -> logbook().begin(id, Incidents.id(drill), Map.of()),
+                        () -> logbook().begin(id, DrillType.id(drill), Map.of()),
                         (all, folder) -> all.start(drill, folder),
                         running -> new OnCall(drill, running).tick()));
     }
 
-    /// @param sender the mock round that sent the candidate; may be empty
+    /// @param sender the id of the enclosing mock round; may be empty
     Logbook.Attempt talk(Drill drill, String sender) {
         SubmissionId id = SubmissionId.next(house.now(), house.random());
-        var item = new RoundPlan.Item(RoundType.DOMAIN, Incidents.id(drill), drill.minutes());
-        String address = Exercises.address(Incidents.id(drill)) + "/" + id.text();
+        var item = new RoundPlan.Item(RoundType.DOMAIN, DrillType.id(drill), drill.minutes());
+        String address = Exercises.address(DrillType.id(drill)) + "/" + id.text();
         return logbook()
                 .begin(
                         id,
-                        Incidents.id(drill),
+                        DrillType.id(drill),
                         Map.of(
                                 "talk",
                                 "yes",
@@ -87,9 +87,9 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
         return house.rooms().apply(visit.person());
     }
 
-    /// The fields of a `CAUSE` entry.
+    /// Validates the candidate's diagnosis, and returns the fields of a `CAUSE` entry.
     ///
-    /// @param chosen by the name of each field: the id of a choice, or `unknown`
+    /// @param chosen maps each field name to a choice id, or `unknown`
     static Map<String, String> cause(Drill drill, Function<String, String> chosen) {
         Map<String, String> fields = new HashMap<>();
         for (Diagnosis.Question question : Diagnosis.questions(drill)) {
@@ -104,7 +104,7 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
         return fields;
     }
 
-    /// Stores the cause of a shift that has ended, and its rating. Only the first answer counts.
+    /// Stores the candidate's diagnosis for a finished shift, and its rating. Only the first answer counts.
     Logbook.Attempt conclude(Drill drill, Logbook.Attempt attempt, Function<String, String> chosen) {
         if (!attempt.has(Entry.Type.END)) {
             throw new Refusal(409, "Not yet", "End the drill first.");
@@ -115,13 +115,13 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
                 logbook().add(attempt, entry);
                 var findings = new Findings(new Shift(
                         drill,
-                        logbook().find(Incidents.id(drill), attempt.id().text()).entries()));
+                        logbook().find(DrillType.id(drill), attempt.id().text()).entries()));
                 if (findings.counts()) {
                     Standing standing = findings.standing();
                     logbook()
                             .rate(
                                     attempt,
-                                    Incidents.id(drill),
+                                    DrillType.id(drill),
                                     standing.level(),
                                     standing.reason(),
                                     findings.shift().now());

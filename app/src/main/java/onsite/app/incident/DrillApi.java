@@ -28,7 +28,7 @@ import onsite.incident.shift.Entry;
 import onsite.incident.shift.Findings;
 import onsite.incident.shift.Shift;
 
-/// A shift for programs, such as `onsite drill`. `docs/api.md` describes it.
+/// The JSON API for a drill, which `onsite drill` uses. See `docs/api.md`.
 final class DrillApi implements Routes {
 
     static final String PATH = "/api/v1/drill";
@@ -146,7 +146,7 @@ final class DrillApi implements Routes {
         Json.answer(context, Json.object().put("result", result));
     }
 
-    /// Finds the evidence by a part of its title.
+    /// Pins the evidence whose title contains the given text.
     private void pin(Context context) {
         OnCall call = onCall(context);
         String text = body(context).path("text").asText().strip().toLowerCase(Locale.ROOT);
@@ -184,7 +184,7 @@ final class DrillApi implements Routes {
         answer(context, "Told customers.");
     }
 
-    /// The debrief gives the answer away, so it comes only after the cause.
+    /// Stops the drill. The debrief gives the answer away, so it's only returned after the diagnosis.
     private void stop(Context context) {
         Desk desk = desks.apply(context);
         JsonNode body = body(context);

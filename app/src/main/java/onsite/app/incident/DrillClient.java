@@ -15,7 +15,7 @@ import onsite.app.store.Home;
 import onsite.app.terminal.BadInput;
 import onsite.app.web.AccessToken;
 
-/// Sends a command to the running server, which has the shop.
+/// The HTTP client that sends `onsite drill` commands to the running server, which hosts the shop.
 record DrillClient(int port, Optional<AccessToken> token) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,7 +35,7 @@ record DrillClient(int port, Optional<AccessToken> token) {
     }
 
     /// @param body empty for a GET
-    /// @throws BadInput with the server's sentence, if it refuses
+    /// @throws BadInput with the server's error message, if it rejects the request
     JsonNode send(String path, Optional<JsonNode> body) {
         try {
             var connection = (HttpURLConnection)

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The commands below `onsite drill`.
+/// The subcommands of `onsite drill`.
 public final class DrillCommands {
 
     private DrillCommands() {}
@@ -31,7 +31,7 @@ public final class DrillCommands {
                 new Stop(surroundings));
     }
 
-    /// Asks the server, and prints its answer as JSON or in words.
+    /// A subcommand that calls the server, and prints the response as JSON or text.
     abstract static class Remote implements Runnable {
 
         private final Surroundings surroundings;
@@ -47,7 +47,7 @@ public final class DrillCommands {
 
         abstract Optional<JsonNode> request();
 
-        /// @param page the address of the drill in a browser
+        /// @param page the drill's URL for a browser
         List<String> lines(JsonNode answer, String page) {
             return List.of(answer.path("result").asText());
         }
@@ -59,7 +59,7 @@ public final class DrillCommands {
             List<String> lines = json
                     ? List.of(answer.toString())
                     : lines(answer, client.url(answer.path("address").asText()));
-            // A drill's author decides what's in there, and mustn't control the terminal.
+            // Strips control characters: the text comes from a drill's author, who mustn't control the terminal.
             lines.forEach(line -> surroundings.terminal().out().println(line.replaceAll("[\\p{Cc}&&[^\\n]]", "")));
         }
     }

@@ -23,7 +23,7 @@ import onsite.incident.drill.Drills;
 import onsite.incident.shift.Entry;
 import onsite.incident.shift.Shift;
 
-/// Every address of a drill: where it begins, a shift, a conversation, and the API.
+/// Registers all drill routes: the start page, shifts, conversations, and the API.
 public final class DrillPages implements Routes {
 
     static final String PATH = "/" + Exercises.DRILL + "/{slug}";
@@ -31,11 +31,11 @@ public final class DrillPages implements Routes {
 
     private static final int PAST = 8;
 
-    /// @param running the address of the person's shop, if one runs
-    /// @param own whether it's this exercise's
+    /// @param running the URL of the user's shop, if one is running
+    /// @param own whether that shop belongs to this exercise
     public record StartView(Exercise exercise, Optional<String> running, boolean own, List<Past> past) {
 
-        /// Whether it's a capacity exercise in which people run the shop themselves.
+        /// Whether it's a capacity exercise in which the candidate runs their own load tests.
         public boolean measures() {
             return Identified.of(Study.class, exercise.id().slug().text())
                     .flatMap(Study::knob)
@@ -75,7 +75,7 @@ public final class DrillPages implements Routes {
         Desk desk = desk(context);
         Drill drill = desk.drill(context.pathParam("slug"));
         Exercise exercise =
-                desk.visit().practice().exercises().find(Incidents.id(drill)).orElseThrow();
+                desk.visit().practice().exercises().find(DrillType.id(drill)).orElseThrow();
         house.show(
                 context,
                 "incident/start",
@@ -84,7 +84,7 @@ public final class DrillPages implements Routes {
                 start(house, desk.visit(), shops, exercise, attempt -> name(drill, attempt)));
     }
 
-    /// @param name what the list calls an attempt
+    /// @param name labels an attempt in the list
     static StartView start(
             House house, Visit visit, RunningShops shops, Exercise exercise, Function<Logbook.Attempt, String> name) {
         Optional<Logbook.Attempt> running = shops.of(visit.person()).map(RunningShop::attempt);
@@ -114,7 +114,7 @@ public final class DrillPages implements Routes {
         return ShiftRoutes.awaitsCause(new Shift(drill, attempt.entries())) ? "Name the cause" : "The debrief";
     }
 
-    /// A mock round sends its `round` in the query, and gets the conversation.
+    /// Starts a drill. A mock round passes its id in the `round` query parameter, and gets the conversation variant.
     private void begin(Context context) {
         Desk desk = desk(context);
         Drill drill = desk.drill(context.pathParam("slug"));

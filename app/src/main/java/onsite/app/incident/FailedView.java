@@ -4,9 +4,9 @@ import onsite.app.practice.Exercises;
 import onsite.exercise.ExerciseId;
 import onsite.incident.shift.Entry;
 
-/// The view of `failed.jte`.
+/// The view model of `failed.jte`, shown when the shop didn't start.
 ///
-/// @param talk whether there's a conversation to offer
+/// @param talk whether to offer the conversation variant instead
 public record FailedView(String name, String start, boolean busy, String reason, boolean talk) {
 
     static FailedView of(String name, ExerciseId exercise, Entry end) {

@@ -20,7 +20,7 @@ import onsite.exercise.Identified;
 import onsite.incident.shift.Entry;
 import onsite.incident.shift.Standing;
 
-/// One person's drills and capacity exercises, as they're stored.
+/// Stores and loads the event logs of one user's drills and capacity exercises.
 final class Logbook {
 
     private static final String TYPE = "type";
@@ -67,8 +67,7 @@ final class Logbook {
         return new Attempt(id, said.at(), List.of(entry));
     }
 
-    /// Stores nothing if the attempt has had another entry since it was read, as after a double
-    /// click.
+    /// Appends an entry, unless another was appended since the attempt was read, as after a double click.
     Attempt add(Attempt attempt, Entry entry) {
         log.say(attempt.id(), attempt.entries().size(), said(entry));
         return new Attempt(
@@ -93,7 +92,7 @@ final class Logbook {
                 .orElseThrow(() -> new Refusal(404, "No such attempt", "This attempt doesn't exist."));
     }
 
-    /// The newest first.
+    /// The recent attempts, newest first.
     List<Attempt> latest() {
         return log.latest(PAST).stream().map(Logbook::attempt).toList();
     }
@@ -103,7 +102,7 @@ final class Logbook {
                 talk.id(), talk.at(), talk.said().stream().map(Logbook::entry).toList());
     }
 
-    /// A damaged one becomes a second beginning, which means nothing.
+    /// A corrupt entry becomes another `BEGIN`, which has no effect.
     private static Entry entry(TalkLog.Said said) {
         String second = said.fields().getOrDefault(SECOND, "");
         return new Entry(
@@ -113,7 +112,7 @@ final class Logbook {
                 said.fields());
     }
 
-    /// Tells the plan how an attempt went. Doing so twice counts once.
+    /// Records an attempt's rating for the study plan. Idempotent.
     void rate(Attempt attempt, ExerciseId exercise, Standing.Level level, String reason, int seconds) {
         journal.done()
                 .add(new Done(

@@ -10,13 +10,13 @@ import onsite.incident.drill.Setting;
 import onsite.incident.drill.Switch;
 import onsite.incident.drill.Verb;
 
-/// A verb in the form for actions, with what it can be applied to. `act.jte` shows all of them.
+/// An action type in the action form, with its possible targets. `act.jte` shows all of them.
 public record Menu(String id, String label, List<Item> items) {
 
-    /// @param words of the action, up to what people type
+    /// @param words the action's text, up to the part that the user types
     /// @param label empty if there's nothing to choose
-    /// @param asks what people have to type; may be empty
-    /// @param would what it does
+    /// @param asks the prompt for the typed part; may be empty
+    /// @param would describes the effect
     public record Item(String words, String label, String asks, String would) {}
 
     static List<Menu> all(List<String> servers) {
@@ -25,7 +25,7 @@ public record Menu(String id, String label, List<Item> items) {
                 .toList();
     }
 
-    /// For a shop with its usual servers.
+    /// The menus for a shop with its default servers.
     static List<Menu> usual() {
         return all(Stream.of(Service.values())
                 .flatMap(service -> IntStream.rangeClosed(1, service.servers()).mapToObj(service::server))

@@ -21,7 +21,7 @@ import onsite.incident.live.Table;
 import onsite.incident.shift.Entry;
 import onsite.incident.shift.Shift;
 
-/// What a candidate can do during a shift. Each method throws a [Refusal] if it makes no sense now.
+/// The candidate's actions during a shift. Each method throws [Refusal] if the action is invalid in the current state.
 record OnCall(Drill drill, RunningShop running) {
 
     static final int CHARACTERS_MAX = 500;
@@ -32,7 +32,8 @@ record OnCall(Drill drill, RunningShop running) {
         return new Shift(drill, running.entries());
     }
 
-    /// Rings the pager, and watches the last minute.
+    /// Called every second: records new pages, and monitors the last minute after the candidate declares the incident
+    /// over.
     void tick() {
         synchronized (running) {
             List<Alert.Page> pages = running.shop().pages();
@@ -95,19 +96,19 @@ record OnCall(Drill drill, RunningShop running) {
         try {
             text = shop.act(action);
         } catch (ShopException e) {
-            // Only a refusal means that nothing has changed.
+            // Only a refusal guarantees that nothing has changed.
             type = e.reason() == ShopException.Reason.REFUSED ? Entry.Type.REFUSED : Entry.Type.DONE;
             text = e.sentence();
         } catch (InterruptedException _) {
             type = Entry.Type.REFUSED;
-            text = "The shop has ended.";
+            text = "The shop has stopped.";
         }
         var fields = Map.of("text", text.substring(0, Math.min(text.length(), CHARACTERS_MAX)));
         running.add(type, fields);
         return new Entry(type, shop.now(), fields);
     }
 
-    /// Runs a statement that only reads.
+    /// Runs a read-only SQL statement.
     Table query(String sql) {
         return asked(() -> running.shop().sights().query(sql));
     }
@@ -122,14 +123,14 @@ record OnCall(Drill drill, RunningShop running) {
         }
     }
 
-    /// @param key of something that a page has shown, or that can be seen now
+    /// @param key of evidence that a page has shown, or that's visible now
     void pin(String key) {
         LiveShop shop = running.shop();
         List<Evidence> seen = Stream.concat(
                         Stream.ofNullable(running.shown().get(key)), shop.sights().evidence(key).stream())
                 .toList();
         if (seen.isEmpty()) {
-            throw refusal("There's nothing like that to pin. Open it again.");
+            throw refusal("That evidence is no longer available. Open it again.");
         }
         List<Signal> signals = drill.signals().stream()
                 .filter(signal -> seen.stream().anyMatch(signal::isShownBy))
@@ -151,7 +152,7 @@ record OnCall(Drill drill, RunningShop running) {
                 return;
             }
             if (pins.size() >= Shift.PINS_MAX) {
-                throw refusal("You can keep " + Shift.PINS_MAX + " pins. Remove one that proves less.");
+                throw refusal("You can keep " + Shift.PINS_MAX + " pins. Remove a weaker one first.");
             }
             String ids = signals.stream().map(Signal::id).collect(Collectors.joining(" "));
             running.add(
@@ -170,7 +171,7 @@ record OnCall(Drill drill, RunningShop running) {
         }
     }
 
-    /// The second of a log message's first line; empty for other evidence.
+    /// The second in which a log message first appeared; empty for other evidence.
     private static String firstLogged(LiveShop shop, String key) {
         return shop.sights().logs().stream()
                 .filter(group -> group.evidence().key().equals(key))
@@ -185,7 +186,7 @@ record OnCall(Drill drill, RunningShop running) {
         }
     }
 
-    /// @param about the words of journeys, or `nothing`; may be empty
+    /// @param about the names of the affected journeys, or `nothing`; may be empty
     /// @param next minutes until the next update; may be empty
     void tell(String text, List<String> about, String next) {
         List<String> known = Stream.concat(Journey.OF_CUSTOMERS.stream().map(Journey::word), Stream.of("nothing"))
@@ -214,7 +215,7 @@ record OnCall(Drill drill, RunningShop running) {
         return text.strip();
     }
 
-    /// Begins the last minute.
+    /// Declares the incident over, which starts the last minute of observation.
     void callOver() {
         synchronized (running) {
             Shift shift = shift();

@@ -15,7 +15,7 @@ import onsite.incident.live.Sights;
 import onsite.incident.shift.Phrases;
 import onsite.incident.shift.Shift;
 
-/// The rows of the console's tabs. [Closeups] opens one by its key.
+/// Builds the rows of the console's tabs. [Closeups] opens a row by its key.
 public final class Panels {
 
     static final String CLIENTS = "clients";
@@ -26,7 +26,7 @@ public final class Panels {
     private static final int RECENT = 10;
     private static final int LOGS_MAX = 40;
 
-    /// @param empty what it says without rows
+    /// @param empty the placeholder text when there are no rows
     public record Panel(String id, String label, String empty, List<Row> rows) {}
 
     public record Row(String key, String title, String note, Optional<StripChart> chart) {}

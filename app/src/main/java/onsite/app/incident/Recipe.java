@@ -7,12 +7,12 @@ import onsite.incident.live.LogGroup;
 import onsite.incident.live.Route;
 import onsite.incident.live.Trace;
 
-/// How to see the same in a terminal, and with the tools that companies use.
+/// How to get the same signal from a terminal, and from standard observability tools.
 ///
 /// @param command to run in the shop's folder; may be empty
 public record Recipe(String command, List<Way> atWork) {
 
-    /// Drills come from anybody, so only such characters get into a command.
+    /// Drill content is untrusted, so only these characters are allowed into a shell command.
     private static final Pattern HARMLESS = Pattern.compile("[A-Za-z][A-Za-z _,./-]*");
 
     public record Way(String sentence, String query) {}
@@ -21,7 +21,7 @@ public record Recipe(String command, List<Way> atWork) {
         return text.replaceAll("[^\\w ./{}-]", "");
     }
 
-    /// Looks for the longest part of the message that's the same in every line.
+    /// Greps for the longest constant part of the log message.
     static Recipe log(LogGroup group) {
         String part = HARMLESS.matcher(group.message())
                 .results()
@@ -97,7 +97,7 @@ public record Recipe(String command, List<Way> atWork) {
                                 "sum by (instance) (jvm_memory_used_bytes{jvm_memory_type=\"heap\"})")));
     }
 
-    /// The shop's servers are in a sandbox, where `jcmd` can't reach them.
+    /// Only describes the command: the shop's servers are sandboxed, so `jcmd` can't attach to them.
     static Recipe jcmd(String command) {
         return new Recipe("", List.of(new Way("On a server, the JDK prints this with:", "jcmd PID " + command)));
     }

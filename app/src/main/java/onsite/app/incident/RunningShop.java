@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The shop of one attempt, from its start to its end. Everything is stored when it happens, and
-/// what customers saw every ten seconds. Thread-safe.
+/// Manages the shop of one attempt, from start to end. Events are stored immediately, and customer traffic every ten
+/// seconds. Thread-safe.
 final class RunningShop {
 
-    /// Browsers wake a tab in the background only once a minute.
+    /// The idle timeout for a browser. A background tab may poll only once a minute.
     static final Duration PAGE_PATIENCE = Duration.ofSeconds(150);
 
     static final Duration TERMINAL_PATIENCE = Duration.ofMinutes(15);
@@ -85,7 +85,7 @@ final class RunningShop {
         }
     }
 
-    /// Somebody has looked at it, so it keeps running for at least this long.
+    /// A keep-alive: the shop keeps running for at least this long.
     synchronized void keep(Duration patience) {
         long until = System.nanoTime() + patience.toNanos();
         if (until - deadline > 0) {
@@ -93,7 +93,7 @@ final class RunningShop {
         }
     }
 
-    /// Returns when it runs, or has ended.
+    /// Blocks until the shop is running or has ended.
     synchronized void awaitStart() throws InterruptedException {
         while (shop == null && !ended) {
             wait();
@@ -112,7 +112,7 @@ final class RunningShop {
         }
     }
 
-    /// Does nothing once it has ended.
+    /// Appends an entry. Does nothing after the end.
     synchronized void add(Entry.Type type, Map<String, String> fields) {
         if (!ended) {
             storeSeconds();
@@ -124,7 +124,7 @@ final class RunningShop {
         return attempt;
     }
 
-    /// Including the seconds that aren't stored yet.
+    /// All entries, including the traffic that isn't stored yet.
     synchronized List<Entry> entries() {
         return shop == null || ended
                 ? attempt.entries()
@@ -136,7 +136,7 @@ final class RunningShop {
         return shop != null;
     }
 
-    /// @throws Refusal while it starts
+    /// @throws Refusal while the shop is starting
     synchronized LiveShop shop() {
         if (shop == null) {
             throw new Refusal(409, "Not yet", "The shop is still starting.");
@@ -144,7 +144,7 @@ final class RunningShop {
         return shop;
     }
 
-    /// What pages have shown, by its key. People pin what they saw, which may be gone by then.
+    /// The evidence that pages have shown, by key. Users pin what they saw, which may no longer be visible by then.
     Map<String, Evidence> shown() {
         return shown;
     }

@@ -22,10 +22,10 @@ import onsite.incident.shift.Entry;
 import onsite.workshop.sandbox.BuildFolder;
 import org.jspecify.annotations.Nullable;
 
-/// The shops that are running: at most one for each person. Thread-safe.
+/// The registry of running shops: at most one per user. Thread-safe.
 public final class RunningShops implements AutoCloseable {
 
-    /// Longer than any shift goes without an entry.
+    /// Longer than any running shift goes without an entry.
     private static final Duration SILENCE_MAX = Duration.ofHours(2);
 
     private final SharedWorkshop shared;
@@ -34,7 +34,7 @@ public final class RunningShops implements AutoCloseable {
     private final Optional<Sharing> sharing;
     private @Nullable Shops shops;
 
-    /// On a group's server, which is one of several.
+    /// Settings for a group's server, which may be one of several.
     private record Sharing(int shopsMax, Clock clock) {}
 
     /// Starts a shop in a folder.
@@ -42,7 +42,7 @@ public final class RunningShops implements AutoCloseable {
         LiveShop open(Shops shops, Path folder) throws InterruptedException;
     }
 
-    /// @param folder for the log files. Those of a shop stay until the next one starts
+    /// @param folder for the log files. A shop's logs are kept until the next shop starts
     public RunningShops(SharedWorkshop shared, Path folder) {
         this(shared, folder, Optional.empty());
     }
@@ -53,7 +53,7 @@ public final class RunningShops implements AutoCloseable {
         this.sharing = sharing;
     }
 
-    /// @param shopsMax more would slow each other down, and spoil what people measure
+    /// @param shopsMax the limit on concurrent shops; more would slow each other down and distort measurements
     public static RunningShops ofGroup(SharedWorkshop shared, Path folder, int shopsMax, Clock clock) {
         return new RunningShops(shared, folder, Optional.of(new Sharing(shopsMax, clock)));
     }
@@ -66,10 +66,10 @@ public final class RunningShops implements AutoCloseable {
         return of(person).filter(shop -> shop.attempt().id().equals(attempt.id()));
     }
 
-    /// Returns at once. The attempt gets a `READY` entry when the shop runs, or else an `END`.
+    /// Starts a shop asynchronously. The attempt gets a `READY` entry when the shop is up, or else an `END`.
     ///
     /// @param everySecond called while the shop runs
-    /// @throws Refusal if this person already has one
+    /// @throws Refusal if this user already has one
     RunningShop start(
             Person person,
             Logbook logbook,
@@ -126,7 +126,7 @@ public final class RunningShops implements AutoCloseable {
         }
     }
 
-    /// An attempt without a shop is over. If it doesn't say so, Onsite was killed meanwhile.
+    /// Loads an attempt, and ends it if it has neither a shop nor an `END` entry, which means that Onsite was killed.
     Logbook.Attempt settled(Person person, Logbook logbook, Supplier<Logbook.Attempt> read) {
         synchronized (latest) {
             Logbook.Attempt attempt = read.get();
@@ -142,7 +142,7 @@ public final class RunningShops implements AutoCloseable {
                         "Another server of your group started it. Reload the page, or start again"
                                 + " if that server is gone.");
             }
-            // If the shop ended just now, its own entry has taken this place.
+            // If the shop ended just now, its own entry wins and this one is dropped.
             logbook.add(
                     attempt,
                     new Entry(
@@ -153,7 +153,7 @@ public final class RunningShops implements AutoCloseable {
         }
     }
 
-    /// A shop that ran here has left its logs.
+    /// A shop that ran on this server would have left a log folder.
     private boolean mayRunElsewhere(Logbook.Attempt attempt, Clock clock) {
         Instant last = attempt.at().plusSeconds(attempt.entries().getLast().second());
         return !Files.exists(folder.resolve(attempt.id().text()))

@@ -13,7 +13,7 @@ import onsite.incident.live.Sights;
 import onsite.incident.live.ThreadDump;
 import onsite.incident.shift.Shift;
 
-/// What there is to see inside a server, or the database.
+/// Builds the detail view of a server or the database: gauges, settings, thread dumps and heap histograms.
 record ServerCloseups(Shift shift, Sights sights) {
     static final String THREADS = "threads:";
     static final String HEAP = "heap:";

@@ -22,17 +22,17 @@ import onsite.incident.shift.Shift;
 import onsite.incident.shift.Standing;
 import onsite.incident.shift.Timeline;
 
-/// What `debrief.jte` shows after a shift.
+/// The view model of `debrief.jte`, shown after a shift.
 public record ShiftDebrief(Findings findings, String address, Optional<NextStep> next) {
 
     private static final int LABELS_MAX = 4;
 
-    /// A part of the postmortem that the candidate writes.
+    /// A section of the candidate's postmortem.
     ///
-    /// @param doubts what the check of facts found in it
+    /// @param doubts the fact check's findings
     public record Part(String field, String label, String asks, String text, List<FactCheck.Doubt> doubts) {}
 
-    /// One of the numbers beside the table.
+    /// A key metric, shown beside the timeline.
     public record Figure(String value, String label) {}
 
     public Shift shift() {
@@ -44,7 +44,7 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
     }
 
     public String start() {
-        return Exercises.address(Incidents.id(drill()));
+        return Exercises.address(DrillType.id(drill()));
     }
 
     /// Why a shift ended; empty if the candidate ended it.
@@ -93,7 +93,7 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
         return Timeline.of(findings);
     }
 
-    /// Since the page, such as `1:30` or `−0:12`.
+    /// Formats a time relative to the first page, such as `1:30` or `−0:12`.
     public String time(int second) {
         int since = second - shift().paged().orElse(0);
         return (since < 0 ? "−" : "") + Words.clock(Duration.ofSeconds(Math.abs(since)));
@@ -129,7 +129,7 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
         return new Part(field, label, asks, text, new FactCheck(findings).doubts(text));
     }
 
-    /// The author's ideas for the postmortem.
+    /// The author's suggestions for the postmortem.
     public List<Html> ours() {
         Drill.Postmortem ours = drill().postmortem();
         return Stream.of("**Prevent:** " + ours.prevent(), "**Detect:** " + ours.notice(), "**Limit:** " + ours.limit())

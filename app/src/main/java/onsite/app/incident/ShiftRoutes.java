@@ -22,7 +22,7 @@ import onsite.incident.shift.Entry;
 import onsite.incident.shift.Findings;
 import onsite.incident.shift.Shift;
 
-/// A shift in the browser: the console, then the cause, then the debrief.
+/// Routes for a shift in the browser: the console, then the diagnosis, then the debrief.
 final class ShiftRoutes implements Routes {
 
     private static final int POSTMORTEM_CHARACTERS_MAX = 4_000;
@@ -67,12 +67,12 @@ final class ShiftRoutes implements Routes {
         routes.post(DrillPages.ATTEMPT + "/postmortem", this::postmortem);
     }
 
-    /// Empty unless the address names the shift that's running.
+    /// Empty unless the URL refers to the running shift.
     static Optional<OnCall> onCall(Desk desk, Context context) {
         return desk.onCall().filter(call -> call.running().attempt().id().text().equals(context.pathParam("id")));
     }
 
-    /// After the shift, these only lead to its page.
+    /// Registers a shift action. Once the shift is over, it only redirects to the attempt's page.
     private void during(RoutesConfig routes, String name, BiConsumer<OnCall, Context> action) {
         routes.post(DrillPages.ATTEMPT + "/" + name, context -> {
             Desk desk = desks.apply(context);
@@ -111,7 +111,7 @@ final class ShiftRoutes implements Routes {
     private void look(Context context, Function<Closeups, List<Closeup>> look) {
         Desk desk = desks.apply(context);
         OnCall call = onCall(desk, context)
-                .orElseThrow(() -> new Refusal(409, "The shop has ended", "This shop isn't running anymore."));
+                .orElseThrow(() -> new Refusal(409, "The shop has stopped", "This shop isn't running anymore."));
         List<Closeup> parts = OnCall.asked(() -> look.apply(new Closeups(call)));
         parts.forEach(part ->
                 part.evidence().ifPresent(evidence -> call.running().shown().put(evidence.key(), evidence)));
@@ -149,7 +149,7 @@ final class ShiftRoutes implements Routes {
                     Chrome.Section.PRACTICE,
                     FailedView.of(
                             drill.name(),
-                            Incidents.id(drill),
+                            DrillType.id(drill),
                             shift.last(Entry.Type.END).orElseThrow()));
         } else if (awaitsCause(shift)) {
             house.show(
@@ -160,7 +160,7 @@ final class ShiftRoutes implements Routes {
                     new CauseView(shift, attempt.address(), ShiftDebrief.ending(shift)));
         } else {
             var view = new ShiftDebrief(
-                    new Findings(shift), attempt.address(), desk.visit().next(Incidents.id(drill)));
+                    new Findings(shift), attempt.address(), desk.visit().next(DrillType.id(drill)));
             house.show(context, "incident/debrief", "Debrief: " + drill.name(), Chrome.Section.PRACTICE, view);
         }
     }

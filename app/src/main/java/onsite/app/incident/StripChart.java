@@ -7,10 +7,10 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import onsite.app.web.Plot;
 
-/// A chart whose horizontal axis is the shift. It stretches to any width, so that all charts of a
-/// page line up. `chart.jte` shows it.
+/// A time series chart over the shift, rendered by `chart.jte`. It stretches to any width, so that all charts on a page
+/// line up.
 ///
-/// @param columns the width in which the shapes are drawn; they're 100 high
+/// @param columns the width of the shapes' coordinate system; its height is 100
 public record StripChart(int columns, List<Shape> shapes, List<Mark> marks) {
 
     private static final int COLUMNS_MAX = 300;
@@ -18,19 +18,19 @@ public record StripChart(int columns, List<Shape> shapes, List<Mark> marks) {
     /// @param style a class of `incident.css`
     public record Shape(String style, String path) {}
 
-    /// A dashed line at a moment.
+    /// A dashed vertical line that marks an event.
     ///
     /// @param x such as `42.0%`
     /// @param label may be empty
     /// @param row of the label, from the top
     /// @param ends whether the label is to the left of the line
-    /// @param minor whether a phone leaves the label out
+    /// @param minor whether phones hide the label
     public record Mark(String x, String label, int row, boolean ends, boolean minor) {}
 
-    /// Something that happened, for a mark.
+    /// An event to mark on the chart.
     record Moment(int second, String label, boolean minor) {}
 
-    /// A number for each second.
+    /// One value per second.
     record Series(String style, IntToDoubleFunction values) {}
 
     public StripChart {
@@ -38,9 +38,9 @@ public record StripChart(int columns, List<Shape> shapes, List<Mark> marks) {
         marks = List.copyOf(marks);
     }
 
-    /// Areas that start at the bottom, the later ones in front. The first one sets the scale.
+    /// An area chart, with later series in front. The first series sets the scale.
     ///
-    /// @param least the smallest value that the top of the chart may stand for
+    /// @param least the minimum value for the top of the y-axis
     static StripChart areas(int seconds, double least, Series... all) {
         double[] first = columns(seconds, all[0].values());
         double top = Math.max(least, Arrays.stream(first).max().orElse(0));
@@ -84,7 +84,7 @@ public record StripChart(int columns, List<Shape> shapes, List<Mark> marks) {
                 .toArray();
     }
 
-    /// Each label takes the first row in which it has room, even on a phone.
+    /// Adds event marks. Each label goes in the first row where it fits, even on a phone.
     ///
     /// @param moments in order
     StripChart marked(int seconds, List<Moment> moments) {

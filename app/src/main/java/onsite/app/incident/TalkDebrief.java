@@ -16,10 +16,10 @@ import onsite.incident.shift.Entry;
 import onsite.incident.shift.Phrases;
 import onsite.incident.shift.Standing;
 
-/// The points for a conversation, and what `talked.jte` shows.
+/// Scores a drill conversation; the view model of `talked.jte`.
 ///
-/// @param start the address of the drill
-/// @param onward where a mock interview goes on
+/// @param start the drill's URL
+/// @param onward the URL at which the mock interview continues
 public record TalkDebrief(Conversation talk, String start, Optional<String> onward, Optional<NextStep> next) {
 
     static String subject(Drill drill) {
@@ -59,7 +59,7 @@ public record TalkDebrief(Conversation talk, String start, Optional<String> onwa
                         standing.fine() ? care : 0,
                         3,
                         !wasted.isEmpty()
-                                ? "No lasting good came of: " + String.join("; ", wasted) + "."
+                                ? "These didn't help: " + String.join("; ", wasted) + "."
                                 : standing.fine()
                                         ? "No action was wasted, and none did harm."
                                         : "These points need an action that helps."),
@@ -82,7 +82,7 @@ public record TalkDebrief(Conversation talk, String start, Optional<String> onwa
         return rows().stream().mapToInt(DebriefView.Row::points).sum();
     }
 
-    /// What a yes takes beyond points, and the candidate lacked; may be empty.
+    /// The unmet requirement for a yes, other than points; may be empty.
     private String lack() {
         Standing standing = talk.standing();
         if (!standing.proven()) {

@@ -31,7 +31,7 @@ import onsite.incident.shift.Conversation;
 import onsite.incident.shift.Entry;
 import onsite.incident.shift.Standing;
 
-/// A drill as a conversation, which is the evidence of a mock round.
+/// Routes for a drill held as a conversation, which counts as a mock round.
 final class TalkRoutes implements Routes {
 
     private static final String PATH = DrillPages.ATTEMPT + "/talk/";
@@ -104,7 +104,8 @@ final class TalkRoutes implements Routes {
         });
     }
 
-    /// Only exact words carry out an action. If they come close, the interviewer asks back.
+    /// Handles a chat message. Only an exact command runs an action; for a near match, the interviewer asks for
+    /// confirmation.
     private static void say(Held held, Context context) {
         String text = Forms.text(context, "text", CHARACTERS_MAX);
         if (held.talk().hasNamedCause()) {
@@ -182,7 +183,7 @@ final class TalkRoutes implements Routes {
                         .logbook()
                         .rate(
                                 held.attempt(),
-                                Incidents.id(held.drill()),
+                                DrillType.id(held.drill()),
                                 standing.level(),
                                 standing.reason(),
                                 Math.min(
@@ -221,9 +222,9 @@ final class TalkRoutes implements Routes {
         } else {
             var view = new TalkDebrief(
                     talk,
-                    Exercises.address(Incidents.id(drill)),
+                    Exercises.address(DrillType.id(drill)),
                     desk.rooms().onward(held.round()),
-                    desk.visit().next(Incidents.id(drill)));
+                    desk.visit().next(DrillType.id(drill)));
             house.show(context, "incident/talked", title, Chrome.Section.MOCK, view);
         }
     }

@@ -3,5 +3,5 @@ package onsite.app.incident;
 import java.util.List;
 import onsite.incident.shift.Conversation;
 
-/// The view of `talk.jte`.
+/// The view model of `talk.jte`: a drill conversation in progress.
 public record TalkView(Conversation talk, String address, List<Menu> menus) {}

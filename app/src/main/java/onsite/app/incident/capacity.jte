@@ -14,7 +14,7 @@
   @if(study.knob().isPresent())
   <section aria-labelledby="measure">
     <h2 id="measure">Measure</h2>
-    @if(view.answer().isEmpty())<form class="fields" method="post" action="${view.address()}/measure" data-stays>@template.incident.number(field = study.knob().get())<p><button>Run the shop with that</button></p></form>@endif
+    @if(view.answer().isEmpty())<form class="fields" method="post" action="${view.address()}/measure" data-stays>@template.incident.number(field = study.knob().get())<p><button>Run a load test</button></p></form>@endif
     <div id="trials" data-fresh>@if(!view.trials().isEmpty())@template.incident.runs(view = view, runs = view.trials())@endif</div>
   </section>
   @endif

@@ -31,7 +31,7 @@
         @endif
         <span class="muted">${view.recently()}</span>
       </p>
-      <div>@template.incident.chart(chart = view.chart(), height = 104, label = "Customers' requests in each second. " + shift.impact().summary() + ".")@template.incident.key(from = shift.minute(0), to = shift.clock(shift.now()))</div>
+      <div>@template.incident.chart(chart = view.chart(), height = 104, label = "Customer requests per second. " + shift.impact().summary() + ".")@template.incident.key(from = shift.minute(0), to = shift.clock(shift.now()))</div>
     </div>
     <div class="pane-head">
       <div class="tabs" id="signal-tabs" role="tablist" aria-label="Signals">
@@ -51,7 +51,7 @@
     </div>
     @endfor
     <div class="opened" role="tabpanel" id="panel-logs" aria-labelledby="tab-logs" hidden>
-      <form class="act" method="post" action="${address}/search" data-into="found"><input type="text" name="text" aria-label="Search all logs" placeholder="A word, an order's number, or a trace ID" maxlength="500" required><button>Search</button></form>
+      <form class="act" method="post" action="${address}/search" data-into="found"><input type="text" name="text" aria-label="Search all logs" placeholder="A word, an order number, or a trace ID" maxlength="500" required><button>Search</button></form>
       <p class="hint-line">Each server writes a file of JSON lines. In your terminal: <code>cd '${view.folder()}'</code></p>
       <div class="stack wide" id="found"></div>
     </div>

@@ -11,7 +11,7 @@
     <p class="muted">${drill.name()}</p>
     <h1 id="outcome">${findings.headline()}</h1>
     <p class="lead">${findings.lead()}</p>
-    @template.incident.chart(chart = view.chart(), height = 112, label = "Customers' requests in each second. " + findings.impact())
+    @template.incident.chart(chart = view.chart(), height = 112, label = "Customer requests per second. " + findings.impact())
     @template.incident.key(from = shift.minute(0), to = shift.minute(shift.now()), knew = knew)
   </section>
   <section aria-labelledby="steps">

@@ -1,9 +1,9 @@
 /// Incident drills and capacity exercises: their pages, their API and `onsite drill`.
 ///
-/// [RunningShops] has each person's [RunningShop], which stores what happens in a [Logbook] and
-/// ends the shop when nobody looks at it anymore. [OnCall] is what a candidate can do during a
-/// shift, from a page ([ShiftRoutes]) or a terminal ([DrillApi]). [Panels] lists the signals, and
-/// [Closeups] opens one. [TalkRoutes] holds a drill as a conversation, which is a mock round.
+/// [RunningShops] holds each user's [RunningShop], which records events in a [Logbook] and stops the shop once no
+/// client is watching. [OnCall] has the candidate's actions during a shift, from a page ([ShiftRoutes]) or a terminal
+/// ([DrillApi]). [Panels] lists the telemetry signals, and [Closeups] shows one in detail. [TalkRoutes] runs a drill as
+/// a conversation, which is a mock round.
 ///
 /// `onsite.incident.live` runs the shop, and `onsite.incident.shift` does all grading.
 @NullMarked

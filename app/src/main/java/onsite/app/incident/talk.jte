@@ -31,7 +31,7 @@
       @endif
       @if(!talk.hasNamedCause())
       @template.incident.act(menus = view.menus(), action = address + "/do", primary = false)
-      <div class="row"><button type="button" data-opens="naming">Name the cause</button><span class="hint-line">Fix it first: after this, you can't ask or act anymore.</span></div>
+      <div class="row"><button type="button" data-opens="naming">Name the cause</button><span class="hint-line">Fix it first: after this, you can't ask questions or take actions.</span></div>
       @endif
     </div>
   </section>

@@ -18,7 +18,7 @@ import onsite.labs.world.Replay;
 import onsite.labs.world.Replay.Asked;
 import onsite.labs.world.Replay.Event;
 
-/// Tells what clients ask, and what they hear.
+/// Narrates client requests and their responses.
 final class ClientLines {
     private static final int RESULT_MAX = 60;
     private static final int LABEL_MAX = 7;
@@ -27,15 +27,15 @@ final class ClientLines {
     private final Storyline storyline;
     private final Map<String, Asked> all = new HashMap<>();
 
-    /// When a server first dealt with each request.
+    /// The time at which a server first handled each request.
     private final Map<String, Integer> reached = new HashMap<>();
 
-    /// The server that each request is at.
+    /// The server that currently has each request.
     private final Map<String, String> servers = new HashMap<>();
 
     private final Set<String> answered = new HashSet<>();
 
-    /// The methods that return something.
+    /// The methods that return a value.
     private final Set<String> returning = new HashSet<>();
 
     ClientLines(Replay replay, List<Turn> turns, Storyline storyline) {
@@ -57,7 +57,8 @@ final class ClientLines {
                 : turn.step().map(step -> all.get(step.request()));
     }
 
-    /// What no [Turn] shows: a request has to wait, a client gives up, or the recording is over.
+    /// Schedules the client events that no [Turn] covers: a request waits, a client times out, or the recording has
+    /// ended.
     List<Due> due() {
         var due = new ArrayList<Due>();
         for (Asked asked : replay.requests()) {
@@ -71,7 +72,8 @@ final class ClientLines {
         return due;
     }
 
-    /// Then the turn that responds tells it, and nothing may come before that.
+    /// Whether the client gets the response immediately. The responding turn then narrates it, and nothing may come
+    /// before that.
     private boolean isHeardAtOnce(Asked asked) {
         return replay.events().stream()
                 .filter(it -> it.at() == asked.end() && it.target().equals(asked.address()))
@@ -128,7 +130,7 @@ final class ClientLines {
         }
     }
 
-    /// Whether the client hears it. Only its first response counts, and only while it waits.
+    /// Whether the client receives this response. Only the first one counts, and only while the client is waiting.
     boolean counts(Event response) {
         Asked asked = all.get(response.target());
         return asked != null
@@ -136,7 +138,7 @@ final class ClientLines {
                 && (response.kind() == Event.Kind.REFUSE || asked.outcome() == Outcome.OK);
     }
 
-    /// @param cause the request that the sentence before is about
+    /// @param cause the request that the preceding sentence is about
     void respond(Event response, Optional<Asked> cause, Line line) {
         Asked asked = all.get(response.target());
         if (asked == null || !counts(response)) {
@@ -186,7 +188,7 @@ final class ClientLines {
     }
 
     private void end(Asked asked) {
-        // If a server ends the run, those who wait haven't given up.
+        // If a server ends the run, the waiting clients haven't timed out.
         boolean cutShort = asked.outcome() == Outcome.UNKNOWN
                 && asked.end() == replay.end()
                 && !asked.wrong()
@@ -216,7 +218,7 @@ final class ClientLines {
         }
     }
 
-    /// Clients who check on the servers at the end share a line.
+    /// Merges the clients' final requests into one line.
     void summarize(Asked asked, Line line) {
         List<Sentence> responses = line.sentences.stream()
                 .filter(it -> !it.text().startsWith("Client"))

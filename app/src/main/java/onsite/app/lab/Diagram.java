@@ -13,10 +13,10 @@ import onsite.app.lab.Storyline.Span;
 import onsite.app.text.Legible;
 import onsite.app.web.Html;
 
-/// The space-time diagram of a story: a lane for each server, and time runs down.
+/// Renders a story as an SVG space-time diagram: one lane per server, with time running down.
 ///
-/// Each row has a picture of its own in percent of its size, so that it fits beside words of any
-/// height without a script. A message that arrives in a later row waits beside its receiver's lane.
+/// Each row has its own SVG in percent coordinates, so that it fits beside text of any height without a script. A
+/// message that arrives in a later row runs alongside its receiver's lane.
 record Diagram(Narrative story) {
     private static final int TOP = 0;
     private static final int SENT = 30;
@@ -24,7 +24,7 @@ record Diagram(Narrative story) {
     private static final int DESCENT = 40;
     private static final int BOTTOM = 100;
 
-    /// How far from its receiver a message waits, and gets lost, in lanes.
+    /// The distance from the receiver's lane at which a message waits, or is lost, in lane widths.
     private static final double BESIDE = 0.25;
 
     private static final double LOST = 0.45;
@@ -95,7 +95,7 @@ record Diagram(Narrative story) {
         }
     }
 
-    /// The part of a message that's in this row. Messages with the same way share their shapes.
+    /// The segment of a message's arrow in this row. Messages on the same path share their shapes.
     private List<String> arrow(Arrow arrow, int row) {
         boolean leftward = story.lanes().indexOf(arrow.to()) <= story.lanes().indexOf(arrow.from());
         String from = x(arrow.from(), 0);

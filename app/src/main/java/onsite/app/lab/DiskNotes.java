@@ -7,7 +7,7 @@ import java.util.Set;
 import onsite.app.text.Text;
 import onsite.labs.world.Replay.Event;
 
-/// Words for what happens to a disk in the labs about storage.
+/// Describes disk events in the storage labs.
 final class DiskNotes {
     private static final Set<Event.Kind> KINDS = Set.of(Event.Kind.WRITE, Event.Kind.READ, Event.Kind.FULL);
 
@@ -33,14 +33,14 @@ final class DiskNotes {
         return "can't append %s to %s: the disk is full".formatted(bytes(number(full.text())), full.target());
     }
 
-    /// Without the spaces that fill a page.
+    /// Describes a write, eliding the spaces that pad a page.
     static String written(Event write) {
         String text = afterSpace(write.text()).replaceAll(" [ …]{3,}", " … ");
         return "writes %s to %s at byte %s"
                 .formatted(Text.cut(text, Line.NOTE_MAX), write.target(), Sentence.number(number(write.text())));
     }
 
-    /// What a crash takes.
+    /// Describes the writes that a crash lost or tore.
     static List<Sentence> losses(List<Event> events) {
         var sentences = new ArrayList<Sentence>();
         var lost = new LinkedHashMap<String, Integer>();
@@ -69,7 +69,7 @@ final class DiskNotes {
         return text.substring(text.indexOf(' ') + 1);
     }
 
-    /// The one that the text begins with, or 0: an imported story may hold anything.
+    /// Parses the leading number, or returns 0: an imported story may contain anything.
     private static long number(String text) {
         String first = text.split(" ", 2)[0];
         return first.matches("\\d{1,9}") ? Long.parseLong(first) : 0;

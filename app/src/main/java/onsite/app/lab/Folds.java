@@ -9,26 +9,26 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import onsite.app.lab.Line.Weight;
 
-/// Decides which lines of a story to fold: first routine, then, while it's still long, what repeats
-/// itself, and then whatever is far from a fault, a wrong response and the end.
+/// Decides which lines of a story to collapse: first routine ones; then, if it's still long, repetitions; then whatever
+/// is far from a fault, a wrong response and the end.
 final class Folds {
-    /// Nothing is folded in a story that's no longer than this.
+    /// A story with at most this many lines isn't folded.
     private static final int SHORT = 12;
 
     private static final int LONG = 50;
     private static final int TOO_LONG = 90;
 
-    /// How many lines stay around an essential one, and at the end.
+    /// The lines of context to keep around an essential line, and at the end.
     private static final int AROUND = 2;
 
     private static final int ENDING = 25;
 
-    /// How often a story may say the same, with other numbers.
+    /// How often a line may repeat, ignoring its numbers, before it's folded.
     private static final int REPEATS = 4;
 
     private static final int TEDIOUS = 20;
 
-    /// How many lines of a fold open at a time.
+    /// The number of lines that expanding a fold reveals.
     private static final int OPENED = 100;
 
     private final List<Line> lines;
@@ -38,9 +38,9 @@ final class Folds {
         this.lines = lines;
     }
 
-    /// One line, or the lines of a fold, for each row of the story.
+    /// Groups lines into rows: a single line, or all lines of a fold.
     ///
-    /// @param unfolded the first line of a fold that the reader has opened
+    /// @param unfolded the first line of a fold that the reader has expanded
     static List<List<Line>> rows(List<Line> lines, OptionalInt unfolded) {
         var folds = new Folds(lines);
         if (lines.size() > SHORT) {
@@ -61,7 +61,7 @@ final class Folds {
         IntStream.range(0, lines.size()).filter(which).forEach(folded::set);
     }
 
-    /// Near the end, only what has become tedious is folded.
+    /// Folds repeated lines. Near the end, only those that repeat more than [#TEDIOUS] times.
     private void foldRepeats() {
         BitSet ending = needed(0, ENDING);
         BitSet near = needed(AROUND, 0);

@@ -7,10 +7,10 @@ import onsite.exercise.Slug;
 import onsite.labs.Lab;
 import onsite.labs.Labs;
 
-/// The areas that lists group labs by, and the order in which people should do them.
+/// The labs' chapters, and their recommended order.
 final class LabOrder {
-    /// @param theme of the interview questions about the same, which plans and readiness go by
-    /// @param labs from the easiest to the hardest
+    /// @param theme of the related interview questions, used by plans and readiness
+    /// @param labs from easiest to hardest
     record Chapter(String name, String theme, List<String> labs) {}
 
     static final List<Chapter> CHAPTERS = List.of(
@@ -37,7 +37,7 @@ final class LabOrder {
 
     private LabOrder() {}
 
-    /// Labs that aren't named here come last.
+    /// Sorts labs; unlisted ones come last.
     static List<Lab> of(Labs labs) {
         return labs.labs().values().stream()
                 .sorted(Comparator.comparingInt(lab -> place(lab.slug())))
@@ -49,7 +49,7 @@ final class LabOrder {
         return place < 0 ? SLUGS.size() : place;
     }
 
-    /// Labs that aren't named here belong to the first one.
+    /// Unlisted labs belong to the first chapter.
     static Chapter chapter(Slug lab) {
         return CHAPTERS.stream()
                 .filter(chapter -> chapter.labs().contains(lab.text()))
@@ -60,8 +60,8 @@ final class LabOrder {
     /// The labs that follow this one, and then those before it.
     ///
     /// @param all in order
-    static Stream<Lab> after(Lab lab, List<Lab> all) {
-        int place = all.stream().map(Lab::slug).toList().indexOf(lab.slug());
+    static <T> Stream<T> after(T lab, List<T> all) {
+        int place = all.indexOf(lab);
         return Stream.concat(all.stream().skip(place + 1L), all.stream().limit(Math.max(0, place)));
     }
 }

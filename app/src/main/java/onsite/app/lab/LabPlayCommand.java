@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
 public final class LabPlayCommand implements Callable<Integer> {
     private static final int TIME = 11;
 
-    /// Of a scene. A program that never acknowledges has many more.
+    /// Per scene. A program that never acknowledges produces many more.
     private static final int LINES_MAX = 20;
 
     /// Which broker carries the messages.

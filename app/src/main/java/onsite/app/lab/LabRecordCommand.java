@@ -33,7 +33,7 @@ public final class LabRecordCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Lab lab = lab(name.replaceFirst("^lab:", ""));
-        Path folder = LabExercises.folder(surroundings.content(), lab.slug());
+        Path folder = LabType.folder(surroundings.content(), lab.slug());
         var out = surroundings.terminal().out();
         try (SharedWorkshop shared = surroundings.workshop();
                 Workplace place = shared.workshop().enter(Progress.NONE)) {

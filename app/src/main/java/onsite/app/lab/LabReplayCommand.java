@@ -53,7 +53,7 @@ public final class LabReplayCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    /// @param code empty if only the judgement was kept
+    /// @param code empty if only the judgement was saved
     private record Earlier(Optional<Judgement> judgement, Optional<Submission> code) {}
 
     public LabReplayCommand(Surroundings surroundings) {

@@ -12,16 +12,16 @@ import onsite.exercise.Scope;
 import onsite.exercise.Verdict;
 import onsite.labs.world.Benchmark;
 
-/// What became of a submission: the verdict, then the story that explains it.
+/// The view model of a lab submission: the verdict, then the story that explains it.
 ///
-/// @param page the address of the submission
-/// @param editor the address of its stage, in its language
+/// @param page the submission's URL
+/// @param editor the URL of its stage, in its language
 /// @param scope `all`, `samples` or `custom`
 /// @param outcome empty until there's a verdict
-/// @param pending whether the verdict will appear without further action
-/// @param explaining whether the story is still getting shorter
-/// @param needs a sentence that counts the requests and faults of the story; may be empty
-/// @param stage the one to start after a success, and `next` what to do after the last one
+/// @param pending whether the verdict is still being computed
+/// @param explaining whether the story is still being shrunk
+/// @param needs a sentence that counts the story's requests and faults; may be empty
+/// @param stage the next stage after a success; `next` is the recommendation after the last one
 public record LabReport(
         String id,
         String page,
@@ -42,8 +42,8 @@ public record LabReport(
     /// @param note such as `Stage 2 of 3`
     public record NextStage(int number, String note, String title, String address) {}
 
-    /// @param unfolded the first line of a fold that the reader has opened
-    /// @param next asked only after the last stage
+    /// @param unfolded the first line of a fold that the reader has expanded
+    /// @param next only called after the last stage
     static LabReport of(
             StoredSubmission stored,
             Task task,
@@ -87,7 +87,7 @@ public record LabReport(
                 passed && task.next().isEmpty() ? next.get() : Optional.empty());
     }
 
-    /// Even code that does nothing gets through some stories, so one story earns no green.
+    /// Passing a single story isn't shown in green, because even code that does nothing passes some.
     public Optional<VerdictSign> verdict() {
         return outcome.map(it -> it.verdict() == Verdict.ACCEPTED && scope.equals("custom")
                 ? new VerdictSign(it.label(), "circle-dot", VerdictSign.WAITING.tone())

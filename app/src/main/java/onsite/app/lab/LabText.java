@@ -1,5 +1,6 @@
 package onsite.app.lab;
 
+import onsite.app.terminal.BadInput;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import onsite.labs.Lab;
 import onsite.labs.Labs;
 import onsite.labs.world.Benchmark;
 
-/// A lab for a person at a terminal.
+/// Adapts a lab to the terminal commands, and formats its results.
 record LabText(Lab lab, Path content) implements InTerminal {
     private static final int TIME = 11;
     private static final int MESSAGES_MAX = 5;
@@ -46,13 +47,16 @@ record LabText(Lab lab, Path content) implements InTerminal {
 
     @Override
     public SortedMap<String, String> starter(Language language) {
+        if (!lab.languages().contains(language)) {
+            throw new BadInput(name() + " isn't available in " + language.label() + ".");
+        }
         return new TreeMap<>(
                 Map.of(lab.file(language), Objects.requireNonNull(lab.starters().get(language))));
     }
 
     @Override
     public Path statement(int stage) {
-        return LabExercises.folder(content, lab.slug())
+        return LabType.folder(content, lab.slug())
                 .resolve("stage-" + stage)
                 .resolve("statement.md");
     }
@@ -122,7 +126,7 @@ record LabText(Lab lab, Path content) implements InTerminal {
     private static void grades(Outcome outcome, List<Benchmark> others, Paint paint, List<String> lines) {
         if (!outcome.grades().isEmpty()) {
             lines.add("");
-            lines.add(paint.faint(columns("Less is better", "Yours", "Ours")));
+            lines.add(paint.faint(columns("Lower is better", "Yours", "Ours")));
             for (Outcome.Grade grade : outcome.grades()) {
                 lines.add(columns(grade.label(), grade.yours(), grade.ours()));
                 for (Benchmark other : others) {
@@ -154,7 +158,7 @@ record LabText(Lab lab, Path content) implements InTerminal {
         }
     }
 
-    /// @param margin in front of the first line
+    /// @param margin the prefix of the first line
     private static void wrap(String margin, String text, UnaryOperator<String> color, List<String> lines) {
         String before = margin;
         for (String line : Text.wrapped(text, Terminal.WIDTH - margin.length())) {

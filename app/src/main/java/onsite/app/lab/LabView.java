@@ -13,15 +13,15 @@ import onsite.exercise.Language;
 import onsite.labs.Lab;
 import onsite.labs.Stage;
 
-/// What the editor shows of one stage of a lab, in one language.
+/// The view model of one lab stage in the editor, in one language.
 ///
-/// @param title what the interviewer says
+/// @param title the interviewer's prompt
 public record LabView(
         int stage, List<Attempt.Part> parts, String title, List<Passage> statement, Language language, Html world) {
     private static final Pattern SOLUTIONS = Pattern.compile("```solutions\nstage-(\\d)/[^`]*```");
 
-    /// @param reveal where a form posts to open what tells about later stages
-    /// @param rest the editorial and the interview questions; empty until they're open
+    /// @param reveal the POST URL that reveals the material on later stages
+    /// @param rest the editorial and the interview questions; empty until they're unlocked
     public record Solution(
             int stage,
             Language language,
@@ -31,7 +31,7 @@ public record LabView(
             String reveal,
             Optional<Html> rest) {
 
-        static Solution of(Task task, Language language, boolean whole) {
+        static Solution of(Task task, Language language, String reveal, boolean whole) {
             String interview = task.lab().interview().replaceFirst("\\A# .*", "");
             return new Solution(
                     task.number(),
@@ -40,13 +40,13 @@ public record LabView(
                             .text(),
                     task.stage().alternatives(),
                     task.stage().broken(),
-                    reveal(task, language),
+                    reveal,
                     whole
                             ? Optional.of(Markdown.render(editorial(task.lab(), language) + "\n\n" + interview))
                             : Optional.empty());
         }
 
-        /// With the code in place of each list of a stage's solutions.
+        /// The editorial, with each `solutions` block replaced by that stage's code.
         private static String editorial(Lab lab, Language language) {
             return SOLUTIONS.matcher(lab.editorial()).replaceAll(found -> {
                 Stage stage = lab.stages().get(Integer.parseInt(found.group(1)) - 1);
@@ -56,9 +56,6 @@ public record LabView(
             });
         }
 
-        static String reveal(Task task, Language language) {
-            return task.address("solution") + "&language=" + language.id();
-        }
     }
 
     static LabView of(Task task, Attempt attempt, Language language) {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.text.Legible;
 
-/// One line of a story, while it's being written.
+/// A mutable line of a story under construction.
 final class Line {
     static final int NOTE_MAX = 70;
 
-    /// How much a reader needs it.
+    /// The line's importance to the reader.
     enum Weight {
         ROUTINE,
         NEWS,
@@ -17,10 +17,10 @@ final class Line {
         ESSENTIAL
     }
 
-    /// A field of a server has another value. With an empty `field`, the server has no fields
-    /// anymore, and `value` may say why.
+    /// A new value of a server's field. An empty `field` clears all of the server's fields, and `value` may give the
+    /// reason.
     record Change(String server, String field, String value) {
-        /// Such as `n1.likes = 2`. A long value loses its middle, because it grows at its end.
+        /// Such as `n1.likes = 2`. Elides the middle of a long value, because values grow at the end.
         Optional<String> note() {
             String text = Sentence.value(value);
             int half = NOTE_MAX / 2;
@@ -44,7 +44,7 @@ final class Line {
     final int at;
     final List<Sentence> sentences = new ArrayList<>();
 
-    /// What servers printed, logged and wrote.
+    /// The servers' output, logs and disk writes.
     final List<String> notes = new ArrayList<>();
 
     /// The changes that are worth a note.
@@ -53,15 +53,15 @@ final class Line {
     final List<Change> changes = new ArrayList<>();
     final List<Mark> marks = new ArrayList<>();
 
-    /// The messages that are sent in this line, and those that arrive in it, as indices.
+    /// The indices of the messages sent in this line, and of those that arrive in it.
     final List<Integer> sent = new ArrayList<>();
 
     final List<Integer> arrived = new ArrayList<>();
 
-    /// The servers that do what the line is about.
+    /// The servers that act in this line.
     final List<String> servers = new ArrayList<>();
 
-    /// What it's about, such as `send merge`. Others who do the same at the same time may join it.
+    /// The merge key, such as `send merge`. Servers that do the same thing at the same time may share the line.
     final String topic;
 
     /// How many requests begin in it.
@@ -85,7 +85,7 @@ final class Line {
         return this;
     }
 
-    /// For when another server has joined.
+    /// Replaces the text, for example after another server has joined the line.
     Line sayInstead(Sentence sentence) {
         sentences.clear();
         return say(sentence);

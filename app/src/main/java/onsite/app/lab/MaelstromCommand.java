@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
                     + " docs/maelstrom.md says what each workload checks."
         })
 public final class MaelstromCommand implements Callable<Integer> {
-    /// The same code as for bad usage: either way, there's no result.
+    /// Shares its exit code with bad usage: either way, there's no result.
     private static final int UNKNOWN = Exit.BAD_INPUT;
 
     private final Surroundings surroundings;
@@ -86,7 +86,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         };
     }
 
-    /// @param own the words before `--` that aren't options
+    /// @param own the positional arguments before `--`
     private String workload(List<String> own) {
         int expected = workload == null ? 1 : 0;
         if (own.size() > expected) {
@@ -109,7 +109,7 @@ public final class MaelstromCommand implements Callable<Integer> {
 
     private RunReport run(NodeCommand command, RunSettings settings) throws IOException, InterruptedException {
         Terminal terminal = surroundings.terminal();
-        // Nodes bring their own language, and Python's workshop is the quickest to open.
+        // Nodes bring their own runtime, and the program runner for Python starts fastest.
         try (SharedWorkshop shared = surroundings.workshopForOneIn(Language.PYTHON);
                 var progress = new ProgressLine(terminal)) {
             return Maelstrom.run(shared.workshop(), command, settings, new Random(), progress::detail);

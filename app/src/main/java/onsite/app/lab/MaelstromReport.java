@@ -11,7 +11,7 @@ import onsite.labs.maelstrom.Conclusion;
 import onsite.labs.maelstrom.RunReport;
 import onsite.labs.maelstrom.RunSettings;
 
-/// The result of `lab run`, in words and as JSON.
+/// Formats the result of `lab run` as text or JSON.
 record MaelstromReport(RunSettings settings, RunReport report) {
     private static final int LINES_SHOWN = 12;
 
@@ -78,7 +78,7 @@ record MaelstromReport(RunSettings settings, RunReport report) {
         RunReport.Traffic traffic = report.traffic();
         out.printf(
                 Locale.ROOT,
-                "Requests     %,d: %,d succeeded, %,d failed, %,d with an open outcome%n",
+                "Requests     %,d: %,d succeeded, %,d failed, %,d with an unknown outcome%n",
                 requests.total(),
                 requests.ok(),
                 requests.failed(),

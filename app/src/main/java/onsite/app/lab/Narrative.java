@@ -14,12 +14,12 @@ import onsite.catalog.text.Wording;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
 
-/// A replay as people read it, on a page or in a terminal.
+/// A replay in readable form, for a page or a terminal.
 ///
 /// @param needs a sentence that counts its requests and faults; may be empty
-/// @param lanes the servers, and then the services
-/// @param initial what they know before the first row
-/// @param spans from row to row, as are the `arrows`
+/// @param lanes the servers, then the services
+/// @param initial their state before the first row
+/// @param spans indexed by row, like the `arrows`
 record Narrative(
         String needs, List<String> lanes, List<Change> initial, List<Row> rows, List<Arrow> arrows, List<Span> spans) {
     private static final int NOTES_MAX = 6;
@@ -32,7 +32,7 @@ record Narrative(
     /// One line, or a fold.
     ///
     /// @param line the number of its first line
-    /// @param notes the first few things that servers printed, logged, wrote and learned
+    /// @param notes the first few outputs, logs, disk writes and state changes
     /// @param details its messages, and the notes that didn't fit
     record Row(
             int line,
@@ -55,7 +55,7 @@ record Narrative(
         }
     }
 
-    /// @param unfolded the first line of a fold that the reader has opened
+    /// @param unfolded the first line of a fold that the reader has expanded
     static Narrative of(Replay replay, OptionalInt unfolded) {
         Narrator narrator = Narrator.of(replay);
         List<List<Line>> groups = Folds.rows(untilTheMistake(narrator.storyline.lines), unfolded);
@@ -80,7 +80,7 @@ record Narrative(
                         .toList());
     }
 
-    /// The rest happens while the response is on its way to the client.
+    /// Drops the lines after the violation, which happen while the response is in flight to the client.
     private static List<Line> untilTheMistake(List<Line> lines) {
         return lines.reversed().stream()
                 .filter(line -> line.words().has(Sentence.Tone.WRONG)
@@ -158,7 +158,7 @@ record Narrative(
                 List.of());
     }
 
-    /// Without those that later ones undo.
+    /// Drops the changes that later ones overwrite.
     private static List<Change> latest(Stream<Change> changes) {
         var latest = new ArrayList<Change>();
         changes.forEach(change -> {
@@ -169,7 +169,7 @@ record Narrative(
         return latest;
     }
 
-    /// What the servers know after the last row.
+    /// The servers' state after the last row.
     List<Change> finalState() {
         return latest(Stream.concat(initial.stream(), rows.stream().flatMap(row -> row.changes.stream())));
     }

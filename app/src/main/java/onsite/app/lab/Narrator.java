@@ -19,18 +19,17 @@ import onsite.labs.world.Replay.Asked;
 import onsite.labs.world.Replay.Event;
 import onsite.labs.world.Replay.Step;
 
-/// Tells a replay line by line.
+/// Narrates a replay line by line.
 ///
-/// A line has one [Turn], or the same turn of several servers. A message that arrives on time gets
-/// no line of its own, unless its receiver appears in a line in between. So each server's lines are
-/// in the order in which it did things.
+/// A line has one [Turn], or the same turn of several servers. A message that arrives on time gets no line of its own,
+/// unless its receiver appears in a line in between. So each server's lines stay in chronological order.
 final class Narrator {
     static final String UNRECORDED = "isn't recorded";
 
     final Storyline storyline;
     final Traffic traffic;
 
-    /// What the servers know after their constructors.
+    /// The servers' state after their constructors.
     final List<Change> initial = new ArrayList<>();
 
     /// For each message, the line in which it's sent, and the one in which it's handled.
@@ -44,7 +43,7 @@ final class Narrator {
     private final ClientLines requests;
     private final Setbacks setbacks;
 
-    /// Disks only matter if something can happen to them, or the lab is about them.
+    /// Disk events are only shown if a fault can affect them, or the lab is about storage.
     private final boolean showsDisks;
 
     private Narrator(Replay replay) {
@@ -188,7 +187,7 @@ final class Narrator {
         return line.sayInstead(traffic.arriving(line.arrived)).weigh(struck ? Weight.ESSENTIAL : Weight.ROUTINE);
     }
 
-    /// After a timer or a sync.
+    /// Narrates a turn that follows a timer or a sync.
     private void goOn(int index, Turn turn) {
         String server = turn.server();
         Optional<Line> spoken = speak(index, turn);
@@ -207,7 +206,7 @@ final class Narrator {
         }
     }
 
-    /// The line in which a turn sends and responds, if it does.
+    /// The line for a turn's messages and responses; empty if it has none.
     private Optional<Line> speak(int index, Turn turn) {
         List<List<Integer>> groups = traffic.byMethod(turn.sent());
         boolean responds = turn.responses().stream().anyMatch(requests::counts);
@@ -227,13 +226,13 @@ final class Narrator {
         return Optional.of(line.weigh(weight(index)));
     }
 
-    /// Adds what a turn sends and responds to a line that has begun.
+    /// Appends a turn's messages and responses to an existing line.
     private void speak(Turn turn, Optional<Asked> cause, Line line) {
         turn.responses().forEach(response -> requests.respond(response, cause, line));
         traffic.byMethod(turn.sent()).forEach(group -> line.say(send(group, group, line)));
     }
 
-    /// @param told the messages that the sentence is about, once the line has the group
+    /// @param told the messages that the sentence describes, once the group is added to the line
     private Sentence send(List<Integer> group, List<Integer> told, Line line) {
         for (int message : group) {
             line.sent.add(message);
@@ -247,7 +246,7 @@ final class Narrator {
         return news.isNews(turn) ? Weight.NEWS : Weight.ROUTINE;
     }
 
-    /// Adds what the server knows afterward, and what it printed and wrote.
+    /// Adds the turn's state changes, output and disk writes to a line.
     private void keep(int index, Turn turn, Line line) {
         String server = turn.server();
         storyline.involve(server, line.weigh(weight(index)));

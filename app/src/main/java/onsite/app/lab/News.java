@@ -13,19 +13,18 @@ import onsite.labs.world.Replay;
 import onsite.labs.world.Replay.Event;
 import onsite.labs.world.Replay.Message;
 
-/// Tells turns that are worth reading from routine, such as heartbeats.
+/// Separates significant turns ("news") from routine ones, such as heartbeats.
 ///
-/// A turn is news if a server learns, prints or logs something, if it loses a message that's new,
-/// or if it leads to such a turn or to a reply. A field that changes all the time, such as a
-/// deadline, is news only when more than its numbers change.
+/// A turn is significant if a server changes state, prints or logs something, if a new message is lost, or if it leads
+/// to such a turn or to a reply. A field that changes constantly, such as a deadline, only counts when more than its
+/// numbers change.
 final class News {
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.])-?\\d[\\d.]*");
 
-    /// A field is restless if it changes more often than this on one server, plus twice for each
-    /// request.
+    /// A field is noisy if it changes more often than this on one server, plus twice per request.
     private static final int CHANGES = 6;
 
-    /// How many losses show what a new fault does.
+    /// The number of lost messages to show after each new fault.
     private static final int LOSSES = 2;
 
     private final Replay replay;
@@ -37,7 +36,7 @@ final class News {
     private final Map<Long, Integer> losses = new HashMap<>();
     private final BitSet news = new BitSet();
 
-    /// The fields that are news, for each turn.
+    /// The significant field changes of each turn.
     private final List<List<String>> learned = new ArrayList<>();
 
     News(Replay replay, List<Turn> turns, Traffic traffic) {

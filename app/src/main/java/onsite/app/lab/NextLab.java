@@ -1,5 +1,7 @@
 package onsite.app.lab;
 
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Exercise;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.desk.Visit;
@@ -7,22 +9,16 @@ import onsite.app.practice.Exercises;
 import onsite.app.practice.NextStep;
 import onsite.app.practice.Remembered;
 import onsite.app.web.Sketch;
-import onsite.labs.Lab;
 
-/// What's up next after a lab.
+/// Recommends the next exercise after a lab.
 final class NextLab {
     private NextLab() {}
 
-    /// The next lab that isn't done. Once they all are, it's whatever other pages recommend.
-    ///
-    /// @param all in order
-    static Optional<NextStep> after(Lab done, List<Lab> all, Visit visit) {
+    /// The next unfinished lab. Once all are done, falls back to the general recommendation.
+    static Optional<NextStep> after(ExerciseId done, Visit visit) {
+        List<ExerciseId> all = visit.practice().exercises().all(Exercises.LAB).map(Exercise::id).toList();
         Remembered remembered = visit.practice().now();
-        return LabOrder.after(done, all)
-                .map(Task::exercise)
-                .filter(id -> !remembered.isDone(id))
-                .findFirst()
-                .flatMap(visit.practice().exercises()::find)
+        return LabOrder.after(done, all).filter(id -> !remembered.isDone(id)).findFirst().flatMap(visit.practice().exercises()::find)
                 .map(next -> new NextStep(
                         Optional.of(next.id()),
                         next.name(),
@@ -34,6 +30,6 @@ final class NextLab {
                         Exercises.address(next.id()),
                         Optional.empty(),
                         false))
-                .or(() -> visit.next(Task.exercise(done)));
+                .or(() -> visit.next(done));
     }
 }

@@ -13,13 +13,13 @@ import onsite.labs.LabResult;
 import onsite.labs.world.Benchmark;
 import onsite.labs.world.Replay;
 
-/// What to say about a judgement, on a page or in a terminal.
+/// The display text for a lab judgement, on a page or in a terminal.
 ///
-/// @param verdict decides the color of the `label`
-/// @param gist beside the label; an explanation doesn't change it
-/// @param sentence what's wrong, or why Onsite can't tell; may be empty
+/// @param verdict determines the color of the `label`
+/// @param gist shown beside the label; an explanation doesn't change it
+/// @param sentence the bug, or why Onsite can't decide; may be empty
 /// @param line of the candidate's code, or 0
-/// @param caveat what the result doesn't say; may be empty
+/// @param caveat the limits of the result; may be empty
 public record Outcome(
         Verdict verdict,
         String label,
@@ -33,11 +33,11 @@ public record Outcome(
             "This story doesn't end the same way each time. Your code probably depends on the order of a hash map or set."
                     + " Sort before you loop over one, and the story will repeat.";
 
-    /// Less is better.
+    /// A measurement, where lower is better.
     ///
-    /// @param ours empty if our solution wasn't measured
+    /// @param ours empty if the reference solution wasn't measured
     public record Grade(String label, String yours, String ours, String unit) {
-        /// What another design or a real system yields; empty if it wasn't measured.
+        /// The same measurement for another design or a real system; empty if it wasn't measured.
         public String of(Benchmark other) {
             Double value = other.measured().get(label);
             return value == null ? "" : amount(value, unit);
@@ -64,7 +64,7 @@ public record Outcome(
         };
     }
 
-    /// What plays the story of a judgement again; empty if it has none.
+    /// The scope that replays a judgement's story; empty if it has none.
     static Optional<Scope> story(Judgement judgement) {
         Optional<LabResult.Shown> shown = switch (read(judgement)) {
             case LabResult.Passed passed -> passed.shown();
@@ -74,7 +74,7 @@ public record Outcome(
         return shown.map(it -> new Scope.Custom(List.of(it.story().json())));
     }
 
-    /// Judgements that were imported, or are for other exercises, may hold anything.
+    /// Parses leniently: an imported judgement, or one for another exercise, may contain anything.
     private static LabResult read(Judgement judgement) {
         try {
             return LabGrader.read(judgement);

@@ -22,14 +22,13 @@ import onsite.labs.rules.OrderQueue;
 
 /// A durable queue in a real RabbitMQ, with one connection for the shop and one for the warehouse.
 ///
-/// It counts the messages that RabbitMQ owes the consumer, and waits for them. So the simulated
-/// clock stands still until the broker has done its part. Its methods throw [BadInput] if RabbitMQ
-/// doesn't respond.
+/// It counts the messages that RabbitMQ has yet to deliver, and waits for them, so the simulated clock doesn't advance
+/// until the broker has caught up. Its methods throw [BadInput] if RabbitMQ doesn't respond.
 final class RabbitOrderQueue implements OrderQueue {
-    /// Less than the candidate's program may wait for its next call.
+    /// Shorter than the time that the candidate's program may wait for its next call.
     private static final int WAIT_MILLIS_MAX = 7_000;
 
-    /// If Onsite is killed, RabbitMQ deletes the queue after so long.
+    /// If Onsite is killed, RabbitMQ deletes the queue after this long.
     private static final int UNUSED_MILLIS_MAX = 60_000;
 
     private static final int PERSISTENT = 2;
@@ -39,21 +38,21 @@ final class RabbitOrderQueue implements OrderQueue {
         void run() throws IOException, TimeoutException, InterruptedException;
     }
 
-    /// @param tag RabbitMQ's number for this delivery, which ends with the connection
+    /// @param tag RabbitMQ's delivery tag, valid only on this connection
     private record Arrival(long tag, Delivery delivery) {}
 
     private final String name = "onsite-lab-" + UUID.randomUUID();
     private final ConnectionFactory factory = new ConnectionFactory();
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
 
-    /// Of what the consumer hasn't acknowledged, by the ID of the message.
+    /// The delivery tags of unacknowledged messages, by message ID.
     private final Map<Long, Long> tags = new HashMap<>();
 
     private final Channel publisher;
     private Channel consumer;
     private boolean connected = true;
 
-    /// How many messages are stored, and not with the consumer.
+    /// The number of stored messages that the consumer doesn't have.
     private int owed;
 
     /// @param address such as `amqp://guest:guest@127.0.0.1:7672`
@@ -166,7 +165,7 @@ final class RabbitOrderQueue implements OrderQueue {
         }
     }
 
-    /// Nobody asks RabbitMQ to deliver anything again. It does that by itself.
+    /// Only drops the connection. RabbitMQ requeues the unacknowledged messages by itself.
     @Override
     public void disconnect() {
         consumer.getConnection().abort(WAIT_MILLIS_MAX);

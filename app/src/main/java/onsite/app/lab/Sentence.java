@@ -7,15 +7,15 @@ import java.util.stream.Collectors;
 import onsite.app.text.Legible;
 import onsite.app.text.Text;
 
-/// Words of a story, for a page or a terminal.
+/// Styled text in a story, for a page or a terminal.
 public record Sentence(List<Piece> pieces) {
     private static final int ARGUMENTS_MAX = 40;
 
     public enum Tone {
         PLAIN,
-        /// Something that the world does to the servers.
+        /// An injected fault.
         FAULT,
-        /// It shows the mistake.
+        /// Evidence of the bug.
         WRONG;
 
         public String id() {
@@ -25,7 +25,7 @@ public record Sentence(List<Piece> pieces) {
 
     public record Piece(String text, boolean code, Tone tone) {}
 
-    /// Neighbors that look the same become one piece, which screen readers read in one go.
+    /// Merges adjacent pieces with the same style, so that screen readers read them in one go.
     public Sentence {
         var joined = new ArrayList<Piece>();
         for (Piece next : pieces) {
@@ -36,7 +36,7 @@ public record Sentence(List<Piece> pieces) {
         pieces = List.copyOf(joined);
     }
 
-    /// @param parts one for each `{}`: a sentence, or anything else as plain text
+    /// @param parts one for each `{}`: a [Sentence], or any other object as plain text
     static Sentence of(String pattern, Object... parts) {
         var pieces = new ArrayList<Piece>();
         String[] between = pattern.split("\\{}", -1);
@@ -56,9 +56,9 @@ public record Sentence(List<Piece> pieces) {
         return new Sentence(List.of(new Piece(Legible.of(text), true, Tone.PLAIN)));
     }
 
-    /// Such as `put("x", 1)`, or only the method if it has no arguments. Long ones are cut.
+    /// Such as `put("x", 1)`, or only the method if it has no arguments. Truncates long arguments.
     ///
-    /// @param arguments a JSON list
+    /// @param arguments a JSON array
     static Sentence call(String method, String arguments) {
         return code(call(method, arguments, ARGUMENTS_MAX));
     }
@@ -69,7 +69,7 @@ public record Sentence(List<Piece> pieces) {
                 : method + "(" + Text.cut(value(arguments.substring(1, arguments.length() - 1)), length) + ")";
     }
 
-    /// JSON as people write it, such as `{n1: 2, n2: 0}`. Its middle may be missing.
+    /// Formats JSON for reading, such as `{n1: 2, n2: 0}`. The input's middle may be elided.
     static String value(String json) {
         var text = new StringBuilder();
         for (int at = 0; at < json.length(); at++) {

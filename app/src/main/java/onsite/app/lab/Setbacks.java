@@ -13,11 +13,11 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.Network;
 import onsite.labs.world.Replay;
 
-/// Tells the faults of a story.
+/// Narrates the faults of a story.
 record Setbacks(Replay replay, Storyline storyline) {
     private static final int DISK_MAX = 100;
 
-    /// Those that no [Turn] shows. What ends comes before what begins at the same time.
+    /// Schedules the fault events that no [Turn] covers. At equal times, ends come before beginnings.
     List<Due> due() {
         var ends = new ArrayList<Due>();
         var beginnings = new ArrayList<Due>();
@@ -63,7 +63,7 @@ record Setbacks(Replay replay, Storyline storyline) {
                         storyline.names(fault.servers()),
                         fault.until() == Fault.FOREVER ? ", for good" : "");
                 if (replay.messages().stream().anyMatch(message -> isCaught(message, fault))) {
-                    line.say(Sentence.of("That also stops messages on their way."));
+                    line.say(Sentence.of("That also drops messages in flight."));
                 }
                 fault.servers().forEach(server -> storyline.begin(Span.Kind.CUT, server, fault, line));
             }
@@ -96,7 +96,7 @@ record Setbacks(Replay replay, Storyline storyline) {
                 && cut.servers().contains(message.from()) != cut.servers().contains(message.to());
     }
 
-    /// If it hits only a few messages, their own lines say so.
+    /// Narrates a link fault, unless it hits so few messages that their own lines describe it.
     private void link(Fault fault, String verb, String amount) {
         if (Traffic.hits(replay, fault).size() > Traffic.FEW || fault.at() > replay.recordedUntil()) {
             strike(
@@ -143,14 +143,14 @@ record Setbacks(Replay replay, Storyline storyline) {
         }
     }
 
-    /// The faults of the same kind that last when this one ends.
+    /// The faults of the same kind that are still active when this one ends.
     private List<Fault> lasting(Fault ending) {
         return replay.faults().stream()
                 .filter(it -> it.kind() == ending.kind() && it.lasts(ending.until()))
                 .toList();
     }
 
-    /// @param events the crash and the writes that it takes; none if it wasn't recorded
+    /// @param events the crash and the writes that it loses; empty if it wasn't recorded
     void crash(int at, String server, List<Replay.Event> events) {
         Optional<String> files = events.stream().findFirst().map(Replay.Event::text);
         boolean service = replay.services().contains(server);

@@ -9,17 +9,17 @@ import onsite.app.lab.Line.Change;
 import onsite.app.text.Legible;
 import onsite.app.web.Html;
 
-/// A story on a page: `story.jte` shows it, and `story.js` lets people follow it.
+/// The view model of a lab story: `story.jte` renders it, and `story.js` lets the reader step through it.
 ///
-/// @param crowded whether it has too many lanes to fit beside the words on a phone
-/// @param initial what the servers know before the first row, as `changes` of a [Row]
-/// @param servers what they know after the last one
+/// @param crowded whether it has too many lanes to fit beside the text on a phone
+/// @param initial the servers' state before the first row, in the format of a [Row]'s `changes`
+/// @param servers their state after the last row
 public record StoryView(Html head, boolean crowded, String initial, List<Row> rows, List<Server> servers) {
     private static final int LANES_MAX = 5;
 
-    /// @param unfold the address that opens it; empty unless it's a fold
-    /// @param changes JSON: a list with a server, a field and its value for each
-    /// @param details JSON: a list of sentences
+    /// @param unfold the URL that expands it; empty unless it's a fold
+    /// @param changes a JSON array of server, field and value triples
+    /// @param details a JSON array of sentences
     public record Row(
             int line,
             Html picture,

@@ -11,23 +11,23 @@ import java.util.stream.Stream;
 import onsite.catalog.text.Wording;
 import onsite.labs.world.Replay;
 
-/// The lines of a story so far, and what lasts from one line to another.
+/// Accumulates the lines of a story, and the spans that cover several lines.
 final class Storyline {
-    /// Where something ends that lasts until the story is over.
+    /// The end of a span that lasts until the story is over.
     static final int NEVER = Integer.MAX_VALUE;
 
-    /// What a server is in from one line to another.
+    /// A server's condition over a range of lines.
     record Span(Kind kind, String server, int from, int to) {
         enum Kind {
             CUT,
             DOWN,
             PAUSED,
-            /// A client waits for it.
+            /// A client is waiting for the server.
             ASKED
         }
     }
 
-    /// Something to tell once the story has reached this time.
+    /// A narration step, scheduled for when the story reaches this time.
     record Due(int at, Runnable tell) {}
 
     private record Key(Span.Kind kind, String server, Object why) {}
@@ -48,16 +48,16 @@ final class Storyline {
         return lines.getLast();
     }
 
-    /// The last line, if it's about the same at the same time.
+    /// The last line, if it has the same topic and time.
     Optional<Line> same(int at, String topic) {
         return lines.isEmpty()
                 ? Optional.empty()
                 : Optional.of(lines.getLast()).filter(it -> it.at == at && it.topic.equals(topic));
     }
 
-    /// A line about all servers that do this at the same time.
+    /// Adds a server to the line shared by all servers that do this at the same time.
     ///
-    /// @param one the sentence for one server, and `many` for several
+    /// @param one the sentence for one server; `many` is for several
     Line together(int at, String topic, String server, String one, String many) {
         Line line = same(at, topic).orElseGet(() -> add(at, topic));
         involve(server, line);
@@ -76,7 +76,7 @@ final class Storyline {
         return latest.getOrDefault(server, -1) <= line.number;
     }
 
-    /// @param why tells apart spans of the same kind
+    /// @param why distinguishes spans of the same kind
     void begin(Span.Kind kind, String server, Object why, Line line) {
         open.putIfAbsent(new Key(kind, server, why), line.number);
     }

@@ -7,12 +7,12 @@ import onsite.exercise.ExerciseId;
 import onsite.labs.Lab;
 import onsite.labs.Stage;
 
-/// One stage of a lab, which people work on.
+/// One stage of a lab.
 ///
-/// @param number from 1
+/// @param number 1-based
 record Task(Lab lab, int number) {
 
-    /// The task that submissions with this id are for.
+    /// Finds the stage that a submission's exercise id refers to.
     static Optional<Task> of(ExerciseId id, List<Lab> labs) {
         return labs.stream()
                 .flatMap(lab -> lab.stages().stream().map(stage -> new Task(lab, stage.number())))
@@ -54,13 +54,9 @@ record Task(Lab lab, int number) {
         return Exercises.address(exercise());
     }
 
-    /// The page of this stage.
+    /// The URL of this stage's page.
     String address() {
         return path() + "?stage=" + number;
     }
 
-    /// Where a form of this stage posts to, such as `hints/0`.
-    String address(String action) {
-        return path() + "/" + action + "?stage=" + number;
-    }
 }

@@ -16,7 +16,7 @@ import onsite.labs.world.Network;
 import onsite.labs.world.Replay;
 import onsite.labs.world.Replay.Message;
 
-/// What became of each message, and the words for it. Messages are indices into the replay's.
+/// Tracks and describes the fate of each message. Messages are identified by their index in the replay.
 final class Traffic {
     /// A fault that hits more messages gets a line of its own.
     static final int FEW = 2;
@@ -24,7 +24,7 @@ final class Traffic {
     private final Replay replay;
     private final Storyline storyline;
 
-    /// When a handler was called with it.
+    /// The time at which each message was handled.
     private final Map<Integer, Integer> handled = new HashMap<>();
 
     private final Set<Integer> struck = new HashSet<>();
@@ -43,7 +43,7 @@ final class Traffic {
         }
     }
 
-    /// The messages that a fault of a link hit, without their copies.
+    /// The messages that a link fault hit, excluding duplicates.
     static List<Integer> hits(Replay replay, Fault fault) {
         return IntStream.range(0, fault.kind().hitsLink() ? replay.messages().size() : 0)
                 .filter(index -> {
@@ -60,7 +60,7 @@ final class Traffic {
         return replay.messages().get(index);
     }
 
-    /// Whether it's one of the first messages that a fault hit, or the copy of one.
+    /// Whether it's one of the first messages that a fault hit, or a duplicate of one.
     boolean isStruck(int index) {
         return struck.contains(get(index).again() ? index - 1 : index);
     }
@@ -74,7 +74,7 @@ final class Traffic {
         return !message.again() && handled.getOrDefault(index, -1) == message.sent() + Network.MILLISECONDS;
     }
 
-    /// Whether neither it nor a copy arrives.
+    /// Whether neither the message nor its duplicate arrives.
     boolean isLost(int index) {
         boolean copied = index + 1 < replay.messages().size() && get(index + 1).again();
         return get(index).arrived() == Replay.LOST && (!copied || get(index + 1).arrived() == Replay.LOST);
@@ -84,7 +84,7 @@ final class Traffic {
         return delayed.contains(index);
     }
 
-    /// Without copies.
+    /// Groups messages by method, excluding duplicates.
     List<List<Integer>> byMethod(List<Integer> messages) {
         var groups = new LinkedHashMap<String, List<Integer>>();
         for (int message : messages) {
@@ -96,7 +96,7 @@ final class Traffic {
         return List.copyOf(groups.values());
     }
 
-    /// Whether one sentence can name them all: they have one sender, or one receiver.
+    /// Whether one sentence can describe them all: they share a sender or a receiver.
     boolean fit(List<Integer> some, List<Integer> others) {
         var all = new ArrayList<>(some);
         all.addAll(others);
@@ -164,7 +164,7 @@ final class Traffic {
         return Optional.of(some.stream().anyMatch(this::isStruck) ? words.in(Tone.FAULT) : words);
     }
 
-    /// Arrivals with the same manner can share a sentence.
+    /// Describes how a message arrived. Arrivals with the same description can share a sentence.
     String manner(int index) {
         Message message = get(index);
         if (message.again()) {
@@ -192,7 +192,7 @@ final class Traffic {
         };
     }
 
-    /// All that's known of one message, from start to end.
+    /// Describes one message in full, from sending to delivery.
     String journey(int index) {
         Message message = get(index);
         int arrived = message.arrived();

@@ -12,7 +12,7 @@ import onsite.labs.world.Replay;
 import onsite.labs.world.Replay.Event;
 import onsite.labs.world.Replay.Step;
 
-/// What one server does at once: a call of a handler up to its first sync, or what follows a sync.
+/// An atomic step of one server: a handler call up to its first sync, or the continuation after a sync.
 ///
 /// @param step empty unless a handler is called
 /// @param sent indices into the replay's messages
@@ -25,7 +25,7 @@ record Turn(Cause cause, int at, String server, Optional<Step> step, List<Intege
         TIMER,
         SYNC,
         CRASH,
-        /// A client asks a server that's down.
+        /// A client sends a request to a server that's down.
         DOWN
     }
 
@@ -55,7 +55,7 @@ record Turn(Cause cause, int at, String server, Optional<Step> step, List<Intege
         return called;
     }
 
-    /// @return how many steps have a turn now
+    /// @return the number of steps converted to turns so far
     private static int call(Replay replay, int from, int to, List<Turn> turns, Set<String> down) {
         int next = from;
         for (; next < Math.min(to, replay.steps().size()); next++) {
@@ -105,12 +105,12 @@ record Turn(Cause cause, int at, String server, Optional<Step> step, List<Intege
                 .toList();
     }
 
-    /// Whether it tells another server or a client something.
+    /// Whether it sends a message or a response.
     boolean speaks() {
         return !sent.isEmpty() || !responses().isEmpty();
     }
 
-    /// Whether nothing shows that it happened.
+    /// Whether it has no visible effect.
     boolean isIdle() {
         return changed().isEmpty()
                 && printed().isEmpty()
@@ -118,9 +118,9 @@ record Turn(Cause cause, int at, String server, Optional<Step> step, List<Intege
                 && events.stream().allMatch(it -> it.kind() == Event.Kind.SYNC);
     }
 
-    /// What it prints and logs.
+    /// The turn's output and logs.
     ///
-    /// @param showsDisks whether to add what it writes
+    /// @param showsDisks whether to include disk operations
     List<String> notes(boolean showsDisks) {
         var notes = new ArrayList<String>();
         printed().lines().forEach(text -> notes.add(server + " prints: " + text));

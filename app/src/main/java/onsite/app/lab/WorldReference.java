@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import onsite.exercise.Language;
 
-/// What a server can do, as Markdown.
+/// The reference for the `world` API that a lab's servers can call, as Markdown.
 final class WorldReference {
-    /// @param java and the others: code without `world.`, or several pieces with `;` between them
+    /// @param java like `python` and `go`: the call without `world.`, or several separated by `;`
     private record Entry(String java, String python, String go, String meaning) {}
 
     private static final List<Entry> ENTRIES = List.of(
@@ -54,18 +54,18 @@ final class WorldReference {
                     "Log(\"leads\", 3)",
                     "Shows a fact in the story. Some labs check it."));
 
-    /// Only for the labs about storage.
+    /// Only for the storage labs.
     private static final List<Entry> DISK_ENTRIES = List.of(
             new Entry(
                     "disk().readAt(\"data\", 100, 20)",
                     "disk.read_at(\"data\", 100, 20)",
                     "Disk.ReadAt(\"data\", 100, 20)",
-                    "Returns 20 bytes from offset 100 on, or fewer if the file ends."),
+                    "Returns 20 bytes starting at offset 100, or fewer if the file ends."),
             new Entry(
                     "disk().writeAt(\"data\", 100, text)",
                     "disk.write_at(\"data\", 100, text)",
                     "Disk.WriteAt(\"data\", 100, text)",
-                    "Overwrites the file from offset 100 on. It grows if it has to, and a gap reads as spaces."),
+                    "Overwrites the file starting at offset 100. It grows if it has to, and a gap reads as spaces."),
             new Entry(
                     "disk().tryAppend(\"log\", text)",
                     "disk.try_append(\"log\", text)",

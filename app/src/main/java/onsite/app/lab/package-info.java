@@ -1,15 +1,14 @@
-/// Labs: people write a class that runs as several servers, and Onsite breaks its world.
+/// Labs: the candidate writes a class that runs as several servers, and Onsite injects faults.
 ///
-/// In: labs from `content/labs`, and the code that people submit for each stage. Out: what the
-/// editor shows of a stage ([LabPages]), what to say about a verdict ([Outcome]), and the story
-/// that goes wrong, for a page ([StoryView], [Diagram], `story.js`) and a terminal ([LabText]).
+/// In: labs from `content/labs`, and the code submitted for each stage. Out: a stage in the editor ([LabTask]), the
+/// verdict's text ([Outcome]), and the failing story (a simulated scenario), for a page ([StoryView], [Diagram],
+/// `story.js`) and a terminal ([LabText]).
 ///
-/// A story is told once:
+/// Both share one pipeline: a replay is split into [Turn]s, the [Narrator] describes them, [Folds] collapses the
+/// unimportant lines, and the result is a [Narrative].
 ///
-///     Replay ─▶ Turn ─▶ Narrator ─▶ Folds ─▶ Narrative
-///
-/// The words for messages are in [Traffic], for clients in [ClientLines], and for faults in
-/// [Setbacks]. [News] decides what's routine. `onsite.labs` runs the code and finds the story.
+/// [Traffic] describes messages, [ClientLines] clients, and [Setbacks] faults. [News] decides what's routine.
+/// `onsite.labs` runs the code and finds the story.
 @NullMarked
 package onsite.app.lab;
 

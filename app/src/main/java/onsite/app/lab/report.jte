@@ -13,7 +13,7 @@
 <section aria-labelledby="grades-title">
   <h2 id="grades-title">What it costs</h2>
   <div class="costs-frame" role="group" aria-labelledby="grades-title" tabindex="0"><table class="costs">
-    <thead><tr><th scope="col">Less is better</th><th scope="col">Yours</th><th scope="col">Ours</th>@for(var other : view.benchmarks())<th scope="col">${other.name()}</th>@endfor</tr></thead>
+    <thead><tr><th scope="col">Lower is better</th><th scope="col">Yours</th><th scope="col">Ours</th>@for(var other : view.benchmarks())<th scope="col">${other.name()}</th>@endfor</tr></thead>
     <tbody>@for(var grade : outcome.grades())<tr><th scope="row">${grade.label()}</th><td>${grade.yours()}</td><td>${grade.ours()}</td>@for(var other : view.benchmarks())<td>${grade.of(other)}</td>@endfor</tr>@endfor</tbody>
   </table></div>
   @if(!view.benchmarks().isEmpty())<p class="hint-line">All of them ran under the same load. ${view.hasAlternatives() ? "The Solution tab has their code." : "The explanation after the last stage says why they differ."}</p>@endif

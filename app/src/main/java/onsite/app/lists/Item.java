@@ -7,13 +7,13 @@ import onsite.app.practice.NextStep;
 import onsite.app.practice.ProblemQuery.State;
 import onsite.exercise.Exercise;
 
-/// An exercise in a list, or a page among search results.
+/// An exercise in a list, or a page in search results.
 ///
-/// @param text its question, or where search found a word
-/// @param kind such as `Threads`; empty where all items are of one kind
+/// @param text its teaser question, or the excerpt that matched the search
+/// @param kind such as `Threads`; empty if all items are of one kind
 /// @param exercise empty for a page
-/// @param standing the state in words, such as `Done once, due in 8 days`; empty if it's new
-/// @param next the step that it is, if it's the next one
+/// @param standing the status text, such as `Done once, due in 8 days`; empty if it's new
+/// @param next present if it's the recommended next step
 public record Item(
         String address,
         Excerpt name,
@@ -28,7 +28,7 @@ public record Item(
         return state == State.SOLVED;
     }
 
-    /// The exercise, if its difficulty and minutes are worth showing: all cards have the same.
+    /// The exercise, if its difficulty and minutes are worth showing: they're the same for all cards.
     public Optional<Exercise> measured() {
         return exercise.filter(each -> !each.isBrief());
     }
@@ -37,7 +37,7 @@ public record Item(
         return exercise.filter(Exercise::isBrief).isPresent();
     }
 
-    /// As in the panel, if it's the next step: the plan knows that a review takes less time.
+    /// The expected time. For the next step, uses the plan's estimate, which is lower for a review.
     public int minutes() {
         return next.map(NextStep::minutes)
                 .orElseGet(() -> exercise.orElseThrow().minutes());

@@ -25,7 +25,7 @@ import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
 
-/// The home of Practice, and the list of each kind of exercise.
+/// Routes for the Practice home page, and the list of each exercise type.
 public final class ListPages implements Routes {
     private static final String MINUTES_COOKIE = "onsite.minutes";
     private static final int YEAR_SECONDS = 365 * 24 * 60 * 60;
@@ -47,7 +47,7 @@ public final class ListPages implements Routes {
         routes.get(Area.HOME + "/{kind}", context -> list(context, context.pathParam("kind")));
         routes.get(Listing.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
         routes.get(Listing.SYSTEMS.address(), context -> list(context, SystemShelf.KIND));
-        routes.get(Listing.INCIDENTS.address(), context -> list(context, Exercises.SQUASH));
+        routes.get(Listing.INCIDENTS.address(), context -> list(context, Exercises.DRILL));
         routes.get(Listing.QUESTIONS.address(), context -> list(context, ExerciseId.QUESTION));
         routes.get(ProblemQuery.RANDOM, this::random);
     }
@@ -122,7 +122,7 @@ public final class ListPages implements Routes {
         ProblemQuery query = query(context);
         String language =
                 query.language().map(chosen -> "?language=" + chosen.id()).orElse("");
-        // Another one each time: a browser must ask again.
+        // The target is random, so the browser mustn't cache the redirect.
         context.header("Cache-Control", "no-store")
                 .redirect(
                         RandomProblem.of(problems(house.visit(context), query).rows(), house.random())

@@ -14,13 +14,13 @@ import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// The list of one [Area].
+/// The view model of one [Area]'s list.
 ///
 /// @param fresh whether nothing in it is done yet
-/// @param pictures whether it's short enough to show them
+/// @param pictures whether it's short enough to show thumbnails
 /// @param count such as `23 of 200 done`
 /// @param problems the filters, which only the list of coding problems has
-/// @param mistakes in the files of problems that are missing from it
+/// @param mistakes the number of authoring errors that keep problems out of the list
 public record ListView(
         Area area,
         Optional<NextStep> next,
@@ -36,8 +36,8 @@ public record ListView(
     /// @param unit of the tally, for screen readers
     public record Chapter(String id, String name, String tally, String unit, boolean open, List<Item> items) {}
 
-    /// A long list opens the chapter of the next step, unless that's many cards at once. A short
-    /// one opens all but the finished chapters, and a filtered one opens all.
+    /// A long list expands only the chapter of the next step, unless that step is a batch of cards. A short list
+    /// expands all unfinished chapters, and a filtered one expands all.
     static ListView of(
             Area area, Standings standings, Optional<NextStep> next, Optional<ProblemList> problems, int mistakes) {
         List<Exercise> all = area.exercises();

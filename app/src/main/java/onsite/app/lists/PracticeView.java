@@ -9,29 +9,27 @@ import onsite.app.web.Sketch;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// The home of Practice.
+/// The view model of the Practice home page.
 ///
-/// @param minutes that the visitor has
-/// @param next what fits into them
+/// @param minutes the user's available time
+/// @param next a recommendation that fits in that time
 public record PracticeView(int minutes, Optional<NextStep> next, List<Tile> tiles) {
 
     /// @param tally such as `23 of 200`, or `5 due, 10 new` for cards
     /// @param unit of the tally, for screen readers
-    public record Tile(String name, String address, Sketch sketch, String tally, String unit, String question) {
+    public record Tile(String name, String address, Sketch sketch, String tally, String unit, String summary) {
         static Tile of(Area area, Standings standings, CardQueue cards) {
             List<Exercise> exercises = area.exercises();
             boolean due = exercises.getFirst().id().is(ExerciseId.CARD)
                     && !cards.due().isEmpty();
-            String question = area.listing().question();
+            
             return new Tile(
                     area.name(),
                     area.address(),
-                    question.isEmpty()
-                            ? Sketch.of(exercises.getFirst())
-                            : Sketch.named(area.kinds().getFirst()),
+                    Sketch.named(area.kinds().getFirst()),
                     due ? cards.words() : standings.tally(exercises),
                     due ? "" : standings.unit(exercises),
-                    question.isEmpty() ? exercises.getFirst().question() : question);
+                    area.listing().summary());
         }
     }
 }

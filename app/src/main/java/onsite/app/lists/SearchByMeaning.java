@@ -16,29 +16,29 @@ import onsite.listening.models.Embedder;
 import onsite.listening.models.Model;
 import onsite.listening.models.Models;
 
-/// Finds exercises that somebody describes in other words than ours.
+/// Semantic search: finds exercises by embedding similarity.
 ///
-/// Embedding all exercises takes seconds, so one thread does it in the background, starting with
-/// the first search. A request only embeds what was typed. Thread-safe.
+/// Embedding all exercises takes seconds, so one background thread does it, starting at the first search. A request
+/// only embeds its query. Thread-safe.
 final class SearchByMeaning {
-    /// With this many results by their words, nobody needs more.
+    /// With this many keyword results, semantic search is skipped.
     private static final int ENOUGH = 3;
 
     private static final int RESULTS_MAX = 5;
     private static final double SIMILAR = 0.4;
     private static final int BEGINNING = 200; // characters of a statement
 
-    /// Enough for a few new exercises. A browser opens only six connections, so searches that wait
-    /// longer would hold up its other requests.
+    /// How long to wait for embeddings; enough for a few new exercises. A browser opens only six connections, so longer
+    /// waits would block its other requests.
     private static final int PATIENCE_MILLIS = 500;
 
     private final Models models;
     private final Executor background;
 
-    /// By the text from [#about]. The embedder's own cache forgets them when a group has many.
+    /// Keyed by the text from [#about]. The embedder's own cache would evict them on a busy group server.
     private final Map<String, float[]> vectors = new ConcurrentHashMap<>();
 
-    /// @param exercises the closest first
+    /// @param exercises most similar first
     /// @param partial whether some exercises weren't compared, because they aren't embedded yet
     record Similar(List<Exercise> exercises, boolean partial) {
         static final Similar NONE = new Similar(List.of(), false);
@@ -54,13 +54,14 @@ final class SearchByMeaning {
         this.background = background;
     }
 
-    /// Its thread ends when there's nothing to do.
+    /// A single-thread executor whose thread exits when idle.
     private static Executor oneThread() {
         var threads = Thread.ofPlatform().daemon().name("preparing-search").factory();
         return new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
     }
 
-    /// Finds nothing without the model, or if the words found what was wanted.
+    /// Finds similar exercises to add to the keyword results. Empty without the model, or if the keyword results are
+    /// good enough.
     Similar beside(List<Found> byWords, List<Exercise> all, String typed) {
         if (models.find(Model.MEANING).isEmpty() || models.trouble().isPresent()) {
             return Similar.NONE;

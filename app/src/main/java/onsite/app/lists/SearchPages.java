@@ -37,11 +37,11 @@ import onsite.exercise.Slug;
 import onsite.exercise.Teaser;
 import onsite.exercise.interview.Company;
 
-/// Searches exercises of every kind, companies, and the lists themselves.
+/// Routes for searching all exercises, companies, and the lists themselves.
 public final class SearchPages implements Routes {
     private static final String PATH = "/search";
 
-    /// The kind under which pages are searched like exercises. Their link is their address.
+    /// The pseudo exercise type under which pages are indexed. Their `link` is their URL.
     private static final String PAGE = "page";
 
     private static final String SIMILAR = "Similar in meaning";
@@ -109,8 +109,8 @@ public final class SearchPages implements Routes {
         return all.stream().filter(each -> !each.id().is(PAGE)).toList();
     }
 
-    /// Within a tier, results are in the order of the tabs. The name of a card is a whole question,
-    /// so a word in it says less.
+    /// A result's ranking tier; within a tier, results follow the tab order. A card's name is a whole question, so a
+    /// match in it counts less.
     private static Rank tier(Found found) {
         Rank rank = found.match().rank();
         if (found.exercise().id().is(ExerciseId.CARD) && rank != Rank.IN_TEXT) {
@@ -119,8 +119,8 @@ public final class SearchPages implements Routes {
         return rank == Rank.BEGINS ? Rank.IN_NAMES : rank;
     }
 
-    /// What was typed, unless that finds nothing, or only words in statements while a slightly
-    /// different text is the whole name of an exercise.
+    /// The spell-corrected query. Keeps the original unless it finds nothing, or only matches statement text while a
+    /// correction matches an exercise's whole name.
     private String meant(List<Exercise> all, String typed, List<Found> exact) {
         Optional<Rank> found = best(exact);
         if (found.filter(rank -> rank != Rank.IN_TEXT || !typed.contains(" ")).isPresent()) {
@@ -203,7 +203,6 @@ public final class SearchPages implements Routes {
                 List.of(),
                 Duration.ofMinutes(1),
                 Optional.of(address),
-                text,
-                new Teaser(about, ""));
+                text).with(new Teaser(about, ""));
     }
 }

@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import onsite.app.text.Words;
 import onsite.catalog.text.Wording;
 
-/// What search found.
+/// The view model of the search results.
 ///
-/// @param typed what the visitor searched for
-/// @param meant what was searched for instead; the same unless a word seemed mistyped
-/// @param items the best first
-/// @param partial whether the search by meaning isn't ready for all exercises yet
+/// @param typed the user's query
+/// @param meant the corrected query; the same unless a word seemed mistyped
+/// @param items best first
+/// @param partial whether semantic search hasn't covered all exercises yet
 public record SearchView(String typed, String meant, List<Item> items, boolean partial) {
     public String title() {
         if (typed.isEmpty()) {

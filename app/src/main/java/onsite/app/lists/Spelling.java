@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Guesses the intended spelling of a mistyped word, from the words that exercises use.
+/// Suggests spelling corrections, using the exercises' text as its dictionary.
 final class Spelling {
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
     private static final int LETTERS_MIN = 3;
@@ -30,8 +30,8 @@ final class Spelling {
         return WORD.matcher(text.toLowerCase(Locale.ROOT)).results().map(MatchResult::group);
     }
 
-    /// Other ways to read a text, the likeliest first: with every unknown word corrected, and then
-    /// with one word changed, because a typo can also spell another word.
+    /// Candidate corrections, likeliest first: every unknown word corrected, then one word changed at a time, because a
+    /// typo can also spell another word.
     List<String> guesses(String text) {
         List<String> typed = words(text).limit(WORDS_MAX).toList();
         List<String> likeliest = typed.stream()

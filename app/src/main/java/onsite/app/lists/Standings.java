@@ -18,9 +18,9 @@ import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
-/// A visitor's progress on each exercise.
+/// A user's progress on each exercise.
 ///
-/// @param submitted determines the state of coding problems, and what was tried
+/// @param submitted determines the state of coding problems, and what was attempted
 /// @param running the slug of the system that is running
 record Standings(Remembered remembered, Progress submitted, Optional<String> running, Instant now, ZoneId zone) {
 
@@ -54,8 +54,7 @@ record Standings(Remembered remembered, Progress submitted, Optional<String> run
                 .count();
     }
 
-    /// Such as `8 of 40`, or `40` if none is done. Running a system is never done, so those don't
-    /// count.
+    /// Such as `8 of 40`, or `40` if none is done. Runnable systems are never done, so they don't count.
     String tally(List<Exercise> exercises) {
         long total = exercises.stream()
                 .filter(each -> !each.id().is(SystemShelf.KIND))
@@ -64,8 +63,8 @@ record Standings(Remembered remembered, Progress submitted, Optional<String> run
         return done == 0 ? String.valueOf(exercises.size()) : done + " of " + total;
     }
 
-    /// The word after a [#tally]. Cards come back, so they're never done. Beside systems to run, it
-    /// says what was counted.
+    /// The word after a [#tally]. Cards recur, so they're "seen" rather than "done". In a list with runnable systems,
+    /// it names what was counted.
     String unit(List<Exercise> exercises) {
         boolean cards = exercises.stream().anyMatch(each -> each.id().is(ExerciseId.CARD));
         if (done(exercises) > 0) {

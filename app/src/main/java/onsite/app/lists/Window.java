@@ -1,10 +1,10 @@
 package onsite.app.lists;
 
-/// The rows of a long list that aren't folded.
+/// The visible range of rows in a long list; the rest are collapsed.
 ///
-/// @param to the first row after them
+/// @param to exclusive
 public record Window(int from, int to) {
-    /// This few rows aren't worth folding.
+    /// This few rows aren't worth collapsing.
     private static final int FEW = 2;
 
     /// About `most` rows: the first ones, or those around the next step.

@@ -1,11 +1,10 @@
-/// Where people choose what to practice: the tiles of Practice, one list for every kind of
-/// exercise, and search.
+/// The pages for choosing what to practice: the Practice tiles, one list per exercise type, and search.
 ///
-/// In: the shelves of all features, and what the visitor has done. Out: pages. A feature says where
-/// its exercises appear with a [onsite.app.practice.Listing], or else gets a tile of its own.
+/// In: the exercises of all features, and the user's progress. Out: pages. A feature places its exercises with a
+/// [onsite.app.practice.Listing], or else gets its own tile.
 ///
-/// [ListView] decides between pictures and rows and which chapters are folded, [Standings] what
-/// counts as done, and [Spelling] how to correct a mistyped word.
+/// [ListView] chooses between thumbnails and rows and which chapters are collapsed, [Standings] decides what counts as
+/// done, and [Spelling] corrects typos.
 @NullMarked
 package onsite.app.lists;
 

@@ -24,7 +24,7 @@
   </div>
   <ul class="tiles" aria-label="Kinds of exercises">
     @for(var tile : view.tiles())
-    <li><a href="${tile.address()}">@template.web.sketch(sketch = tile.sketch())<b>${tile.name()} <small>${tile.tally()}<span class="unseen"> ${tile.unit()}</span></small></b><span>${tile.question()}</span></a></li>
+    <li><a href="${tile.address()}">@template.web.sketch(sketch = tile.sketch())<b>${tile.name()} <small>${tile.tally()}<span class="unseen"> ${tile.unit()}</span></small></b><span>${tile.summary()}</span></a></li>
     @endfor
   </ul>
 </div>

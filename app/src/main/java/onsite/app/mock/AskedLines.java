@@ -11,7 +11,7 @@ import onsite.exercise.Interview.Question;
 import onsite.listening.questions.Quotes;
 import onsite.listening.questions.TypedQuestion;
 
-/// A clarifying question and the interviewer's reply, as lines of a [Conversation].
+/// Converts a clarifying question and the interviewer's reply to lines of a [Conversation].
 final class AskedLines {
     private static final List<String> UNCLEAR = List.of(
             "I'm not sure what you mean. Could you put it differently?",

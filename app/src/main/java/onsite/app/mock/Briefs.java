@@ -23,7 +23,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.Level;
 import onsite.listening.questions.TypedQuestion;
 
-/// What a friend needs to ask a coding problem or a system design question.
+/// Builds the interviewer's brief, which a friend needs to ask a coding problem or a system design question.
 final class Briefs {
     /// The reference designs are sized for this level.
     private static final Level LEVEL = Level.SENIOR;
@@ -32,9 +32,9 @@ final class Briefs {
     private final LazyContent<DesignInterviews> designs =
             new LazyContent<>(content -> DesignInterviews.read(content.root()));
 
-    /// @param asks what the candidate reads, as Markdown
-    /// @param secrets what only the interviewer knows; its signals describe a strong answer
-    /// @param reference the drawing of a good design; empty for a problem
+    /// @param asks the question that the candidate reads, as Markdown
+    /// @param secrets for the interviewer only; its signals describe a strong answer
+    /// @param reference the diagram of a good design; empty for a coding problem
     record Brief(String name, String asks, Optional<Problem> problem, Interview secrets, String reference) {}
 
     Briefs(House house) {
@@ -97,7 +97,7 @@ final class Briefs {
                 design.reference().text());
     }
 
-    /// To two digits, such as `about 7,000/s` or `about 2.7 TB`.
+    /// Rounded to two significant digits, such as `about 7,000/s` or `about 2.7 TB`.
     private static String expected(Estimate estimate) {
         BigDecimal value =
                 BigDecimal.valueOf(estimate.expected().getOrDefault(LEVEL, 0.0)).round(new MathContext(2));

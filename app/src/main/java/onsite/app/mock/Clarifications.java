@@ -15,10 +15,10 @@ import onsite.listening.questions.TypedQuestion;
 import onsite.listening.questions.TypedQuestion.Meant;
 import onsite.listening.questions.Understanding;
 
-/// What a candidate can ask about a problem in a round, by the number that its events store.
+/// A problem's clarifying questions in a mock round, keyed by the number that its events store.
 ///
-/// A round hides the constraints at the end of the statement. As in a real interview, the candidate
-/// has to ask for them.
+/// A round hides the constraints at the end of the statement. As in a real interview, the candidate has to ask for
+/// them.
 public final class Clarifications {
     private static final String HEADING = "\n## Constraints\n";
 
@@ -29,8 +29,8 @@ public final class Clarifications {
 
     private Clarifications() {}
 
-    /// Which question the candidate means. The constraints answer a plain question about size,
-    /// unless a prepared one clearly does.
+    /// Matches typed text to a question. A plain question about input size gets the constraints, unless a prepared
+    /// question clearly matches.
     public static Meant meant(Understanding understanding, String typed, Map<Integer, Question> questions) {
         Optional<Integer> quoted = quoted(typed, questions);
         if (quoted.isPresent()) {
@@ -41,8 +41,8 @@ public final class Clarifications {
         return !meant.sure() && size ? new Meant(true, List.of(TypedQuestion.CONSTRAINTS)) : meant;
     }
 
-    /// The question that was typed word for word. The phrasings of the constraints are too general
-    /// to beat a prepared answer.
+    /// Finds a verbatim match. Skips the alternative phrasings of the constraints question, which are too general to
+    /// beat a prepared answer.
     static Optional<Integer> quoted(String typed, Map<Integer, Question> questions) {
         String words = words(typed);
         return questions.entrySet().stream()

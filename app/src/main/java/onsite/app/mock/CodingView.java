@@ -12,12 +12,12 @@ import onsite.app.submissions.Statement;
 import onsite.app.submissions.VerdictSign;
 import onsite.app.web.Html;
 
-/// A coding exercise in a mock round.
+/// The view model of a coding exercise in a mock round.
 ///
 /// @param statement without the constraints, because the candidate has to ask for them
 /// @param approach empty until the candidate describes it; they can't run code before that
-/// @param doubted whether the interviewer is waiting for a better one
-/// @param askedForCosts whether the interviewer has asked for the complexity of the code
+/// @param doubted whether the interviewer is waiting for a better approach
+/// @param askedForCosts whether the interviewer has asked for the code's complexity
 /// @param complexity as stated at the end
 /// @param inputHelp how to write an input; empty if the sample says enough
 /// @param sampleInput the first example's input
@@ -58,7 +58,7 @@ public record CodingView(
         return ProblemView.Stateable.all();
     }
 
-    /// What the editor needs, as JSON that's safe inside a script element.
+    /// The editor's configuration, as JSON that's safe inside a script element.
     public Html json(String session, int item, boolean live) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("session", session)

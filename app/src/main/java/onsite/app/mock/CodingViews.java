@@ -35,7 +35,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundType;
 import onsite.workshop.language.Starters;
 
-/// Turns a problem within a round into what is shown of it.
+/// Builds the [CodingView] of a problem in a round.
 public final class CodingViews {
     private final Catalog catalog;
     private final Sessions sessions;
@@ -53,7 +53,7 @@ public final class CodingViews {
         this.usual = visit::usualLanguage;
     }
 
-    /// @return empty if it is no problem, or one that the catalog has no more
+    /// @return empty if the item isn't a coding problem, or is no longer in the catalog
     Optional<CodingView> view(RoundState round, RoundItem item) {
         return problem(item).map(problem -> view(round, item, problem));
     }
@@ -127,8 +127,8 @@ public final class CodingViews {
         return codes;
     }
 
-    /// What is handed over in a debugging round: the first wrong answer of the package, without the
-    /// comments at its top, which say what is wrong.
+    /// The buggy starter code for a debugging round: the package's first wrong answer, without its leading comments,
+    /// which describe the bug.
     private static Optional<String> withAMistake(Problem problem, Language language) {
         Path folder = problem.directory().resolve("submissions").resolve("wrong_answer");
         if (!Files.isDirectory(folder)) {
@@ -149,7 +149,7 @@ public final class CodingViews {
         }
     }
 
-    /// What was typed last; or the candidate's language; or what can be run.
+    /// The language of the latest draft; otherwise the candidate's usual one; otherwise any that's installed.
     private String language(List<Draft> drafts, List<EditorCode> codes) {
         return drafts.stream()
                 .findFirst()

@@ -21,14 +21,14 @@ import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
 import onsite.listening.questions.Quotes;
 
-/// What the candidate and the interviewer said to each other about an exercise.
+/// The dialogue between the candidate and the interviewer about one exercise.
 ///
-/// @param lines in the order in which they were said; the interviewer says at least one
+/// @param lines in chronological order; the interviewer has at least one
 /// @param open prepared questions that the candidate hasn't asked yet
-/// @param browsing whether the candidate asked the latest question by choosing it from those
-/// @param awaited what the candidate's language model has yet to say
+/// @param browsing whether the candidate picked the latest question from that list
+/// @param awaited a pending remark from the candidate's language model
 public record Conversation(List<Line> lines, List<Choice> open, boolean browsing, Optional<Remarks.Awaited> awaited) {
-    /// What the interviewer asks as each stage of a coding interview begins.
+    /// The interviewer's opening question for each stage of a coding interview.
     private static final List<String> STAGES = List.of(
             "Take a minute to read the problem. What would you like to know first?",
             "How would you solve it? You can start with brute force.",
@@ -52,9 +52,9 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
     static final int COMPLEXITY = STAGES.size() - 1;
 
     /// @param seq the sequence number of its event
-    /// @param id on the page
+    /// @param id its HTML element id
     /// @param mine whether the candidate said it
-    /// @param choices what the interviewer thinks the candidate means
+    /// @param choices the interviewer's guesses at what the candidate meant
     public record Line(int seq, String id, boolean mine, Html text, List<Choice> choices, String speaker) {
         private static final String INTERVIEWER = "Interviewer";
 
@@ -87,7 +87,7 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
         this(lines, open, browsing, Optional.empty());
     }
 
-    /// What the interviewer said last, apart from the remarks of a language model.
+    /// The interviewer's latest line, ignoring a language model's remarks.
     public Line latest() {
         return lines.reversed().stream()
                 .filter(line -> !line.mine() && !line.byModel())
@@ -95,7 +95,7 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
                 .orElseThrow();
     }
 
-    /// The menu of a line. It's gone once the interviewer has said something newer.
+    /// A line's suggestions. They disappear once the interviewer says something newer.
     public List<Choice> choicesOf(Line line) {
         return line.equals(latest()) ? line.choices() : List.of();
     }
@@ -105,8 +105,8 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
         return latest().choices().stream().limit(1).anyMatch(choice::equals);
     }
 
-    /// For an exercise without code in the room. The interviewer asks it first, and follows up once
-    /// the notes hold an answer.
+    /// The dialogue for an exercise without an editor. The interviewer asks the question, and follows up once the notes
+    /// contain an answer.
     static Conversation of(QuestionView question, RoundState round, RoundItem item) {
         List<Line> lines = new ArrayList<>(announcement(round, item));
         Html asks = question.address().isEmpty()
@@ -154,7 +154,7 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
                 !item.asked().isEmpty() && item.asked().getLast().text().isEmpty());
     }
 
-    /// The event that submitted the first accepted code; after all events if there's none.
+    /// The sequence number of the first accepted submission; `Integer.MAX_VALUE` if there's none.
     private static int solved(RoundItem item, Sessions sessions) {
         return item.submissions().stream()
                 .filter(sent -> sessions.scores()
@@ -188,7 +188,8 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
                         () -> AskedLines.of(typed, questions, reactions.item().asked()));
     }
 
-    /// Nobody should spend the whole round on the first of several questions.
+    /// Announces the number of questions and each one's time budget, so that the candidate doesn't spend the whole
+    /// round on the first.
     private static List<Line> announcement(RoundState round, RoundItem item) {
         int all = round.items().size();
         String text = item.index() == 0
@@ -204,8 +205,8 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
                 : "That's all from me, so you can end the round.";
     }
 
-    /// The reply to an approach already tells the candidate whether to start coding. The last stage
-    /// begins just after the verdict, so its question may already have its answer.
+    /// The current stage's opening question, unless it's redundant: the reply to an approach already says whether to
+    /// start coding, and the last stage begins just after the verdict, so its question may already be answered.
     private static Optional<Line> stage(RoundItem item, TimeGoal goal) {
         boolean answered = item.stage() <= CODE
                 ? !item.approaches().isEmpty()
@@ -254,7 +255,7 @@ public record Conversation(List<Line> lines, List<Choice> open, boolean browsing
         return lines;
     }
 
-    /// Once the code works and the candidate knows its cost, the interviewer asks a follow-up.
+    /// Once the code works and the candidate has stated its complexity, the interviewer asks a follow-up.
     private static List<Line> complexity(
             Reactions reactions, RoundState round, RoundItem.Costs costs, Optional<Attempt> accepted) {
         RoundItem item = reactions.item();

@@ -12,7 +12,7 @@ import onsite.catalog.snapshot.Content;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Drills;
 
-/// What a friend needs to play the interviewer in an incident drill.
+/// Builds the interviewer's script, which a friend needs to conduct an incident drill.
 final class DrillScripts {
 
     private final LazyContent<Drills> drills = new LazyContent<>(content -> Drills.read(content.root()));

@@ -6,7 +6,7 @@ import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundItem.Intent;
 import onsite.coach.mock.ApproachWords;
 
-/// Tells a question from an answer, by the words and by what the interviewer asked last.
+/// Classifies the candidate's message, such as a question or an answer, by its wording and the state of the interview.
 final class Intents {
     private static final Pattern GIVING_UP = Pattern.compile(
             "\\b(?:(?:i|i'?ll|i will|i have to|i want to) give up|giving up|i quit|(?:let'?s|can we) stop"

@@ -20,9 +20,9 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.RoundType;
 
-/// Interview mode: its start, and the page on which a round is run.
+/// Routes for a single mock interview: its start page, and the page on which a round runs.
 public final class InterviewPages implements Routes {
-    /// After this, a debrief says that its result may change.
+    /// How long the debrief waits for complexity measurements. After that, it warns that its result may change.
     private static final Duration MEASURING_MAX = Duration.ofSeconds(15);
 
     private static final int EARLIER = 5;
@@ -111,7 +111,7 @@ public final class InterviewPages implements Routes {
         }
     }
 
-    /// The exercise's own room, while the candidate is in it, or if it's all there is to the round.
+    /// The URL of the exercise's own page, while the candidate is working there, or if it was the round's only item.
     private static Optional<String> room(RoundState round) {
         return round.current()
                 .filter(item -> round.ended()

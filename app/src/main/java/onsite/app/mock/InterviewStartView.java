@@ -2,9 +2,9 @@ package onsite.app.mock;
 
 import java.util.List;
 
-/// The page before an interview.
+/// The view model of the page before an interview.
 ///
-/// @param minutes of the whole, such as `34–45`
+/// @param minutes the total duration, such as `34–45`
 /// @param earlier sessions on the same problem, newest first
 public record InterviewStartView(
         String slug, String name, String minutes, List<Stage> stages, List<MocksView.Past> earlier) {

@@ -27,8 +27,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Rubric;
 
-/// The interviewer's page for a whole loop: script, the candidate's work as it grows, and the
-/// rubric.
+/// Routes for the interviewer's page of a whole loop: the script, the candidate's live work, and the rubric.
 public final class InterviewerPages implements Routes {
     private static final String PATH = "/interviewer/{id}";
 

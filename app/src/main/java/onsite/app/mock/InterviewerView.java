@@ -8,10 +8,9 @@ import onsite.app.web.Html;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
-/// What the interviewer has before them.
+/// The view model of the interviewer's page.
 ///
-/// @param round that is shown, the one that was begun last unless another was chosen; empty before
-///   the first
+/// @param round the round shown: the latest one started, unless another was chosen; empty before the first
 public record InterviewerView(
         String token,
         String company,
@@ -21,14 +20,14 @@ public record InterviewerView(
         List<Tab> rounds,
         Optional<Round> round) {
 
-    /// A round that was begun.
+    /// The tab of a round that has started.
     ///
-    /// @param address for the newest round, one that follows the candidate to the next round
+    /// @param address for the newest round, a URL that follows the candidate to the next round
     public record Tab(String address, String label, boolean shown) {}
 
     /// @param scripts of each exercise, in order
-    /// @param code the newest text in the candidate's editor
-    /// @param effect what the saved grades did
+    /// @param code the latest text in the candidate's editor
+    /// @param effect explains how the saved grades affect the result
     public record Round(
             int number,
             String title,

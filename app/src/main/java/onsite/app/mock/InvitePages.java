@@ -22,7 +22,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the link for a round with a friend, and lists the earlier ones.
+/// Routes that create an invitation link for a round with a friend, and list earlier ones.
 record InvitePages(SharedRounds rounds) implements Routes {
     private static final String PATH = "/together";
     private static final int NAME_MAX = 40;
@@ -76,7 +76,7 @@ record InvitePages(SharedRounds rounds) implements Routes {
                 .orElseThrow(() -> new Refusal(404, "No such problem", "Onsite has no problem with this name.")));
     }
 
-    /// To fill in the field `name`. Empty outside a group, and if the field would refuse it.
+    /// The default value of the `name` field. Empty outside a group, and if the member's name is too long.
     static String memberName(Context context) {
         return Visitor.of(context)
                 .member()
@@ -85,7 +85,7 @@ record InvitePages(SharedRounds rounds) implements Routes {
                 .orElse("");
     }
 
-    /// The field `name`, on one line.
+    /// Reads the `name` field, collapsed to one line.
     static String name(Context context) {
         String name = Forms.text(context, "name", NAME_MAX)
                 .replaceAll("[\\p{C}\\s]+", " ")
@@ -122,7 +122,9 @@ record InvitePages(SharedRounds rounds) implements Routes {
         context.redirect(SharedRound.HOST + id, HttpStatus.SEE_OTHER);
     }
 
-    /// @return whether the field has the other value. Without the field, it's the usual one
+    /// Reads a two-valued field.
+    ///
+    /// @return true for `other`; false for `usual`, or if the field is missing
     private static boolean choice(Context context, String field, String usual, String other) {
         String value = Forms.field(context, field);
         if (!List.of("", usual, other).contains(value)) {

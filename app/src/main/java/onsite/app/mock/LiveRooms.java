@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Who looks at which loop or shared round right now, on this server or, through [OtherServers], on
-/// another one. Thread-safe.
+/// Tracks who is connected to each loop or shared round, on this server or, through [OtherServers], on another, and
+/// broadcasts to them. Thread-safe.
 ///
-/// Lines are handed their text under one lock, so that all hear everything in the same order; they
-/// must take it without waiting for the other end.
+/// Messages are sent under one lock, so that all connections get them in the same order; a connection's consumer must
+/// not block.
 public final class LiveRooms implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LiveRooms.class);
     static final String CHANGED = message("changed").toString();
@@ -30,7 +30,7 @@ public final class LiveRooms implements AutoCloseable {
     private final Map<Name, Room> rooms = new HashMap<>();
     private final OtherServers others;
 
-    /// On which side of the table somebody sits.
+    /// A participant's role.
     public enum Side implements Identified {
         CANDIDATE,
         INTERVIEWER;
@@ -40,8 +40,8 @@ public final class LiveRooms implements AutoCloseable {
         }
     }
 
-    /// What servers call a room. A round's id is also its invitation, and every worker can hear
-    /// what servers tell each other.
+    /// A room's name between servers: a hash of the round's id, because the id is also the invitation, and every worker
+    /// can read the servers' messages.
     record Name(String text) {
         static Name of(SessionId id) {
             return new Name(UUID.nameUUIDFromBytes(id.text().getBytes(StandardCharsets.US_ASCII))
@@ -60,11 +60,10 @@ public final class LiveRooms implements AutoCloseable {
         others.listen();
     }
 
-    /// Somebody comes: is told the newest text and who is there, and the others that they came.
+    /// Adds a participant, sends an interviewer the current code, and broadcasts presence.
     ///
-    /// @param who of any kind, to be given again on leaving
-    /// @param kept the newest text in the store, as [#code(int, int, String, String)] writes it;
-    ///   null without one
+    /// @param who any key that identifies the connection; pass it to [#leave]
+    /// @param kept the latest stored code, as [#code(int, int, String, String)] writes it; null if there's none
     public void join(SessionId id, Side side, Object who, Consumer<String> line, @Nullable String kept) {
         Name loop = Name.of(id);
         synchronized (this) {
@@ -98,7 +97,7 @@ public final class LiveRooms implements AutoCloseable {
         others.announce(loop);
     }
 
-    /// The candidate typed, in a round of a loop.
+    /// Relays the candidate's latest code to the loop's interviewers.
     public void typed(SessionId loop, String code) {
         Name name = Name.of(loop);
         typedHere(name, code);
@@ -113,12 +112,12 @@ public final class LiveRooms implements AutoCloseable {
         }
     }
 
-    /// Something about the loop changed: its pages have to be looked at again.
+    /// Tells the loop's open pages to refresh.
     public void changed(SessionId loop) {
         tell(loop, CHANGED);
     }
 
-    /// Hands a short message to every line of a room, on every server.
+    /// Broadcasts a short message to every connection in a room, on every server.
     void tell(SessionId id, String message) {
         Name name = Name.of(id);
         tellHere(name, message);
@@ -157,9 +156,10 @@ public final class LiveRooms implements AutoCloseable {
         return others;
     }
 
-    /// @param round its number in the loop, because the interviewer must not learn the candidate's
-    ///   address
-    /// @param item the exercise's place in it
+    /// Builds a `code` message.
+    ///
+    /// @param round its number in the loop, because the interviewer must not learn the candidate's URL
+    /// @param item the exercise's index in the round
     public static String code(int round, int item, String language, String text) {
         return message("code")
                 .put("round", round)
@@ -191,7 +191,7 @@ public final class LiveRooms implements AutoCloseable {
         try {
             line.accept(text);
         } catch (RuntimeException e) {
-            // Whoever is gone will be said to have left in a moment.
+            // The broken connection's close event will remove it shortly.
             log.debug("a line is broken", e);
         }
     }

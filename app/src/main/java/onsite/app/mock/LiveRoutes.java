@@ -21,9 +21,9 @@ import onsite.app.web.Routes;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 
-/// The WebSockets of candidate and interviewer.
+/// The WebSocket endpoints of the candidate and the interviewer.
 public final class LiveRoutes implements Routes {
-    /// As the WebSocket protocol names them (RFC 6455 §7.4.1).
+    /// WebSocket close codes (RFC 6455 §7.4.1).
     private static final int POLICY_VIOLATION = 1008;
 
     private static final int TOO_BIG = 1009;
@@ -55,12 +55,12 @@ public final class LiveRoutes implements Routes {
         routes.ws(INTERVIEWER, ws -> {
             serve(ws, Side.INTERVIEWER, LiveRoutes::ofLink);
             ws.onMessage(context -> {
-                // An interviewer's page says only that it is still there.
+                // An interviewer's page only sends keep-alives.
             });
         });
     }
 
-    /// Keeps whose sessions they are for as long as the connection is open.
+    /// Rejects an unknown session, and otherwise attaches the candidate's sessions to the connection.
     private static void admit(
             Context context, Sessions sessions, BiFunction<Sessions, String, Optional<SessionId>> loopOf) {
         if (loopOf.apply(sessions, context.pathParam("id")).isEmpty()) {
@@ -95,7 +95,7 @@ public final class LiveRoutes implements Routes {
                 .ifPresent(loop -> rooms.leave(loop, context.sessionId())));
     }
 
-    /// The newest text of the round that was begun last.
+    /// The latest stored draft of the most recently started round.
     private static Optional<String> kept(Sessions sessions, SessionId loop) {
         return sessions.loop(loop)
                 .flatMap(sessions::latest)

@@ -23,10 +23,10 @@ import onsite.app.web.WebServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens single rounds of one person's Onsite to the local network. Each gets a second listener on
-/// one address, which has no routes but the friend's. It's never open after a start. Thread-safe.
+/// Exposes individual rounds of a single-user server to the local network. Each gets a second listener on one address,
+/// which serves only the friend's routes. Nothing is exposed after a restart. Thread-safe.
 public final class LocalNetwork implements AutoCloseable {
-    /// An address to offer instead of those that Onsite finds, such as that of a VPN.
+    /// The environment variable that overrides the detected addresses, for example with a VPN's.
     public static final String VARIABLE = "ONSITE_LOCAL_NETWORK";
 
     private static final Logger log = LoggerFactory.getLogger(LocalNetwork.class);
@@ -45,8 +45,7 @@ public final class LocalNetwork implements AutoCloseable {
         this.chosen = Optional.ofNullable(environment.get(VARIABLE)).filter(it -> !it.isBlank());
     }
 
-    /// The private IPv4 addresses of this computer, those of containers last. A public address is
-    /// never among them.
+    /// This computer's private IPv4 addresses, those of containers last. Detection never returns a public address.
     List<Choice> choices() {
         if (chosen.isPresent()) {
             return List.of(new Choice(chosen.get().strip(), VARIABLE));
@@ -68,10 +67,9 @@ public final class LocalNetwork implements AutoCloseable {
         return choices;
     }
 
-    /// Does nothing if the round is open already.
+    /// Starts a round's listener, unless it's already open.
     ///
-    /// @param port the first to try. It's the same after a restart, so that the friend's page finds
-    ///   its way back
+    /// @param port the first to try. It's the same after a restart, so that the friend's page can reconnect
     /// @param due whether it's time to close
     synchronized void open(SessionId round, String address, int port, Site site, BooleanSupplier due) {
         if (choices().stream().noneMatch(choice -> choice.address().equals(address))) {

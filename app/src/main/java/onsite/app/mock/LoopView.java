@@ -5,13 +5,13 @@ import java.util.Optional;
 import onsite.app.practice.NextStep;
 import onsite.exercise.interview.Question;
 
-/// A loop: its rounds and its result.
+/// The view model of a mock interview loop: its rounds and its result.
 ///
-/// @param link address of the interviewer's page
-/// @param state such as `2 of 5 rounds done`; once it's over, the decision
+/// @param link the URL of the interviewer's page
+/// @param state such as `Round 2 of 5`; once it's over, the decision
 /// @param reasons for the decision; empty until then
 /// @param friend which rounds need a friend; empty if none does, or once it's over
-/// @param step what to do once it's over
+/// @param step the recommendation once it's over
 /// @param withoutStory questions that none of the candidate's stories fits
 public record LoopView(
         String id,
@@ -29,10 +29,10 @@ public record LoopView(
         List<Question> withoutStory,
         List<String> tips) {
 
-    /// @param address of its page; empty until it starts
-    /// @param lines what it consists of, or how it went
+    /// @param address its page's URL; empty until it starts
+    /// @param lines its contents, or how it went
     /// @param state such as `45 min`, `Paused` or `16 of 20: Yes`
-    /// @param action label of its button; empty unless it's the candidate's turn there
+    /// @param action its button's label; empty unless it's the current round
     /// @param again whether it has no vote, and can be repeated
     public record Round(
             int number,

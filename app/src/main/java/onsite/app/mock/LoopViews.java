@@ -22,8 +22,7 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Round;
 
-/// Turns a loop into what is shown of it. A round's result stays hidden until the candidate has
-/// guessed it.
+/// Builds the [LoopView] of a loop. A round's result stays hidden until the candidate has guessed it.
 record LoopViews(InterviewContent content, Visit visit, Sessions sessions, LiveRooms rooms, RoundDebriefs debriefs) {
 
     /// @param site the server's address, such as `http://localhost:8080`
@@ -93,13 +92,13 @@ record LoopViews(InterviewContent content, Visit visit, Sessions sessions, LiveR
         return round.ended() && round.isRevealed();
     }
 
-    /// Whether rounds are left.
+    /// Whether any rounds remain.
     static boolean isOpen(LoopState loop, List<RoundState> begun) {
         return begun.stream().filter(RoundState::ended).count()
                 < loop.loop().rounds().size();
     }
 
-    /// How far a loop is, in a few words.
+    /// A loop's status, in a few words.
     String state(LoopState loop, List<RoundState> begun) {
         long over = begun.stream().filter(RoundState::ended).count();
         int all = loop.loop().rounds().size();
@@ -111,7 +110,7 @@ record LoopViews(InterviewContent content, Visit visit, Sessions sessions, LiveR
                                 : over == all ? "All rounds done" : "Round " + (over + 1) + " of " + all);
     }
 
-    /// Empty if the round's name says it already.
+    /// The label of the round's phase; empty if it equals the round's name.
     static String phase(Round round) {
         String phase = round.phase().label();
         return phase.equals(round.name()) ? "" : phase;

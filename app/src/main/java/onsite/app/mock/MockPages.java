@@ -34,7 +34,7 @@ import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
-/// Mock loops: the companies, the start of a loop, and the loop itself.
+/// Routes for mock interview loops: the company list, starting a loop, and the loop's page.
 public final class MockPages implements Routes {
     private static final int LOOPS = 20;
     private static final int SINGLES = 100;
@@ -116,13 +116,14 @@ public final class MockPages implements Routes {
             case "incident" -> mock.draws().incident();
             case "lab" -> mock.draws().lab();
             case "assisted" -> mock.draws().assisted();
-            case "squash" -> mock.draws().squash();
+            case "squash" -> mock.draws().debugging();
             default -> mock.draws().single(RoundType.of(type).orElse(RoundType.BEHAVIORAL));
         };
         enter(mock, context, mock.sessions().begin(plan));
     }
 
-    /// A system design interview begins with a POST of its own, so the browser sends this one on.
+    /// Redirects to a round. An exercise with its own page, such as a system design, starts with a POST, so a 307
+    /// forwards this one.
     private static void enter(MockVisit mock, Context context, SessionId id) {
         mock.sessions()
                 .round(id)

@@ -2,7 +2,7 @@ package onsite.app.mock;
 
 import onsite.app.desk.Visit;
 
-/// A [Visit] to mock interviews. [Mocks] makes it for each request.
+/// The per-request services for mock interviews: a [Visit], its sessions and the view builders. [Mocks] creates it.
 record MockVisit(
         Visit visit,
         Sessions sessions,

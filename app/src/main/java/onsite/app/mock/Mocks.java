@@ -9,17 +9,17 @@ import onsite.app.store.Kind;
 import onsite.app.store.SessionId;
 import onsite.exercise.Language;
 
-/// What everybody shares in mock interviews.
+/// The services that all users share in mock interviews.
 ///
 /// @param available whether code in a language can run here
 public record Mocks(House house, PerPerson<Sessions> sessions, LiveRooms live, Predicate<Language> available) {
 
-    /// Call this once for each request of a candidate.
+    /// Call once per candidate request.
     MockVisit visit(Context context) {
         return visit(house.visit(context));
     }
 
-    /// An interviewer sees the interview of the candidate whose link they have.
+    /// For an interviewer's request: the context of the candidate who owns the link.
     MockVisit interviewer(Context context) {
         return SessionId.of(context.pathParam("id"))
                 .flatMap(house.store()::owner)

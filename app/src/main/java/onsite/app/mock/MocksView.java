@@ -9,9 +9,9 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Round;
 
-/// The companies with mock interviews, and the candidate's own mock interviews.
+/// The view model of the Mock page: the companies, and the candidate's own mock interviews.
 ///
-/// @param open the newest loop that isn't over
+/// @param open the newest unfinished loop
 /// @param company the candidate's target
 /// @param level the candidate's target
 /// @param seed the suggested one
@@ -26,7 +26,7 @@ public record MocksView(
         List<Past> past) {
     private static final int RECENT = 5;
 
-    /// @param usual how many rounds a mock interview has without those for specific roles
+    /// @param usual the number of rounds, excluding those for specific roles
     public record CompanyView(Company company, List<RoundLine> rounds, List<Link> problems, int usual) {
         public boolean optional() {
             return usual < rounds.size();
@@ -47,7 +47,7 @@ public record MocksView(
         }
     }
 
-    /// @param about what is special about it, such as `Onsite, can veto`
+    /// @param about the round's special attributes, such as `Onsite, can veto`
     public record RoundLine(Round round, String about) {}
 
     public record Link(String address, String name) {}

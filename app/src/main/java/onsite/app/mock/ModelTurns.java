@@ -24,19 +24,19 @@ import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.listening.questions.Quotes;
 
-/// When the candidate's language model speaks in a round, and what it gets to know.
+/// Decides when the candidate's language model speaks in a round, and builds its prompt.
 ///
-/// It never sees the editorial or a hint that the candidate hasn't taken. It only adds to a hint
-/// right after one was taken, so its help always counts.
+/// It never sees the editorial or a hint that the candidate hasn't taken. It only elaborates on a hint right after one
+/// was taken, so its help is always reflected in the score.
 record ModelTurns(
         House house, Visit visit, Sessions sessions, RoundState round, RoundItem item, Optional<Problem> problem) {
     private static final int ANSWER_WORDS = 20;
 
     /// @param number the event that the model replies to; for notes, their length
-    /// @param work of the candidate that the transcript lacks
+    /// @param work the candidate's work that the transcript lacks, such as code
     private record Turn(int number, Task task, Supplier<String> work) {}
 
-    /// Adds the model's remarks, and the one that it still owes.
+    /// Merges the model's remarks into the scripted conversation, including a pending one.
     ///
     /// @param alone whether no person plays the interviewer
     Conversation added(Conversation script, boolean alone) {
@@ -62,7 +62,7 @@ record ModelTurns(
         return new Conversation(lines, script.open(), script.browsing(), awaited);
     }
 
-    /// A question moves to the end when the candidate says what it means.
+    /// A question's current sequence number: it moves to the end when the candidate clarifies what they meant.
     private int moved(int seq) {
         return item.asked().stream()
                 .filter(asked -> asked.firstSeq() == seq)
@@ -71,7 +71,7 @@ record ModelTurns(
                 .orElse(seq);
     }
 
-    /// Waits for the model, if it owes a remark.
+    /// Generates the pending remark, if there is one. Blocks until the model replies.
     void reply(Conversation conversation) {
         conversation
                 .awaited()
@@ -83,7 +83,7 @@ record ModelTurns(
         return house.remarks(visit, "round/" + round.id() + "/" + item.index());
     }
 
-    /// Only the candidate's latest move gets a reply.
+    /// The model's next turn. Only the candidate's latest action gets a reply.
     private Optional<Turn> turn(Conversation conversation) {
         if (problem.isEmpty()) {
             boolean answered = item.plan().exercise().is(ExerciseId.QUESTION)
@@ -110,7 +110,7 @@ record ModelTurns(
                 .findFirst();
     }
 
-    /// Prepared answers come first, and somebody who's stuck is offered a hint.
+    /// The model stays silent if a prepared answer matched, or if the candidate is stuck and gets offered a hint.
     private Optional<Turn> turn(RoundItem.Asked asked) {
         return switch (asked.intent()) {
             case QUESTION ->
@@ -162,7 +162,8 @@ record ModelTurns(
         return new Brief(turn.task(), facts + turn.work().get(), transcript);
     }
 
-    /// Only a question gets the prepared answers, or the model would ask about them.
+    /// The prompt's facts. Includes the prepared answers only when answering a question, or the model would ask about
+    /// them.
     private static String facts(Problem problem, Task task) {
         String statement = "The problem:\n" + Clarifications.statement(problem);
         return Clarifications.of(problem).entrySet().stream()

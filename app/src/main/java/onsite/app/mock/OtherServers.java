@@ -14,11 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Passes what happens in [LiveRooms] to the other servers on the same database, and remembers who
-/// is connected to them. A signal reads `SERVER ROOM WHAT REST`. Thread-safe.
+/// Relays [LiveRooms] events to the other servers on the same database, and tracks who is connected to them. A message
+/// has the format `SERVER ROOM WHAT REST`. Thread-safe.
 ///
-/// Each server repeats who's with it every few seconds, so the people of a dead one soon count as
-/// away.
+/// Each server sends a presence heartbeat every few seconds, so a dead server's participants soon count as away.
 final class OtherServers {
     private static final Logger log = LoggerFactory.getLogger(OtherServers.class);
     private static final String TOPIC = "rooms";
@@ -30,10 +29,10 @@ final class OtherServers {
     private final Signals signals;
     private final LiveRooms rooms;
 
-    /// How many beats ago a server last confirmed each.
+    /// For each remote participant, the heartbeats since their server last confirmed them.
     private final Map<Seat, Integer> seats = new ConcurrentHashMap<>();
 
-    /// Code that's too long for one signal, as far as it has arrived, by its server.
+    /// Partially received code that's too long for one message, by sending server.
     private final Map<String, String> arriving = new ConcurrentHashMap<>();
 
     private final Object sending = new Object();
@@ -56,7 +55,7 @@ final class OtherServers {
         return seats.keySet().stream().anyMatch(it -> it.room().equals(room) && it.side() == side);
     }
 
-    /// Tells the others who's in a room here.
+    /// Publishes a room's local participants to the other servers.
     void announce(Name room) {
         keepBeating();
         synchronized (sending) {
@@ -115,7 +114,7 @@ final class OtherServers {
         }
     }
 
-    /// @param words where the part begins, the length of the whole, and the part
+    /// @param words the chunk's offset, the total length, and the chunk
     private void code(String server, Name room, String[] words) {
         String before = words[0].equals("0") ? "" : arriving.getOrDefault(server, "");
         arriving.remove(server);
@@ -130,7 +129,7 @@ final class OtherServers {
         }
     }
 
-    /// Confirms who's here, and forgets whom no server has confirmed lately.
+    /// Sends the presence heartbeat, and expires remote participants that haven't been confirmed lately.
     void beat() {
         rooms.roomsHere().forEach(this::announce);
         for (Seat seat : Set.copyOf(seats.keySet())) {

@@ -2,11 +2,11 @@ package onsite.app.mock;
 
 import java.util.List;
 
-/// An exercise of a round that is talked about, not coded.
+/// The view model of a round's exercise that isn't a coding problem.
 ///
-/// @param touches what a good answer touches
-/// @param address of the page to work on it; empty if it is done here
-/// @param code to be read; empty without
+/// @param touches the points that a good answer covers
+/// @param address the URL of its own page; empty if it's answered here
+/// @param code for the candidate to read; may be empty
 public record QuestionView(
         String name,
         String asks,

@@ -17,8 +17,8 @@ import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.interview.RoundType;
 
-/// What the interviewer says to an approach, a failed submission or a stated complexity, in
-/// Markdown. It never calls an approach right, because only the judge can tell.
+/// The scripted interviewer's replies to an approach, a failed submission or a stated complexity, in Markdown. It never
+/// calls an approach correct, because only the judge can tell.
 record Reactions(Problem problem, RoundItem item) {
     private static final int INPUT_MAX = 80;
     private static final List<String> UNCLEAR = List.of(
@@ -32,15 +32,15 @@ record Reactions(Problem problem, RoundItem item) {
                 && doubt(item.approaches().getLast()).isPresent();
     }
 
-    /// Whether a hint was left at the event with this number.
+    /// Whether any hints remained as of the event with this sequence number.
     boolean hasHint(int seq) {
         return item.hints().stream().filter(hint -> hint.seq() < seq).count()
                 < problem.interview().hints().size();
     }
 
-    /// The reply to something that isn't a question; empty for a question.
+    /// The reply to a message that isn't a question; empty for a question.
     ///
-    /// @param onward what comes after this problem
+    /// @param onward the sentence that leads on from this problem
     Optional<String> reply(RoundItem.Asked said, String onward) {
         boolean hint = hasHint(said.seq());
         return Optional.ofNullable(
@@ -63,7 +63,7 @@ record Reactions(Problem problem, RoundItem item) {
                 });
     }
 
-    /// The question that the interviewer asks back; empty if the candidate can start coding.
+    /// The interviewer's challenge to an approach; empty if the candidate can start coding.
     Optional<String> doubt(Approach approach) {
         var words = new ApproachWords(approach.text());
         if (approach.text().isBlank()) {
@@ -91,7 +91,7 @@ record Reactions(Problem problem, RoundItem item) {
 
     private Optional<String> doubt(ApproachWords words, Growth stated) {
         Growth expected = problem.complexity().time();
-        // Where n counts something special, the words say little about it.
+        // If n has a special meaning, the description says little about the complexity.
         boolean tooLow = problem.complexity().sizeMeans().isEmpty()
                 && words.atLeast().filter(least -> least.compareTo(stated) > 0).isPresent();
         Growth total = goal().read(stated);
@@ -102,7 +102,7 @@ record Reactions(Problem problem, RoundItem item) {
                 .filter(_ -> total.compareTo(expected) > 0);
     }
 
-    /// What to look at. Empty if the submission didn't fail, or if the judge did.
+    /// Feedback on a failed submission. Empty if it was accepted, or on a judge error.
     Optional<String> failure(Judgement judgement) {
         Optional<Judgement.Failure> failure = judgement.failure();
         String line =
@@ -129,7 +129,7 @@ record Reactions(Problem problem, RoundItem item) {
                 });
     }
 
-    /// Not the smallest failing input: that arrives later, and would change what was said.
+    /// The original failing input. The shrunk one arrives later, and would rewrite what was already said.
     private Optional<String> input(Judgement.Failure failure) {
         return failure.input()
                 .map(json -> Notation.showInput(problem.signature(), json).strip())
@@ -138,7 +138,7 @@ record Reactions(Problem problem, RoundItem item) {
                 .map(shown -> "`" + shown + "`");
     }
 
-    /// The question that the interviewer asks back about the complexity of accepted code.
+    /// The interviewer's challenge to the stated complexity of accepted code; empty if there's none.
     Optional<String> doubt(RoundItem.Costs costs, Attempt accepted) {
         Growth expected = problem.complexity().time();
         return Growth.of(costs.time())

@@ -10,15 +10,15 @@ import onsite.app.submissions.ResultView;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
-/// The page after a mock round.
+/// The view model of the debrief after a mock round.
 ///
-/// @param onward the address of its loop; empty for a single round
+/// @param onward the URL of its loop; empty for a single round
 /// @param next empty for a round of a loop
 /// @param failing an input on which the code failed, if that's the weakest moment
-/// @param remark of the interviewer
-/// @param own the grades that the candidate gave themselves, by criterion
+/// @param remark the interviewer's comment
+/// @param own the candidate's self-assigned grades, by criterion
 /// @param settled false while the judge is still working
-/// @param counts whether the round counts; if not, its points are folded
+/// @param counts whether the round counts; if not, its points are collapsed
 public record RoundDebrief(
         DebriefView debrief,
         String address,
@@ -32,7 +32,7 @@ public record RoundDebrief(
         boolean settled,
         boolean counts) {
 
-    /// The page that asks for a guess first.
+    /// The page on which the candidate first guesses the result.
     ///
     /// @param undoMillis how long the candidate can still undo the end of the round
     public record Guess(GuessView guess, String address, long undoMillis) {}
@@ -41,11 +41,11 @@ public record RoundDebrief(
     ///
     /// @param rows its own table, if the round has several exercises
     /// @param yours the candidate's approach or notes
-    /// @param strong what a strong answer says
-    /// @param stories which of the candidate's stories fit; empty if none is asked for
+    /// @param strong the points of a strong answer
+    /// @param stories which of the candidate's stories fit; empty if the question doesn't ask for one
     /// @param followUps each with its answer, if it has one
     /// @param stages how long each one took; may be empty
-    /// @param open whether the comparison is all there is to see
+    /// @param open whether to expand the comparison, because there's nothing else to show
     public record Part(
             String name,
             List<DebriefView.Row> rows,

@@ -29,7 +29,7 @@ import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
-/// Puts the result of a round into words.
+/// Builds the [RoundDebrief] from a round's result.
 record RoundDebriefs(
         House house, Visit visit, Sessions sessions, SessionViews rounds, CodingViews coding, StoryFit stories) {
 
@@ -69,7 +69,7 @@ record RoundDebriefs(
                 result.counts());
     }
 
-    /// Such as `Two Sum, Coding round`.
+    /// The debrief's title, such as `Two Sum, mock round`.
     String subject(RoundState round) {
         return round.items().size() == 1 && round.plan().loop().isEmpty()
                 ? rounds.name(round.items().getFirst()) + ", mock round"
@@ -81,7 +81,7 @@ record RoundDebriefs(
         if (round.plan().isMostlyTalk() && !result.scores().isEmpty()) {
             return result.vote()
                     .map(RoundDebriefs::voted)
-                    .orElse(List.of("Onsite can't grade words.", "It only graded your code."));
+                    .orElse(List.of("Onsite can't grade spoken or written answers.", "It only graded your code."));
         }
         if (result.scores().size() > 1 && result.points().isPresent()) {
             long passed = result.scores().values().stream()
@@ -100,17 +100,17 @@ record RoundDebriefs(
                 .or(() -> result.vote().map(RoundDebriefs::voted))
                 .orElse(
                         result.counts()
-                                ? List.of("Onsite can't grade words.", "See how yours compare.")
+                                ? List.of("Onsite can't grade spoken or written answers.", "See how yours compare.")
                                 : List.of(
                                         result.why().isEmpty() ? "There's nothing to grade." : "It ended too early."));
     }
 
-    /// What the table doesn't say: why there's no vote, or no better one.
+    /// Explains why there's no vote, or no better one.
     private static String why(RoundResult result) {
         boolean isShort = result.scores().values().stream()
                 .map(score -> score.marks().stream().mapToInt(Mark::most).sum())
                 .anyMatch(most -> most > 0 && most < Score.MOST);
-        String rest = "The other points take correct, fast code that you write and explain yourself.";
+        String rest = "To earn the other points, write correct, fast code yourself and explain it.";
         return !result.why().isEmpty() ? result.why() : isShort ? rest : result.withheld();
     }
 
@@ -118,7 +118,7 @@ record RoundDebriefs(
         return List.of("Your interviewer voted " + lower(vote) + ".");
     }
 
-    /// What the interviewer's grades did, for the interviewer; empty until there are some.
+    /// Tells the interviewer how their grades affect the result; empty until they've graded.
     String effect(RoundState round) {
         RoundResult result = sessions.result(round);
         if (round.interviewer().isEmpty()) {
@@ -135,7 +135,7 @@ record RoundDebriefs(
         return !result.scores().isEmpty() && !round.plan().isMostlyTalk();
     }
 
-    /// What was measured, and what the interviewer thought.
+    /// The score table: the measured results, and the interviewer's grades.
     List<Row> rows(RoundState round) {
         RoundResult result = sessions.result(round);
         List<Row> rows = new ArrayList<>();

@@ -29,11 +29,11 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
 
-/// Draws the exercises of a loop or a single round for one candidate.
+/// Randomly picks the exercises of a loop or a single round for one candidate.
 record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random) {
     static final int SEEDS = 1_000_000;
     private static final int THREADS_MINUTES = 30;
-    private static final int SQUASH_MINUTES = 45;
+    private static final int DEBUGGING_MINUTES = 45;
     private static final int INCIDENT_MINUTES = 20;
     private static final int LAB_MINUTES_MAX = 75;
     private static final Slug USUAL = new Slug("google");
@@ -61,10 +61,10 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
                 visit.practice().now()::isDone);
     }
 
-    /// A round with other exercises, because its debrief gave the answers away. It only keeps its
-    /// own if there aren't enough others.
+    /// Redraws a round with other exercises, because its debrief gave the answers away. Keeps the originals only if
+    /// there aren't enough others.
     ///
-    /// @param begun every try of every round so far
+    /// @param begun every attempt at every round so far
     MockLoop.LoopRound again(MockLoop loop, int number, List<RoundState> begun) {
         Set<ExerciseId> seen = new HashSet<>();
         loop.rounds().forEach(round -> round.exercises().forEach(each -> seen.add(each.exercise())));
@@ -82,24 +82,22 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
                 .orElse(before);
     }
 
-    /// Design rounds get interviews that Onsite can measure instead of questions, if there are any.
+    /// The exercises eligible for a round. Design rounds use interviews that Onsite can score, rather than plain
+    /// questions, if there are any.
     private Stream<Exercise> askable() {
         Exercises all = visit.practice().exercises();
-        List<Exercise> squashes = inOwnLanguages(Exercises.SQUASH);
-        List<Exercise> assisted = inOwnLanguages(Exercises.ASSISTED);
+        Exercises suitable = all.in(languages(), _ -> false);
+        boolean debuggable = suitable.ours().anyMatch(RoundDraws::isForDebugging);
         boolean measurable = all.all(Exercises.SYSTEM_DESIGN).findAny().isPresent();
-        return all.in(languages(), _ -> false)
-                .ours()
+        return suitable.ours()
                 .filter(exercise -> !all.isBuiltElsewhere(exercise.id()))
                 .filter(exercise -> !exercise.isBrief())
                 .filter(it -> !it.id().is(Exercises.REVIEWS) || it.id().equals(Exercises.SOLUTION_REVIEWS))
                 .filter(exercise -> !measurable || !isDesignQuestion(exercise))
-                .filter(exercise -> !exercise.id().is(Exercises.SQUASH) || squashes.contains(exercise))
-                .filter(exercise -> !exercise.id().is(Exercises.ASSISTED) || assisted.contains(exercise))
-                .map(exercise -> squashes.isEmpty() ? exercise : withoutDebugging(exercise));
+                .map(exercise -> debuggable ? withoutDebugging(exercise) : exercise);
     }
 
-    /// Empty if they're unknown.
+    /// The candidate's languages; empty if unknown.
     private Set<Language> languages() {
         Set<Language> known = new HashSet<>();
         target().ifPresent(target -> known.addAll(target.languages()));
@@ -109,18 +107,12 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
         return known;
     }
 
-    /// The exercises of a kind in the candidate's languages, or all of them if those are unknown.
-    private List<Exercise> inOwnLanguages(String kind) {
-        Set<Language> known = languages();
-        return visit.practice()
-                .exercises()
-                .all(kind)
-                .filter(each -> known.isEmpty()
-                        || each.language().filter(known::contains).isPresent())
-                .toList();
+    private static boolean isForDebugging(Exercise exercise) {
+        return exercise.rounds().equals(List.of(RoundType.DEBUGGING)) && !exercise.languages().isEmpty();
     }
 
-    /// A wrong solution to a coding problem only stands in for a bug squash.
+    /// Removes a coding problem from debugging rounds: its wrong solution is only a fallback for when there's no real
+    /// program to debug.
     private static Exercise withoutDebugging(Exercise it) {
         if (!it.id().is(ExerciseId.PROBLEM)) {
             return it;
@@ -136,7 +128,7 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
                 it.expected(),
                 it.link(),
                 it.text(),
-                it.teaser());
+                it.teaser(), it.languages());
     }
 
     private static boolean isDesignQuestion(Exercise exercise) {
@@ -162,7 +154,7 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
         return RoundPlan.single(type, exercise, minutes);
     }
 
-    /// A round that a friend can hold: a problem, or a system design question with a script.
+    /// A round that a friend can conduct: a coding problem, or a system design question with a script.
     RoundPlan withFriend(boolean design) {
         RoundPlan drawn = single(design ? RoundType.DESIGN : RoundType.CODING);
         String kind = design ? Exercises.SYSTEM_DESIGN : ExerciseId.PROBLEM;
@@ -172,7 +164,7 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
                         drawn.type(), fresh(visit.practice().exercises().all(kind)), drawn.minutes());
     }
 
-    /// A round about concurrency with a class to write.
+    /// A concurrency round with a kata.
     RoundPlan threads() {
         ExerciseId kata = fresh(visit.practice().exercises().all(Exercises.KATA));
         return RoundPlan.single(RoundType.DOMAIN, kata, THREADS_MINUTES);
@@ -186,28 +178,27 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
                 RoundType.DOMAIN, lab, all.find(lab).orElseThrow().minutes());
     }
 
-    /// A debugging round.
-    RoundPlan squash() {
+    RoundPlan debugging() {
         Stream<Exercise> all = askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING));
-        return RoundPlan.single(RoundType.DEBUGGING, fresh(all), SQUASH_MINUTES);
+        return RoundPlan.single(RoundType.DEBUGGING, fresh(all), DEBUGGING_MINUTES);
     }
 
-    /// A round with an assistant.
+    /// An AI-assisted round.
     RoundPlan assisted() {
-        ExerciseId id = fresh(inOwnLanguages(Exercises.ASSISTED).stream());
+        ExerciseId id = fresh(visit.practice().exercises().in(languages(), _ -> false).all(Exercises.ASSISTED));
         return RoundPlan.single(
                 RoundType.ASSISTED,
                 id,
                 visit.practice().exercises().find(id).orElseThrow().minutes());
     }
 
-    /// A round about production, in which the candidate talks an incident through.
+    /// A production round, in which the candidate talks through an incident.
     RoundPlan incident() {
         ExerciseId drill = fresh(visit.practice().exercises().all(Exercises.DRILL));
         return RoundPlan.single(RoundType.DOMAIN, drill, INCIDENT_MINUTES);
     }
 
-    /// Any of them, preferably a new one.
+    /// Picks one at random, preferably one that isn't done.
     private ExerciseId fresh(Stream<Exercise> exercises) {
         List<ExerciseId> all = new ArrayList<>(exercises.map(Exercise::id).toList());
         Collections.shuffle(all, random);

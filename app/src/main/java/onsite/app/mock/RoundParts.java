@@ -14,8 +14,8 @@ import onsite.coach.mock.Score;
 import onsite.coach.mock.TimeGoal;
 import onsite.exercise.Problem;
 
-/// What a debrief shows about each exercise: the candidate's words beside a strong answer, the
-/// follow-up questions, and the conversation.
+/// Builds the debrief's section for each exercise: the candidate's answer beside a strong one, the follow-up questions,
+/// and the conversation.
 record RoundParts(SessionViews rounds, CodingViews coding, StoryFit stories) {
 
     RoundDebrief.Part of(RoundState round, RoundItem item, RoundResult result) {
@@ -41,7 +41,7 @@ record RoundParts(SessionViews rounds, CodingViews coding, StoryFit stories) {
                 score.isEmpty() && (item.index() == 0 || !item.notes().isBlank()));
     }
 
-    /// Every approach, because a later one may only add to an earlier one.
+    /// Joins all of the candidate's approaches, because a later one may only add to an earlier one.
     private static String yours(RoundItem item) {
         return item.approach().isEmpty()
                 ? item.notes()
@@ -56,7 +56,7 @@ record RoundParts(SessionViews rounds, CodingViews coding, StoryFit stories) {
         return new InterviewerView.Answer(question, answer, false);
     }
 
-    /// The last hint gives away the whole approach.
+    /// Describes a strong answer: the last hint, which gives away the whole approach, and the expected complexity.
     static List<String> strong(Problem problem) {
         TimeGoal goal = TimeGoal.of(problem);
         String size = problem.complexity().sizeMeans();

@@ -17,8 +17,8 @@ import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
-/// What a candidate does in a round, other than running code. Each is a form that works without
-/// scripts, and one event.
+/// Routes for the candidate's actions in a round, other than running code. Each is a form that works without
+/// JavaScript, and appends one event.
 public final class SessionActions implements Routes {
     static final String PATH = "/interview/session/{id}/";
     private static final int TESTS_MAX = 10;

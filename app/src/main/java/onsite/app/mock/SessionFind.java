@@ -7,7 +7,7 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
 import onsite.app.web.Refusal;
 
-/// Which session an address names, or a refusal that gives nothing away.
+/// Resolves the session id in a URL, or throws a 404 that reveals nothing.
 final class SessionFind {
     private final Sessions sessions;
 
@@ -23,12 +23,12 @@ final class SessionFind {
         return SessionId.of(context.pathParam("id")).flatMap(sessions::loop).orElseThrow(SessionFind::unknown);
     }
 
-    /// The loop behind an interviewer's link.
+    /// The loop that an interviewer's link points to.
     LoopState behind(Context context) {
         return SessionId.of(context.pathParam("id")).flatMap(sessions::behind).orElseThrow(SessionFind::unknown);
     }
 
-    /// The exercise that a form is about, while the round runs.
+    /// The item that a form refers to. Rejects the request if the round is over.
     static RoundItem item(RoundState round, int index) {
         if (round.ended()) {
             throw new Refusal(409, "The round is over", "You can't change a round after it's over.");

@@ -11,14 +11,14 @@ import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Rubric.Criterion;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the fields of an interview's forms, or refuses them with a sentence.
+/// Reads and validates the fields of mock interview forms.
 final class SessionForms {
     static final int TEXT_MAX = 20_000;
     static final String GRADE = "grade.";
 
     private SessionForms() {}
 
-    /// A text that may be empty.
+    /// Reads an optional text field.
     static String text(Context context, String name) {
         String text = Forms.field(context, name);
         if (text.length() > TEXT_MAX) {
@@ -28,7 +28,7 @@ final class SessionForms {
         return text;
     }
 
-    /// @param what is missing, for the sentence
+    /// @param what names the missing value in the error message
     static String required(Context context, String name, String what) {
         String text = text(context, name);
         if (text.isEmpty()) {

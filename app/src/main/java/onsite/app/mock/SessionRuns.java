@@ -26,7 +26,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.interview.RoundType;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps and runs the code of a round: own tests first, then everything.
+/// Routes that save a round's code, run it on the candidate's own tests, and submit it.
 public final class SessionRuns implements Routes {
     private static final String PATH = "/interview/session/{id}/";
 
@@ -75,14 +75,14 @@ public final class SessionRuns implements Routes {
         mock.visit().drafts().put(context, typed.editor(), typed.body());
         submissions.prepare(
                 mock.visit().person(), typed.item().plan().exercise().slug(), typed.language(), typed.source());
-        // The candidate's direct connection to the interviewer is faster, but may be broken.
+        // A fallback: the candidate's WebSocket to the interviewer is faster, but may be down.
         RoundPlan plan = typed.round().plan();
         String code = LiveRooms.code(
                 plan.number(), typed.item().index(), typed.language().id(), typed.source());
         plan.loop().ifPresent(loop -> live.typed(loop, code));
     }
 
-    /// The editor that `?item=0&language=java` names.
+    /// The draft key from the query, such as `?item=0&language=java`.
     private Editor.OfRound editor(MockVisit mock, Context context) {
         return new Editor.OfRound(
                 mock.find().round(context).id(),

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.text.Words;
 
-/// The room of a mock round that isn't over.
+/// The view model of a mock round in progress.
 ///
-/// @param back address of the loop, or of the Mock page if the round belongs to none
+/// @param back the URL of the loop, or of the Mock page if the round belongs to none
 /// @param live whether an interviewer can join
 /// @param usedSeconds of the whole round
 /// @param counts whether the round would count if it ended now
-/// @param items how many exercises it has
+/// @param items the number of exercises
 /// @param unseen the first exercise that the candidate hasn't reached
-/// @param room where to post to enter the exercise's own room; empty if it has none
+/// @param room the POST URL that starts the exercise on its own page; empty if it has none
 public record SessionView(
         String id,
         String title,
@@ -34,7 +34,7 @@ public record SessionView(
         Optional<Conversation> conversation) {
 
     /// @param minutes such as `2–3`
-    /// @param mostSeconds of the time that it should take
+    /// @param mostSeconds the upper end of its time budget
     public record Stage(
             int index,
             String name,
@@ -52,7 +52,7 @@ public record SessionView(
         return "/interview/session/" + id;
     }
 
-    /// The time left, or the time over.
+    /// The time remaining, or the overtime.
     public String clock() {
         return clock(Math.abs(60L * minutes - usedSeconds));
     }

@@ -18,7 +18,7 @@ import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.Rubric;
 
-/// Turns a round into what the candidate's page shows of it.
+/// Builds the candidate's [SessionView] of a round.
 public final class SessionViews {
     private final InterviewContent content;
     private final Exercises exercises;
@@ -71,7 +71,7 @@ public final class SessionViews {
                 current.map(item -> conversation(round, item)));
     }
 
-    /// Where to post to begin the current exercise in its own room, if it has one.
+    /// The POST URL that starts the current exercise on its own page, if it has one.
     ///
     /// @param level for a round that belongs to no loop
     Optional<String> entrance(RoundState round, Level level) {
@@ -135,7 +135,7 @@ public final class SessionViews {
         return stages;
     }
 
-    /// @param over whether what a good answer touches may be seen
+    /// @param over whether to include the follow-ups and the points of a good answer
     QuestionView question(RoundItem item, boolean over) {
         ExerciseId id = item.plan().exercise();
         Optional<Exercise> exercise = exercises.find(id);

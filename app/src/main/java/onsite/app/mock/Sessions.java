@@ -29,7 +29,7 @@ import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.MockLoop;
 import onsite.exercise.interview.RoundType;
 
-/// Begins sessions, goes on with them, and says how they stand. Thread-safe.
+/// Starts, updates and loads one user's mock rounds and loops. Thread-safe.
 public final class Sessions {
     private final Journal journal;
     private final RoundScores scores;
@@ -39,9 +39,9 @@ public final class Sessions {
     private final Function<RoundType, OptionalDouble> foreseen;
     private final Consumer<SessionId> changed;
 
-    /// @param random that can't be predicted
-    /// @param foreseen the chance to pass a round of a type, by what was practiced until now
-    /// @param changed told a loop of which something changed, so that whoever looks at it is told
+    /// @param random must be unpredictable
+    /// @param foreseen the predicted chance of passing a round type, based on practice so far
+    /// @param changed called with a loop's id when it changes, to notify its viewers
     public Sessions(
             Journal journal,
             RoundScores scores,
@@ -70,7 +70,7 @@ public final class Sessions {
         return LoopState.of(log.of(id));
     }
 
-    /// The loop that an interviewer's link leads to.
+    /// The loop that an interviewer's link points to.
     public Optional<LoopState> behind(SessionId link) {
         return log.of(link).stream()
                 .filter(event -> event.kind() == Kind.LINK)
@@ -79,7 +79,7 @@ public final class Sessions {
                 .flatMap(this::loop);
     }
 
-    /// The rounds of a loop that were begun, in order.
+    /// A loop's started rounds, in order.
     public List<RoundState> rounds(LoopState loop) {
         List<RoundState> rounds = new ArrayList<>();
         loop.rounds().entrySet().stream()
@@ -90,17 +90,17 @@ public final class Sessions {
         return rounds;
     }
 
-    /// The earlier tries of a loop's rounds, oldest first.
+    /// The earlier attempts at a loop's rounds, oldest first.
     List<RoundState> replaced(LoopState loop) {
         return loop.replaced().stream().flatMap(id -> round(id).stream()).toList();
     }
 
-    /// The round that was begun last.
+    /// The most recently started round.
     public Optional<RoundState> latest(LoopState loop) {
         return rounds(loop).stream().max(Comparator.comparing(RoundState::startedAt));
     }
 
-    /// Single interviews, the newest first, loops' rounds left out.
+    /// The rounds that belong to no loop, newest first.
     public List<RoundState> singles(int limit) {
         return log.rounds().reversed().stream()
                 .filter(events -> !events.getFirst().body().has("loop"))
@@ -132,7 +132,7 @@ public final class Sessions {
         return id;
     }
 
-    /// Begins a round of a loop, or goes on with it.
+    /// Starts a round of a loop, or returns it if it has already started.
     public SessionId begin(LoopState loop, int number) {
         SessionId there = loop.rounds().get(number);
         if (there != null) {
@@ -154,7 +154,7 @@ public final class Sessions {
                         .put("again", again),
                 clock.instant());
         changed.accept(loop.id());
-        // Of two that were begun at once the first counts.
+        // If two were started concurrently, the first one wins.
         return loop(loop.id()).map(now -> now.rounds().getOrDefault(number, id)).orElse(id);
     }
 
@@ -166,7 +166,7 @@ public final class Sessions {
         return scores;
     }
 
-    /// How a round went, or would have gone if it ended now.
+    /// A round's result; for a running round, as if it ended now.
     RoundResult result(RoundState round) {
         return scores.of(round);
     }
@@ -194,7 +194,7 @@ public final class Sessions {
         changed(round);
     }
 
-    /// Something that the round rests on changed, such as a verdict that came.
+    /// Notifies the loop's viewers of a change, such as a new verdict.
     public void changed(RoundState round) {
         round.plan().loop().ifPresent(changed);
     }

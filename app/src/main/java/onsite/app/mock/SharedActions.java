@@ -32,10 +32,10 @@ import onsite.exercise.Submission;
 import onsite.exercise.interview.Rubric;
 import onsite.workshop.language.Starters;
 
-/// What the two do in a round with a friend, other than typing. Each is a form, and becomes the
+/// Routes for both participants' actions in a round with a friend, other than typing. Each is a form, and stores the
 /// same event as in any other round.
 ///
-/// @param seat refuses whoever doesn't belong in the round
+/// @param seat authorizes a request, and rejects non-participants
 record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, SharedRound> seat) {
     private static final int INPUTS_MAX = 10;
     private static final int EVENTS_MAX = 1000;
@@ -64,7 +64,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
     private static BiConsumer<Context, SharedRound> interviewer(BiConsumer<Context, SharedRound> action) {
         return (context, shared) -> {
             if (!shared.interviews()) {
-                throw new Refusal(403, "Not your part", "Only the interviewer can do that.");
+                throw new Refusal(403, "Interviewer only", "Only the interviewer can do that.");
             }
             action.accept(context, shared);
         };
@@ -113,7 +113,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         rounds.sessions(shared).add(shared.round(), kind, body);
     }
 
-    /// Does nothing the second time, even on another server.
+    /// Starts the round. Idempotent, even across servers.
     private void begin(SharedRound before) {
         Optional<Problem> problem = briefs.of(before).problem();
         house().store().together(() -> {
@@ -147,7 +147,8 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         add(shared, Kind.STAGE, body(shared).put("stage", stage));
     }
 
-    /// Only prepared texts reach the candidate, so that nobody sends a private note by mistake.
+    /// Shows the candidate a hint, answer or follow-up. Only prepared texts are allowed, so that nobody sends a private
+    /// note by mistake.
     private void show(Context context, SharedRound shared) {
         Interview secrets = briefs.of(shared).secrets();
         int index = SessionForms.number(context, "index");
@@ -170,7 +171,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         }
     }
 
-    /// An answer such as "No" needs its question.
+    /// Includes the question, because an answer such as "No" makes no sense alone.
     static String answer(Interview.Question question) {
         return "*" + question.question() + "*\n\n" + question.answer();
     }
@@ -227,13 +228,13 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         }
     }
 
-    /// Without what no database can store: NUL, and half an emoji.
+    /// A shared text, with the characters that databases can't store replaced: NUL and unpaired surrogates.
     private String text(SharedRound shared, String name) {
         String text = rounds.text(shared.id(), name).now().replace('\0', ' ');
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
-    /// Copies the code or the drawing into the candidate's journal, which outlives the link.
+    /// Ends the round, and copies the code or the diagram into the candidate's journal, which outlives the link.
     void end(SharedRound before) {
         house().store().together(() -> {
             SharedRound shared = rounds.again(before);

@@ -18,10 +18,10 @@ import onsite.design.Part;
 import onsite.design.Shapes;
 import onsite.exercise.Identified;
 
-/// The drawing of a system design round is a shared text. These routes store nothing: they turn a
-/// text into its picture, or into the text after a click, which the browser then types.
+/// Stateless routes for a system design round's diagram, which is a shared text. They render the text, or return it as
+/// edited by a click, for the browser to apply.
 ///
-/// @param seat refuses whoever doesn't belong in the round
+/// @param seat authorizes a request, and rejects non-participants
 public record SharedDrawing(Templates templates, Function<Context, ?> seat) {
     /// Laying out more takes seconds.
     static final int PARTS_MAX = 60;
@@ -32,7 +32,7 @@ public record SharedDrawing(Templates templates, Function<Context, ?> seat) {
             """;
 
     /// @param canvas empty if there's nothing to draw
-    /// @param complaint why the text can't be drawn; may be empty
+    /// @param complaint why the text can't be rendered; may be empty
     public record View(Optional<Canvas> canvas, List<String> names, String complaint) {}
 
     void addTo(RoutesConfig routes, String path, RouteRole... access) {
@@ -61,7 +61,7 @@ public record SharedDrawing(Templates templates, Function<Context, ?> seat) {
         templates.render(context, "mock/shared-picture", Map.of("view", view));
     }
 
-    /// `what` is `add` or `connect`.
+    /// Applies a diagram edit. The `what` field is `add` or `connect`.
     private void draw(Context context) {
         String text = text(context);
         try {

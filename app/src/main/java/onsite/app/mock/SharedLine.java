@@ -27,12 +27,12 @@ import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The WebSocket of one browser in a round with a friend. It remembers only how far that browser
-/// has read, which the browser repeats when it connects again, to any server.
+/// One browser's WebSocket connection in a round with a friend. Its only state is how far that browser has read, which
+/// the browser resends when it reconnects, to any server.
 ///
-/// The browser sends `{text, since}`, `{text, n, id, changes}` and `{text, n, anchor, head}`. It
-/// gets `edits`, `cursor`, `presence`, `refused`, and every few seconds `alive` with
-/// [SharedRound#stamp]. Each beat also reads what's new, so a lost signal only delays things.
+/// The browser sends `{text, since}`, `{text, n, id, changes}` and `{text, n, anchor, head}`. It gets `edits`,
+/// `cursor`, `presence`, `refused`, and every few seconds `alive` with [SharedRound#stamp]. Each heartbeat also polls
+/// for new edits, so a lost notification only causes a delay.
 final class SharedLine {
     private static final Logger log = LoggerFactory.getLogger(SharedLine.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +41,7 @@ final class SharedLine {
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
     private static final int NEWS_MAX = 1000;
 
-    /// As the WebSocket protocol names them (RFC 6455 §7.4.1).
+    /// WebSocket close codes (RFC 6455 §7.4.1).
     private static final int GOING_AWAY = 1001;
 
     private static final int POLICY_VIOLATION = 1008;
@@ -52,7 +52,7 @@ final class SharedLine {
     private final WsContext browser;
     private final BlockingQueue<String> news = new LinkedBlockingQueue<>(NEWS_MAX);
 
-    /// For each text that the browser follows, the number of the next edit.
+    /// For each text that the browser subscribes to, the number of the next edit.
     private final Map<String, Integer> next = new HashMap<>();
 
     private volatile SharedRound shared;
@@ -66,7 +66,7 @@ final class SharedLine {
         this.shared = Objects.requireNonNull(browser.<SharedRound>attribute(SEAT));
     }
 
-    /// @param seat refuses whoever doesn't belong there
+    /// @param seat authorizes a request, and rejects non-participants
     static void addTo(
             RoutesConfig routes,
             String path,
@@ -100,7 +100,7 @@ final class SharedLine {
                 access);
     }
 
-    /// If there's no room for it, the next beat makes up for it.
+    /// Drops the message if the queue is full; the next heartbeat catches up.
     private void note(String message) {
         var _ = news.offer(message);
     }
@@ -126,7 +126,7 @@ final class SharedLine {
         }
     }
 
-    /// Whatever goes wrong, the browser connects again and repeats what has no number yet.
+    /// Closes the connection on any error. The browser then reconnects, and resends its unacknowledged edits.
     private void guarded(Runnable step) {
         try {
             if (!closed) {
@@ -141,7 +141,7 @@ final class SharedLine {
         }
     }
 
-    /// A browser that misses a message has to connect again, or it would skip edits.
+    /// Disconnects if the send fails: a browser that misses a message must reconnect, or it would skip edits.
     private void send(String message) {
         browser.session.sendText(message, Callback.from(() -> {}, _ -> browser.session.disconnect()));
     }
@@ -161,7 +161,7 @@ final class SharedLine {
         send(LiveRooms.message("alive").put("stamp", shared.stamp()).toString());
     }
 
-    /// Passes on news from the room, but only about texts that this browser follows.
+    /// Forwards room events, but only for texts that this browser subscribes to.
     private synchronized void pass(String message) {
         JsonNode json = read(message);
         String type = json.path("type").asText();
@@ -203,7 +203,7 @@ final class SharedLine {
             throw new IllegalArgumentException("This round has no such text for you.");
         }
         if (json.has("since")) {
-            // Only once, or a client that doesn't read could pile up answers here.
+            // Allow one subscription per text, or a client that doesn't read could pile up responses here.
             if (next.putIfAbsent(name, whole(json, "since")) != null) {
                 throw new IllegalArgumentException("This connection already follows that text.");
             }
@@ -217,7 +217,7 @@ final class SharedLine {
         }
     }
 
-    /// Takes edits after the end, too: somebody may have been offline when the round ended.
+    /// Accepts edits after the end, too: a participant may have been offline when the round ended.
     private void add(String name, JsonNode json) {
         String id = json.path("id").asText();
         if (!id.matches("[0-9a-z]{1,32}")) {

@@ -27,13 +27,13 @@ import onsite.app.web.Routes;
 import onsite.app.web.Site;
 import onsite.app.web.Visitor;
 
-/// A round with a friend. Whoever sent the link is at `/together/ID`, and the friend at `/r/ID`,
-/// without an account. Either can be the interviewer, so both addresses have the same routes.
+/// Routes for a round with a friend. The host, who sent the link, is at `/together/ID`, and the friend at `/r/ID`,
+/// without an account. Either can be the interviewer, so both paths have the same routes.
 public final class SharedPages implements Routes {
     private static final String HOST = SharedRound.HOST + "{id}";
     private static final String GUEST = SharedRound.GUEST + "{id}";
 
-    /// Enough to grade the round, and to go through the debrief.
+    /// Long enough to grade the round and go through the debrief.
     private static final Duration OPEN_AFTERWARD = Duration.ofHours(1);
 
     private static final DateTimeFormatter UNTIL = DateTimeFormatter.ofPattern("MMMM d, HH:mm z", Locale.US);
@@ -62,7 +62,7 @@ public final class SharedPages implements Routes {
         addGuest(routes, _ -> true);
     }
 
-    /// @param served whether these routes serve a round
+    /// @param served whether these routes may serve a round id
     private void addGuest(RoutesConfig routes, Predicate<String> served) {
         Function<Context, Context> checked = context -> {
             if (!served.test(context.pathParam("id"))) {
@@ -81,7 +81,7 @@ public final class SharedPages implements Routes {
         SharedLine.addTo(routes, path + "/live", rounds, seat, access);
     }
 
-    /// The usual error page is full of links that a friend can't open.
+    /// Renders errors on a guest page, because the usual error page is full of links that a friend can't open.
     private Handler explained(Handler handler) {
         return context -> {
             try {
@@ -100,7 +100,7 @@ public final class SharedPages implements Routes {
         house.templates().show(context, "mock/shared-" + template, title, Chrome.Section.MOCK, view);
     }
 
-    /// Changes nothing, because chat apps open links to preview them.
+    /// Has no side effects, because chat apps fetch links to preview them.
     private void visit(Context context) {
         RoundLink link = rounds.open(context);
         if (link.isTaken()) {
@@ -188,7 +188,7 @@ public final class SharedPages implements Routes {
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);
     }
 
-    /// Opens the round at `address`, or closes it without one.
+    /// Exposes the round on the local network at the `address` field, or closes it if that's empty.
     private void switchNetwork(Context context) {
         SharedRound shared = rounds.ofHost(context);
         String address = Forms.field(context, "address");

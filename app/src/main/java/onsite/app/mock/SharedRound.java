@@ -14,11 +14,11 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Identified;
 import onsite.exercise.Language;
 
-/// A round with a friend, as it stands for one of the two.
+/// The state of a round with a friend, from one participant's point of view.
 ///
-/// @param host whether this is the one who sent the link
+/// @param host whether this participant sent the link
 /// @param round paused at 0:00 until the interviewer starts the clock
-/// @param events how many the round has; 0 until the interviewer starts the clock
+/// @param events the round's event count; 0 until the interviewer starts the clock
 /// @param run the latest code that either of them ran
 record SharedRound(RoundLink link, boolean host, RoundState round, int events, Optional<StoredSubmission> run) {
     static final String HOST = "/together/";
@@ -26,7 +26,7 @@ record SharedRound(RoundLink link, boolean host, RoundState round, int events, O
     static final String NOTES = "notes";
     static final String DRAWING = "drawing";
 
-    /// Pages load again when it changes.
+    /// Pages reload when the phase changes.
     enum Phase implements Identified {
         INVITED,
         READY,
@@ -52,7 +52,7 @@ record SharedRound(RoundLink link, boolean host, RoundState round, int events, O
         return (host ? HOST : GUEST) + id();
     }
 
-    /// The other one's name.
+    /// The other participant's name.
     String other() {
         return host ? link.guestName() : link.hostName();
     }
@@ -86,7 +86,7 @@ record SharedRound(RoundLink link, boolean host, RoundState round, int events, O
                 .toList();
     }
 
-    /// Changes whenever a page of the round would, except for what people type.
+    /// A version stamp that changes whenever the round's page would, ignoring typed text.
     String stamp() {
         return List.of(
                         events,

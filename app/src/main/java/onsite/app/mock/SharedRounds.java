@@ -21,8 +21,8 @@ import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.SharedText;
 import onsite.app.web.Refusal;
 
-/// Decides who gets into a round with a friend, and on which side. Everything comes from the
-/// database, so any server can answer any request.
+/// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
+/// can handle any request.
 record SharedRounds(Mocks mocks) {
     static final String COOKIE = "onsite-seat";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,12 +39,12 @@ record SharedRounds(Mocks mocks) {
         return new SharedText(house().store(), round, name);
     }
 
-    /// Those of the candidate.
+    /// The candidate's sessions.
     Sessions sessions(SharedRound shared) {
         return mocks.sessions().of(shared.link().candidate());
     }
 
-    /// For the one who sent the link.
+    /// Authorizes the host, who sent the link.
     SharedRound ofHost(Context context) {
         return find(context)
                 .filter(link -> link.host().equals(house().people().apply(context)))
@@ -52,13 +52,13 @@ record SharedRounds(Mocks mocks) {
                 .orElseThrow(SharedRounds::unknown);
     }
 
-    /// For the friend who took the seat.
+    /// Authorizes the friend who accepted the invitation.
     SharedRound ofGuest(Context context) {
         RoundLink link = open(context);
         if (!link.seats(secret(context))) {
             throw link.isTaken()
                     ? taken(link)
-                    : new Refusal(403, "Not seated", "Open the link, and press Start first.");
+                    : new Refusal(403, "You haven't joined yet", "Open the link, and press Start first.");
         }
         return read(link, false);
     }
@@ -67,7 +67,7 @@ record SharedRounds(Mocks mocks) {
         return Objects.requireNonNullElse(context.cookie(COOKIE), "");
     }
 
-    /// The link in the address, if it's still of use to a friend.
+    /// The link in the URL, unless it was withdrawn or has expired.
     RoundLink open(Context context) {
         return open(find(context).orElseThrow(SharedRounds::unknown));
     }
@@ -82,7 +82,7 @@ record SharedRounds(Mocks mocks) {
         return link;
     }
 
-    /// The same seat as it stands now.
+    /// Reloads the round for the same participant.
     ///
     /// @throws Refusal if a friend may no longer see it
     SharedRound again(SharedRound before) {

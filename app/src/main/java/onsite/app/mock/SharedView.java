@@ -12,12 +12,12 @@ import onsite.exercise.Language;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
-/// A round with a friend, as one of the two may see it. The candidate's has no [Guide], so no
-/// template can give away an answer.
+/// The view model of a round with a friend, for one participant. The candidate's has no [Guide], so no template can
+/// leak an answer.
 ///
 /// @param task empty for the candidate until the clock starts
 /// @param languages empty in a system design round
-/// @param shown what the interviewer has shown the candidate, in order
+/// @param shown the texts that the interviewer has shown the candidate, in order
 /// @param result of the latest run
 public record SharedView(
         Seat seat,
@@ -29,9 +29,9 @@ public record SharedView(
         Optional<ResultView> result,
         Optional<Guide> guide,
         Access access) {
-    /// What the page's script needs to follow the round.
+    /// The participant's state that the page's script needs.
     ///
-    /// @param other the other one's name; empty until a friend has come
+    /// @param other the other participant's name; empty until a friend has joined
     /// @param there whether they're connected
     public record Seat(
             String address,
@@ -53,10 +53,10 @@ public record SharedView(
 
     public record Shown(boolean hint, Html text) {}
 
-    /// What only the interviewer sees.
+    /// The interviewer-only material.
     ///
     /// @param lookedFor in the current stage
-    /// @param strong what a strong answer has
+    /// @param strong the points of a strong answer
     public record Guide(
             long usedSeconds,
             int minutes,
@@ -72,14 +72,14 @@ public record SharedView(
             Optional<Rubric> rubric) {}
 
     /// @param question empty for a hint
-    /// @param shown whether the candidate has it in writing
+    /// @param shown whether it was shown to the candidate
     public record Prompt(int index, Html question, Html answer, boolean shown) {}
 
-    /// What both see when the round is over.
+    /// The debrief that both participants see.
     ///
     /// @param why the vote doesn't count; may be empty
-    /// @param work the code, or the drawing as text
-    /// @param notes of the interviewer; empty for the candidate, unless they were shared
+    /// @param work the code, or the diagram as text
+    /// @param notes the interviewer's; empty for the candidate, unless they were shared
     /// @param rubric empty for the candidate
     public record Debrief(
             Seat seat,
@@ -99,10 +99,10 @@ public record SharedView(
             Map<String, Grade> grades,
             Access access) {}
 
-    /// How the friend gets in.
+    /// The invitation link and its network settings.
     ///
-    /// @param link for the host to send; empty for the friend, and while it leads nowhere
-    /// @param until when the link stops working, such as `27 December, 18:00`
+    /// @param link for the host to send; empty for the friend, and once it no longer works
+    /// @param until when the link expires, such as `December 27, 18:00 UTC`
     /// @param networks that the host could open the round to; empty on a group's server
     /// @param home whether Onsite runs on the host's own computer
     /// @param open whether the round is open to the local network
@@ -114,7 +114,7 @@ public record SharedView(
             List<LocalNetwork.Choice> networks,
             boolean open) {}
 
-    /// The host's page until the friend has come.
+    /// The host's page until the friend joins.
     public record Invitation(Seat seat, String subject, Access access) {}
 
     /// The friend's first page.

@@ -37,7 +37,7 @@ import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
-/// Decides what each side of a round with a friend gets to see.
+/// Builds each participant's view of a round with a friend.
 record SharedViews(SharedRounds rounds, Briefs briefs) {
     private House house() {
         return rounds.house();
@@ -132,7 +132,7 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
                 rubric(round));
     }
 
-    /// @param written what the candidate gets of a question
+    /// @param written the text that the candidate sees for a question
     private static List<Prompt> prompts(
             SharedRound shared, List<Question> questions, Function<Question, String> written) {
         List<Prompt> prompts = new ArrayList<>();
@@ -201,7 +201,7 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
                 + (result.vote().isPresent() ? "." : ", but it doesn't count.");
     }
 
-    /// The grades, then what Onsite recorded.
+    /// The interviewer's grades, then the tests, hints and time that Onsite recorded.
     private List<Row> rows(SharedRound shared) {
         RoundState round = shared.round();
         RoundItem item = shared.item();

@@ -12,20 +12,20 @@ import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Span;
 
-/// How long the candidate takes for each stage of a round, beside what the frame gives it.
+/// The candidate's median time for each stage of a round, compared with the round outline's budget.
 public final class StageTimes {
     private StageTimes() {}
 
-    /// @param name of the frame
-    /// @param exercises that the times are of
+    /// @param name of the round outline
+    /// @param exercises the number of exercises measured
     public record OfRound(String name, int exercises, List<OfStage> stages) {
         public OfRound {
             stages = List.copyOf(stages);
         }
     }
 
-    /// @param usual minutes by the frame
-    /// @param median of the exercises that came as far as this stage
+    /// @param usual the outline's budget, in minutes
+    /// @param median over the exercises that reached this stage
     public record OfStage(String name, Span usual, Duration median, int exercises) {}
 
     /// @param frames a type that was never practiced is left out

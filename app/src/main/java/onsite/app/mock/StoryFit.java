@@ -12,10 +12,10 @@ import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Question;
 
-/// Which of the candidate's stories fit the questions of a round.
+/// Matches the candidate's behavioral stories to a round's questions.
 record StoryFit(InterviewContent content, Entries<Story> stories) {
 
-    /// A sentence; empty if the question doesn't ask for a story.
+    /// A sentence that lists the matching stories; empty if the question doesn't ask for a story.
     String of(RoundItem item) {
         return question(item).map(this::of).orElse("");
     }
@@ -36,8 +36,8 @@ record StoryFit(InterviewContent content, Entries<Story> stories) {
                 .filter(Story::isAskedFor);
     }
 
-    /// Stories that show the question's principle may need a new angle, so they only count if there
-    /// is none for the question itself.
+    /// Stories on the question's theme may need a new angle, so they only count if there's none for the question
+    /// itself.
     private String of(Question question) {
         List<Story> all = stories.current().stream().map(Entry::body).toList();
         String exact = titles(all, question.slug().text());

@@ -22,13 +22,13 @@ import onsite.exercise.Interview.Question;
 import onsite.exercise.Problem;
 import onsite.listening.questions.TypedQuestion;
 
-/// What a candidate says to the interviewer about a problem: questions, answers and approaches.
+/// Routes for the candidate's messages to the interviewer about a problem: questions, answers and approaches.
 final class TalkActions implements Routes {
     private static final int QUESTIONS_MAX = 50;
 
     private final Mocks mocks;
 
-    /// The words of all problems; empty until somebody explains an approach.
+    /// The word stems of all problems. Built lazily, on the first approach.
     private volatile Set<String> vocabulary = Set.of();
 
     private record Turn(Context context, MockVisit mock, RoundState round, RoundItem item, Problem problem) {
@@ -110,7 +110,7 @@ final class TalkActions implements Routes {
         } else if (accepted
                 ? !item.isExplained()
                 : intent == Intent.REMARK && turn.reactions().doubts()) {
-            // It answers the interviewer's question about the approach.
+            // The message answers the interviewer's question about the approach.
             Costs before = item.stated().orElse(new Costs("", ""));
             String time = new ApproachWords(text).time().map(Growth::notation).orElse(before.time());
             approach(turn, text, new Costs(time, before.space()));
@@ -134,8 +134,8 @@ final class TalkActions implements Routes {
                 turn, SessionForms.text(context, "text"), new Costs(stated(context, "time"), stated(context, "space")));
     }
 
-    /// Any approach lets the candidate run code, but only one that the interviewer has no question
-    /// about moves on to the stage for code.
+    /// Records an approach. Any approach unlocks running code, but only one that the interviewer doesn't challenge
+    /// advances to the coding stage.
     private void approach(Turn turn, String text, Costs costs) {
         boolean offTopic = new ApproachWords(text).isOffTopic(vocabulary());
         ObjectNode body = turn.body().put("text", text);

@@ -1,20 +1,18 @@
 /// The pages of mock interviews: a timed round, the interviewer's window, and the debrief.
 ///
-/// In: what the candidate and the interviewer do ([SessionActions]), and the candidate's code while
-/// it's typed ([LiveRooms] sends it to the interviewer's window over a WebSocket). Out: events in
-/// the store, and pages. [Conversation] and [Reactions] decide what the interviewer says, and
-/// [RoundDebriefs] puts the result into words.
+/// In: the candidate's and the interviewer's actions ([SessionActions]), and the candidate's code as it's typed
+/// ([LiveRooms] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages. [Conversation]
+/// and [Reactions] script the interviewer, and [RoundDebriefs] describes the result.
 ///
-/// A friend holds a round through a link ([InvitePages], [SharedPages]; see `docs/mock-interviews.md`).
-/// [SharedRounds] decides who gets in, [SharedViews] what each side sees, and [SharedActions]
-/// stores the same events as any round. [SharedLine] carries what both type. [OtherServers]
-/// connects the rooms of several servers, and [LocalNetwork] opens one round of a personal Onsite
-/// to a friend.
+/// A friend can conduct a round through a link ([InvitePages], [SharedPages]; see `docs/mock-interviews.md`).
+/// [SharedRounds] controls access, [SharedViews] decides what each side sees, and [SharedActions] stores the same
+/// events as any round. [SharedLine] relays both sides' edits. [OtherServers] syncs rooms across several servers, and
+/// [LocalNetwork] exposes one round of a single-user server to a friend.
 ///
-/// [ModelTurns] adds what the candidate's own language model says.
+/// [ModelTurns] adds remarks from the candidate's own language model.
 ///
-/// `onsite.app.rounds` computes the state and the result of a round from its events.
-/// `onsite.coach.mock` draws the exercises, has the table of points, and decides who gets hired.
+/// `onsite.app.rounds` computes a round's state and result from its events. `onsite.coach.mock` picks the exercises,
+/// defines the scorecard, and makes the hiring decision.
 @NullMarked
 package onsite.app.mock;
 

@@ -3,7 +3,7 @@
 @param onsite.app.mock.SharedView.Access access
 @param String size = ""
 @if(access.networks().isEmpty())
-<p class="notice">This computer isn't in a local network right now. Join one, and reload this page.</p>
+<p class="notice">This computer isn't on a local network right now. Join one, and reload this page.</p>
 @else
 <form method="post" action="${seat.address()}/network" class="inviting">
   <p class="notice warn">The connection isn't encrypted. Others on the network could read what you both type, take your friend's place, and run code in Onsite's sandbox on this computer. Do this at home, not in a café.</p>

@@ -14,25 +14,25 @@ import onsite.app.drawing.LayeredDrawing.Edge;
 import onsite.app.drawing.LayeredDrawing.Node;
 import onsite.app.drawing.LayeredDrawing.Spacing;
 
-/// The types of a design, with a line from each one to those that it implements or has as fields.
+/// A diagram of a design's types, with an edge from each to its supertypes and field types.
 ///
-/// @param words the same for people who don't see it
+/// @param words the text alternative, for screen readers
 public record ClassDiagram(String width, String height, List<Type> types, List<Line> lines, String words) {
     private static final double HEIGHT = 46;
     private static final double LETTER = 8.7;
     private static final double SMALL_LETTER = 6.5;
     private static final double PADDING = 28;
 
-    /// The time for a layout grows much faster than the picture, so larger designs are cut.
+    /// Layout time grows much faster than the diagram, so larger designs are truncated.
     static final int TYPES_MAX = 100;
 
     private static final int RELATIONS_MAX = 200;
 
-    /// @param tone the class that its look depends on: `given`, `new`, `changed`, or empty
+    /// @param tone its CSS class: `given`, `new`, `changed`, `affected`, or empty
     /// @param note such as `uses Garage`; may be empty
     public record Type(String name, String tone, String note, String x, String y, String width, String height) {}
 
-    /// @param is whether it leads to a supertype
+    /// @param is whether it's an is-a edge, to a supertype
     public record Line(String path, boolean is) {}
 
     private record Note(String tone, String text) {
@@ -45,9 +45,9 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
 
     private record Relation(String from, String to, boolean is) {}
 
-    /// @param given files of the interviewer
+    /// @param given the interviewer's files
     /// @param files the candidate's
-    /// @param before what both were at the previous stage; empty at the first
+    /// @param before both at the previous stage; empty at the first
     static ClassDiagram of(Map<String, String> given, Map<String, String> files, Map<String, String> before) {
         var sources = new TreeMap<String, Declared>();
         SequencedMap<String, Note> notes = new LinkedHashMap<>();

@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 
-/// A top-level type, as far as a diagram needs it. Code in an editor often doesn't compile, so this
-/// only looks for patterns.
+/// A top-level type, with just enough detail for a class diagram. Code in an editor often doesn't compile, so this
+/// parses with regular expressions.
 ///
 /// @param source without comments and strings
-/// @param supertypes the names that it says it extends or implements
-/// @param parts the names in the types of its fields
-/// @param methods the names of those that a Go type has
-/// @param required the names of those that a Go interface asks for
+/// @param supertypes the names that it extends or implements
+/// @param parts the names in its fields' types
+/// @param methods a Go type's method names
+/// @param required a Go interface's method names
 record Declared(
         String source, List<String> supertypes, List<String> parts, List<String> methods, List<String> required) {
     private static final Pattern WORD = Pattern.compile("\\w+");
@@ -87,7 +87,7 @@ record Declared(
         return types;
     }
 
-    /// What stands before the `=` or the end of each field.
+    /// Each field's declaration, without its initializer.
     private static Stream<String> fields(String source) {
         int open = source.indexOf('{');
         int close = source.lastIndexOf('}');
@@ -116,8 +116,8 @@ record Declared(
         return types;
     }
 
-    /// The type of an attribute is its annotation, a class that's called to make it, or the
-    /// annotation of the parameter that it's set to.
+    /// Infers Python attribute types from the annotation, the constructor called, or the annotation of the assigned
+    /// parameter.
     private static Stream<String> attributes(String body) {
         String indent = INDENT.matcher(body)
                 .results()

@@ -15,7 +15,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.objects.ObjectDesign;
 
-/// An object design for a person at a terminal.
+/// Adapts an object design to the terminal commands.
 record DesignText(ObjectDesign design) implements InTerminal {
     private Task task(int stage, Language language) {
         return Task.tasks(design)
@@ -42,6 +42,11 @@ record DesignText(ObjectDesign design) implements InTerminal {
     @Override
     public Optional<Language> language() {
         return Optional.of(Language.JAVA).filter(_ -> design.languages().size() == 1);
+    }
+
+    @Override
+    public Layout layout() {
+        return Layout.FOLDER;
     }
 
     @Override

@@ -7,12 +7,12 @@ import onsite.app.editor.Attempt;
 import onsite.app.web.Html;
 import onsite.exercise.Language;
 
-/// What the editor shows of one stage of a design.
+/// The view model of one stage of an object design in the editor.
 ///
 /// @param refactoring whether the candidate starts with working code
 /// @param onlyJava whether the design exists in no other language
-/// @param given files that the candidate's classes use
-/// @param classes in the editor
+/// @param given provided files that the candidate's classes use
+/// @param classes the diagram of the code in the editor
 public record DesignView(
         boolean refactoring,
         boolean onlyJava,
@@ -26,7 +26,7 @@ public record DesignView(
     /// @param changed whether the interviewer changed it at this stage
     public record Given(String name, String source, boolean changed) {}
 
-    /// @param strong what a strong candidate says
+    /// @param strong the points that a strong candidate makes
     public record Solution(
             Language language,
             int stage,
@@ -35,7 +35,7 @@ public record DesignView(
             Optional<Html> strong,
             Optional<Html> followUps) {}
 
-    /// What the language calls a class.
+    /// The language's term for a class.
     public String noun() {
         return language == Language.GO ? "type" : "class";
     }

@@ -1,18 +1,15 @@
 package onsite.app.objectdesign;
 
+import onsite.app.editor.Guidance;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import onsite.app.editor.InterviewView;
-import onsite.app.store.InterviewLog.Revealed;
-import onsite.app.web.Markdown;
 
-/// A design's `interview.md`.
+/// A design's parsed `interview.md`.
 ///
-/// @param strong what a strong candidate says, as Markdown; tells about every stage
+/// @param strong the points that a strong candidate makes, as Markdown; covers every stage
 /// @param followUps Markdown
 record Interview(List<Question> questions, List<Hint> hints, String strong, String followUps) {
     private static final Pattern ROW = Pattern.compile("\\| *(\\d+) *\\|([^|]+)\\|([^|]+)\\|.*", Pattern.MULTILINE);
@@ -23,37 +20,18 @@ record Interview(List<Question> questions, List<Hint> hints, String strong, Stri
 
     record Hint(int stage, String text) {}
 
-    /// The answers so far, newest stage first, and the hints for one stage.
-    InterviewView view(Task task, Revealed revealed) {
-        var asked = new ArrayList<InterviewView.Question>();
-        for (int i = 0; i < questions.size(); i++) {
-            Question question = questions.get(i);
-            if (question.stage() <= task.number()) {
-                asked.addFirst(new InterviewView.Question(
-                        question.question(),
-                        task.address("clarifications/" + i),
-                        revealed.asked().contains(i)
-                                ? Optional.of(Markdown.render(question.answer()))
-                                : Optional.empty()));
-            }
-        }
-        List<Integer> ofStage = IntStream.range(0, hints.size())
-                .filter(i -> hints.get(i).stage() == task.number())
-                .boxed()
-                .toList();
-        return new InterviewView(
-                asked,
-                ofStage.stream()
-                        .filter(i -> revealed.hints().contains(i))
-                        .map(i -> Markdown.render(hints.get(i).text()))
-                        .toList(),
-                ofStage.size(),
-                ofStage.stream()
-                        .filter(i -> !revealed.hints().contains(i))
-                        .findFirst()
-                        .map(i -> task.address("hints/" + i)),
-                List.of(),
-                Optional.empty());
+    /// The questions up to this stage, newest first, and its own hints.
+    Guidance guidance(int stage) {
+        return new Guidance(
+                IntStream.range(0, questions.size())
+                        .filter(i -> questions.get(i).stage() <= stage)
+                        .mapToObj(i -> new Guidance.Question(i, questions.get(i).question(), questions.get(i).answer()))
+                        .toList()
+                        .reversed(),
+                IntStream.range(0, hints.size())
+                        .filter(i -> hints.get(i).stage() == stage)
+                        .mapToObj(i -> new Guidance.Hint(i, hints.get(i).text()))
+                        .toList());
     }
 
     static Interview read(String markdown) {

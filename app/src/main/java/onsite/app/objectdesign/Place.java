@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Where a candidate's code crashed.
+/// The source location of a crash in the candidate's code.
 ///
-/// @param line from 1
+/// @param line 1-based
 public record Place(String file, int line) {
     private static final Pattern FORM = Pattern.compile(" in (\\w+\\.java|[\\w-]+\\.(?:py|go)), line (\\d+)");
     private static final Pattern METHOD =
@@ -17,7 +17,7 @@ public record Place(String file, int line) {
     private static final List<String> UNFINISHED =
             List.of("throw new " + Starter.UNFINISHED_TYPE, "raise NotImplementedError", "panic(\"not implemented\")");
 
-    /// Finds it in a text such as `NullPointerException in Spots.java, line 7`.
+    /// Parses a text such as `NullPointerException in Spots.java, line 7`.
     static Optional<Place> in(String crash) {
         Matcher found = FORM.matcher(crash);
         return found.find()
@@ -25,7 +25,7 @@ public record Place(String file, int line) {
                 : Optional.empty();
     }
 
-    /// The method that the candidate hasn't written yet, if the starting code is still there.
+    /// The name of the unimplemented method, if the crash is in a starter stub.
     Optional<String> unwritten(Map<String, String> files) {
         List<String> lines = files.getOrDefault(file, "").lines().toList();
         if (line < 1 || line > lines.size() || UNFINISHED.stream().noneMatch(lines.get(line - 1)::contains)) {

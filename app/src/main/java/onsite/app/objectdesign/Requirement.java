@@ -6,11 +6,11 @@ import onsite.app.web.Markdown;
 import onsite.app.web.Passage;
 import onsite.objects.DesignStage;
 
-/// What the interviewer asks for at one stage.
+/// The interviewer's requirement for one stage.
 ///
 /// @param title in the interviewer's words
-/// @param text the rest of what they say
-/// @param blocks examples, and what else candidates need to know
+/// @param text the rest of the prompt
+/// @param blocks examples and other details
 public record Requirement(String title, Html text, List<Passage> blocks) {
     public Requirement {
         blocks = List.copyOf(blocks);
@@ -34,7 +34,7 @@ public record Requirement(String title, Html text, List<Passage> blocks) {
         return at < 0 ? stage.statement().length() : at;
     }
 
-    /// What the interviewer says, as Markdown.
+    /// The interviewer's prompt, as Markdown.
     static String asked(DesignStage stage) {
         return stage.title() + "\n\n" + said(stage).strip();
     }

@@ -8,17 +8,16 @@ import java.util.Optional;
 import java.util.TreeSet;
 import onsite.app.web.CodeDiff;
 
-/// What a new requirement did to existing code.
+/// Measures how much existing code a new requirement changed.
 ///
-/// @param files those that changed, by name
-/// @param lines added to or removed from files that were there before, and copied from them to new
-///   files
-/// @param fresh other lines of new files
+/// @param files the changed files, sorted by name
+/// @param lines added to or removed from existing files, plus those copied from them to new files
+/// @param fresh the other lines of new files
 public record Rework(List<File> files, int lines, int fresh) {
-    /// Two alike lines may be chance.
+    /// Two identical lines may be a coincidence.
     private static final int COPIED_MIN = 3;
 
-    /// Small classes with the same interface look alike, too.
+    /// Higher, because small classes with the same interface look alike anyway.
     private static final int CHANGED_COPY_MIN = 8;
 
     /// @param change `changed`, `new` or `deleted`
@@ -52,8 +51,8 @@ public record Rework(List<File> files, int lines, int fresh) {
         return new Rework(files, lines, fresh);
     }
 
-    /// Whether a new file has most of an old one that stays as it is. Then there are two versions
-    /// to maintain, and all of the new one is rework.
+    /// Whether a new file duplicates most of an unchanged one. Then there are two versions to maintain, and the whole
+    /// new file counts as rework.
     private static boolean isChangedCopy(String text, Map<String, String> before, Map<String, String> after) {
         return before.values().stream()
                 .filter(after::containsValue)
@@ -61,8 +60,8 @@ public record Rework(List<File> files, int lines, int fresh) {
                         >= Math.max(CHANGED_COPY_MIN, telling(old).size() / 2));
     }
 
-    /// How many lines of a new file come from existing ones, at least three in a row. Imports and
-    /// brackets don't count.
+    /// Counts a new file's lines that were copied from existing files, in runs of at least three. Imports and brackets
+    /// don't count.
     private static int copied(Collection<String> before, String text) {
         List<List<String>> old = before.stream().map(Rework::telling).toList();
         List<String> lines = telling(text);

@@ -17,23 +17,23 @@ import onsite.exercise.Verdict;
 import onsite.objects.Remark;
 import onsite.objects.Scenario;
 
-/// What became of a submission for one stage: the verdict, then its evidence.
+/// The view model of a submission for one stage: the verdict, then its evidence.
 ///
-/// @param address of the stage's page
+/// @param address the URL of the stage's page
 /// @param language such as `python`
 /// @param verdict such as `Van C is refused`; empty if there is none
-/// @param pending whether the verdict will appear without further action
-/// @param explaining whether the judge is still looking for a shorter story
+/// @param pending whether the verdict is still being computed
+/// @param explaining whether the judge is still shrinking the failing scenario
 /// @param passed how many scenarios, as a sentence; may be empty
-/// @param message why nothing could be played; may be empty
-/// @param lost names of the scenarios that passed at the previous stage, and fail now
-/// @param printed by the code that failed
-/// @param remarks of a reviewer about the design
-/// @param unmeasured what Onsite didn't look at in accepted code, as sentences; may be empty
+/// @param message why no scenario could run; may be empty
+/// @param lost regressions: the scenarios that passed at the previous stage, and fail now
+/// @param printed the failing code's output
+/// @param remarks from the design review
+/// @param unmeasured what Onsite didn't check in accepted code, as sentences; may be empty
 /// @param rework since the previous stage; empty at the first
-/// @param classes that were submitted; empty if nothing could be played
-/// @param next what the interviewer asks for now
-/// @param upNext what to do after the last stage
+/// @param classes the submitted classes; empty if no scenario could run
+/// @param next the next stage's requirement
+/// @param upNext the recommendation after the last stage
 public record StageReport(
         String id,
         int stage,
@@ -60,7 +60,7 @@ public record StageReport(
     /// @param good lines that the reference solution had to change
     /// @param tangled lines that a badly structured solution had to change
     public record Comparison(Rework yours, int good, int tangled) {
-        /// The longest bar.
+        /// The value of the longest bar.
         public int most() {
             return Math.max(1, Math.max(yours.lines(), Math.max(good, tangled)));
         }
@@ -77,7 +77,7 @@ public record StageReport(
     }
 
     /// @param task in the language of the submission
-    /// @param passed what passed the previous stage before this was submitted
+    /// @param passed the submission that had passed the previous stage when this one was made
     static StageReport of(
             StoredSubmission stored,
             Task task,

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.objects.DesignStage;
 
-/// The files that a design starts with. For a refactoring, that's working code. Otherwise, it's an
-/// empty method for each one of the given interface, and an empty class for each type that it
-/// leaves to the candidate. For Python and Go, the author has written these files.
+/// Generates a design's starter files. For a refactoring, that's working code. Otherwise, it's a stub for each method
+/// of the given interface, and an empty class for each type left to the candidate. For Python and Go, the author
+/// provides these files.
 final class Starter {
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*");
     private static final Pattern INTERFACE = Pattern.compile("(?s)\\binterface (\\w+)[^{]*\\{(.*)}\\s*$");
@@ -53,7 +53,7 @@ final class Starter {
         return Pattern.compile("\\b" + type + "\\b").matcher(source).find();
     }
 
-    /// The class without its secrets, if it implements a given interface.
+    /// A skeleton of the reference class, if it implements a given interface.
     private static Optional<String> implemented(String type, String source, Map<String, String> given) {
         for (String text : given.values()) {
             Optional<MatchResult> found = INTERFACE

@@ -11,13 +11,13 @@ import onsite.app.web.Marked;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
 
-/// The shortest scenario that fails.
+/// The shortest failing scenario of an object design.
 ///
-/// @param sentence all of it in short
-/// @param caveat why the scenario alone may not show the mistake; usually empty
+/// @param sentence a one-line summary
+/// @param caveat why the scenario alone may not show the bug; usually empty
 /// @param name empty for a random scenario
-/// @param setup what it starts with, in words
-/// @param steps those that went well
+/// @param setup describes the initial state
+/// @param steps those that succeeded
 /// @param place where the code crashed, if it did
 public record Story(
         String sentence,
@@ -35,7 +35,7 @@ public record Story(
         steps = List.copyOf(steps);
     }
 
-    /// Reads what [StageGrader] wrote. Empty if the code was never played.
+    /// Parses the failure that [StageGrader] wrote. Empty if the code never ran.
     static Optional<Story> of(Failure failure, Verdict verdict) {
         if (failure.input().isEmpty()) {
             return Optional.empty();
@@ -62,7 +62,7 @@ public record Story(
         return read(failure.actual().orElse("\"\"")).asText();
     }
 
-    /// What went wrong in a few words, such as `Van C is refused`.
+    /// A short description of the failure, such as `Van C is refused`.
     static String inShort(Failure failure) {
         return TIME.matcher(actual(failure)).replaceFirst("");
     }

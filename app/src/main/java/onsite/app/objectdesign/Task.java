@@ -5,29 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.app.editor.Attempt;
 import onsite.app.practice.Exercises;
 import onsite.app.practice.Stage;
-import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.EditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 
 /// One stage of a design, in one language.
 record Task(ObjectDesign design, DesignStage stage) {
 
-    /// The task that submissions with this id are for.
-    static Optional<Task> of(ExerciseId id, Map<Slug, ObjectDesign> designs) {
-        return Optional.ofNullable(designs.get(Stage.whole(id).slug()))
-                .filter(_ -> id.is(Exercises.OBJECT))
-                .map(design -> tasks(design).stream()
-                        .filter(task -> task.id().equals(id))
-                        .findFirst())
-                .flatMap(task -> task);
-    }
 
     static List<Task> tasks(ObjectDesign design) {
         return design.stages().stream().map(stage -> new Task(design, stage)).toList();
@@ -50,7 +37,7 @@ record Task(ObjectDesign design, DesignStage stage) {
         return number() == design.stages().size();
     }
 
-    /// A candidate's files with those that they were given.
+    /// The candidate's files plus the provided ones.
     SortedMap<String, String> withGiven(Map<String, String> files) {
         SortedMap<String, String> all = new TreeMap<>(files);
         all.putAll(stage.given());
@@ -66,20 +53,7 @@ record Task(ObjectDesign design, DesignStage stage) {
         return design.in(other).map(spoken -> tasks(spoken).get(number() - 1));
     }
 
-    EditorCode code(Attempt attempt) {
-        return attempt.code(number(), language(), starter(attempt));
-    }
 
-    /// A stage starts with the code that passed the one before it. If that's in another language,
-    /// it starts with what was last typed in this one.
-    private String starter(Attempt attempt) {
-        return attempt.passed(number() - 1)
-                .map(StoredSubmission::submission)
-                .filter(passed -> passed.language() == language())
-                .map(passed -> EditorCode.join(passed.files()))
-                .or(() -> previous().flatMap(old -> attempt.typed(old.number(), language())))
-                .orElseGet(() -> EditorCode.join(Starter.of(this)));
-    }
 
     Optional<Task> previous() {
         return at(number() - 1);
@@ -97,18 +71,14 @@ record Task(ObjectDesign design, DesignStage stage) {
         return Exercises.address(exercise());
     }
 
-    /// Where a form of this stage posts to, such as `hints/0`.
-    String address(String action) {
-        return path() + "/" + action + "?stage=" + number();
-    }
 
-    /// The page of this stage, in this language.
+    /// The URL of this stage's page, in this language.
     String editor() {
         return address()
                 + (design.languages().size() > 1 ? "&language=" + language().id() : "");
     }
 
-    /// The page of this stage.
+    /// The URL of this stage's page.
     String address() {
         return path() + "?stage=" + number();
     }

@@ -62,7 +62,7 @@ final class Payouts {
     private String vesting() {
         return "Only vested options count. Yours vest over "
                 + Words.count(options.vestingYears(), "year", "years")
-                + (options.cliffMonths() == 0 ? "." : ", and none before month " + options.cliffMonths() + ".");
+                + (options.cliffMonths() == 0 ? "." : ", with nothing vesting before month " + options.cliffMonths() + ".");
     }
 
     private String assumes() {

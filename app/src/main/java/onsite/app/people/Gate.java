@@ -135,7 +135,7 @@ final class Gate implements Routes {
         }
         Role role = Visitor.of(context).signedIn().role();
         if (token(context).isPresent() && context.path().matches(ACCOUNTS)) {
-            throw new Refusal(403, "Not with a token", "To manage accounts, sign in with a browser.");
+            throw new Refusal(403, "Tokens can't do this", "To manage accounts, sign in with a browser.");
         }
         if (access.contains(Access.OWN_COMPUTER)) {
             throw new Refusal(

@@ -54,7 +54,7 @@ final class OpenRequests implements Routes {
         if (open.merge(key, 1, Integer::sum) > key.sort().most) {
             throw new Refusal(
                     429,
-                    "Too much at once",
+                    "Too many requests",
                     "Onsite is still working on your earlier requests. Try again in a moment.");
         }
     }

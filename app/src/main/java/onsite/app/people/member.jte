@@ -23,7 +23,7 @@
     </form>`)
     @template.web.fold(title = "Reset the password", content = @`
     <form class="inside" method="post" action="${path}/reset">
-      <p>You get a link with which ${member.name()} can choose a new one. The old password works until then, but earlier links stop working.</p>
+      <p>You get a link where ${member.name()} can choose a new one. The old password works until then, but earlier links stop working.</p>
       <div class="row"><button>Create a link</button></div>
     </form>`)
     @endif

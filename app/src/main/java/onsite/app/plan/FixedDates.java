@@ -9,7 +9,7 @@ import onsite.app.store.Journal;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;
 
-/// The interviews and deadlines ahead, which pages show before any practice.
+/// The upcoming interviews and deadlines, which pages show above any practice.
 ///
 /// @param all in order, from today on
 public record FixedDates(List<FollowUp> all, LocalDate today) {

@@ -17,7 +17,7 @@ import onsite.career.application.Tracked;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 
-/// Interviews ahead, from the candidate's applications.
+/// The upcoming interviews in the candidate's applications.
 final class Interviews {
     private final Applications applications;
     private final Planning planning;
@@ -33,9 +33,9 @@ final class Interviews {
     /// @param slug of the company; empty if the content folder doesn't have it
     record Interview(String application, String company, Optional<Slug> slug, Stage stage, LocalDate date) {
 
-        /// What the candidate prepares for, if it's this interview.
+        /// A study target for this interview.
         ///
-        /// @param before what they prepared for until now
+        /// @param before the previous target, whose settings are kept
         StoredTarget target(StoredTarget before, LocalDate today, Instant now) {
             return new StoredTarget(
                     slug,
@@ -58,12 +58,12 @@ final class Interviews {
         }
     }
 
-    /// An interview on the Plan page.
+    /// A notice about an interview on the Plan page.
     ///
     /// @param application its id, to plan for it; empty if the plan already does
     public record Notice(String text, String application) {}
 
-    /// After today, the earliest first.
+    /// The interviews after today, earliest first.
     List<Interview> all() {
         return applications.board(zone, planning.date()).scheduled().stream()
                 .flatMap(each -> interview(each).stream())
@@ -93,7 +93,7 @@ final class Interviews {
                 .findFirst();
     }
 
-    /// Says which interview the plan leads up to, or suggests the next onsite.
+    /// Names the interview that the plan is for, or suggests the next onsite.
     Optional<Notice> notice(Optional<StoredTarget> target) {
         List<Interview> all = all();
         Optional<Notice> planned = all.stream()

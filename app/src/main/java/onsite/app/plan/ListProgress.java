@@ -6,10 +6,10 @@ import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.Remembered;
 import onsite.exercise.ExerciseId;
 
-/// How far the candidate is with the list that their plan follows.
+/// The candidate's progress on the problem list that their plan follows.
 ///
 /// @param id of the list
-/// @param problems that the list has, even if Onsite lacks some
+/// @param problems the list's size, including problems that Onsite lacks
 public record ListProgress(String id, String name, int solved, int problems) {
     static ListProgress of(KnownList list, Exercises exercises, Remembered remembered) {
         long solved = exercises
@@ -25,7 +25,7 @@ public record ListProgress(String id, String name, int solved, int problems) {
         return name + ": " + solved + " of " + problems + " solved";
     }
 
-    /// Its problems, with a check mark on those that are solved.
+    /// The URL of the list's problems.
     public String address() {
         return ProblemQuery.PATH + "?list=" + id;
     }

@@ -28,7 +28,7 @@ final class OwnExerciseForm extends Form {
                 Forms.typed(context, List.of("name", "link", "topic", "difficulty", "minutes"), Integer.MAX_VALUE));
     }
 
-    /// Empty if the form has complaints.
+    /// Empty if validation fails.
     Optional<OwnExercise> exercise(String id, Set<String> topics, Instant now) {
         if (!has("name") || value("name").length() > OwnExercise.NAME_MAX) {
             complain("name", "Enter a name of at most " + OwnExercise.NAME_MAX + " characters.");

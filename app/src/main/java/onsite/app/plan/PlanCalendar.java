@@ -14,8 +14,8 @@ import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.Session;
 
-/// A plan as a calendar: an event of a whole day for each day of study, and one for the interview.
-/// A plan that is made again has the same events, so that importing it again replaces them.
+/// Exports a plan as iCalendar: an all-day event for each study day, and one for the interview. Event ids are stable,
+/// so reimporting a new plan replaces the old events.
 public final class PlanCalendar {
     private PlanCalendar() {}
 

@@ -12,8 +12,7 @@ import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.Session;
 import onsite.exercise.ExerciseId;
 
-/// A plan as JSON, which scripts rely on. `goals` and `discipline` are there for those that were
-/// written for the first versions.
+/// Serializes a plan as JSON, which scripts rely on. `goals` and `discipline` remain for backward compatibility.
 public final class PlanJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 

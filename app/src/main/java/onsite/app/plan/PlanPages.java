@@ -27,7 +27,7 @@ import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanOutcome;
 import onsite.exercise.Slug;
 
-/// The target, the plan that follows from it, and exercises from elsewhere.
+/// Routes for the Plan page: the interview target, the study plan, and exercises from other sites.
 public final class PlanPages implements Routes {
     private static final String PATH = "/plan";
 
@@ -95,7 +95,7 @@ public final class PlanPages implements Routes {
     private void set(Context context) {
         Visit visit = house.visit(context);
         try {
-            // A form says everything: an empty field is no day off, not the one of before.
+            // The form is complete: an empty field means no days off, not "keep the previous value".
             StoredTarget read = plans.of(visit).read(TargetForm.words(context), Optional.empty());
             save(
                     visit,
@@ -116,8 +116,8 @@ public final class PlanPages implements Routes {
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
-    /// Takes over the date and the company of an application's interview. Without a plan, the
-    /// candidate answers the other questions first.
+    /// Sets the target's date and company from an application's interview. Without a plan, sends the candidate to
+    /// onboarding first.
     private void planForInterview(Context context) {
         Visit visit = house.visit(context);
         String id = Forms.text(context, "application", 40);

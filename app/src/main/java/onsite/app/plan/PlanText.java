@@ -15,7 +15,7 @@ import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.Session;
 import onsite.coach.plan.StudyPhase;
 
-/// A plan on a terminal: a line for each session, aligned.
+/// Prints a plan in the terminal, one aligned line per session.
 public final class PlanText {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE, MMM d", Locale.US);
     private static final int LABEL = 10;

@@ -25,14 +25,14 @@ import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.Standing;
 
-/// The page of the plan.
+/// The view model of the Plan page.
 ///
-/// @param adding an exercise from another site
+/// @param adding the form for an exercise from another site
 /// @param next empty if nothing is left for today
 /// @param outcome empty before a target is set
-/// @param today what is left to do today
+/// @param today today's remaining steps
 /// @param topics names by id
-/// @param interview one that the candidate entered with an application
+/// @param interview a notice about an interview from the candidate's applications
 public record PlanView(
         TargetForm form,
         Form adding,
@@ -57,7 +57,7 @@ public record PlanView(
                 + date(date, "MMMM d, uuuu");
     }
 
-    /// Names and values.
+    /// The plan's summary, as label-value pairs.
     public static Map<String, String> facts(Plan plan) {
         Standing standing = plan.standing();
         Map<String, String> facts = new LinkedHashMap<>();
@@ -116,7 +116,7 @@ public record PlanView(
                 step.ids().stream()
                         .findFirst()
                         .flatMap(exercises::find)
-                        .map(TodayPages::note)
+                        .map(exercises::label)
                         .orElse("");
             default -> ""; // the title says it
         };

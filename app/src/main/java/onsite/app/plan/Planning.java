@@ -43,12 +43,11 @@ import onsite.exercise.interview.Company.Typical;
 import onsite.exercise.interview.Frequency;
 import onsite.exercise.interview.Theme;
 
-/// Plans with what is really there: exercises and their roadmap, companies, and what the candidate
-/// did. Thread-safe.
+/// Builds one user's study plan from the exercises, roadmap, companies and practice history. Thread-safe.
 public final class Planning {
     private static final Set<String> OTHER_WAYS = Set.of("sorting", "bits", "union-find", "design");
 
-    /// LeetCode's first hundred problems are about equally well known, so lists decide among them.
+    /// LeetCode's first hundred problems are about equally well known, so list membership breaks ties among them.
     private static final int CLASSICS = 100;
 
     /// A company that asks about one of these topics also asks its rarer problems.
@@ -64,7 +63,7 @@ public final class Planning {
     private final Map<Slug, Integer> companiesThatAsk = new HashMap<>();
     private final List<Roadmap.Topic> roadmap;
 
-    /// The latest plan. It doesn't change during the day, whatever the candidate does.
+    /// Caches the latest plan. It doesn't change during the day, whatever the candidate does.
     private volatile Optional<Answered> last = Optional.empty();
 
     private record Asked(StoredTarget target, List<Exercise> exercises, LocalDate today) {}
@@ -84,7 +83,7 @@ public final class Planning {
         }
     }
 
-    /// For commands.
+    /// Creates one for a command-line command.
     static Planning open(Surroundings surroundings, Store store) {
         Content content = surroundings.everything();
         return new Planning(content, surroundings.practice(content, store.journal()), surroundings.clock());
@@ -107,7 +106,7 @@ public final class Planning {
         return StudyDay.of(clock.instant(), practice.zone());
     }
 
-    /// The calendar's date, for interviews and deadlines. It's ahead of [#today] after midnight.
+    /// The calendar date, for interviews and deadlines. It's ahead of [#today] just after midnight.
     LocalDate date() {
         return LocalDate.ofInstant(clock.instant(), practice.zone());
     }
@@ -116,21 +115,21 @@ public final class Planning {
         return interviews.companies().values();
     }
 
-    /// By id, in the order of the roadmap.
+    /// Topic names by id, in roadmap order.
     public Map<String, String> topics() {
         Map<String, String> topics = new LinkedHashMap<>();
         roadmap.forEach(topic -> topics.put(topic.id(), topic.name()));
         return topics;
     }
 
-    /// @param before the target there is
-    /// @throws TargetWords.UnclearException for a word that means nothing
+    /// @param before the current target
+    /// @throws TargetWords.UnclearException if a value is invalid
     public StoredTarget read(TargetWords words, Optional<StoredTarget> before) {
         SortedSet<String> topics = new TreeSet<>(topics().keySet());
         return words.read(before, companies(), topics, lists, today(), clock.instant());
     }
 
-    /// @throws TargetWords.UnclearException if there can be no plan for it
+    /// @throws TargetWords.UnclearException if no plan is possible for it
     StoredTarget checked(StoredTarget target) {
         if (plan(target) instanceof PlanOutcome.Refused(String sentence)) {
             boolean time = TargetCheck.ofTime(target.minutesADay()).isPresent();
@@ -166,9 +165,8 @@ public final class Planning {
                 today());
     }
 
-    /// Leaves out topics that the candidate already knows, and questions that only other companies
-    /// ask. What comes first has long been well known, is on several lists, and several companies
-    /// ask it.
+    /// The exercises to plan with. Omits topics that the candidate already knows, and questions that only other
+    /// companies ask. Ranks first the classics that are on several lists and asked by several companies.
     private PlanCatalog catalog(List<Exercise> all, StoredTarget target) {
         Typical typical = target.company()
                 .flatMap(interviews::company)
@@ -235,7 +233,7 @@ public final class Planning {
                 .toList();
     }
 
-    /// Whether it's only for people who have done the rest.
+    /// Whether it's low priority: seldom asked, and on no well-known list.
     boolean isAside(Exercise exercise) {
         return isSeldomAsked(exercise) && listsWith(exercise) == 0;
     }
@@ -250,19 +248,19 @@ public final class Planning {
         return lists;
     }
 
-    /// Empty if the candidate follows none, or if the content folder lost it.
+    /// The problem list that the target follows; empty if there's none, or it was removed from the content.
     Optional<KnownList> list(StoredTarget target) {
         return lists.stream()
                 .filter(each -> target.list().equals(Optional.of(each.id())))
                 .findFirst();
     }
 
-    /// How far the candidate is with their list.
+    /// The candidate's progress on their problem list.
     Optional<ListProgress> progress(StoredTarget target) {
         return list(target).map(list -> ListProgress.of(list, exercises(), practice.now()));
     }
 
-    /// The topic of the roadmap that it needs last.
+    /// The last roadmap topic that the exercise requires.
     Optional<Roadmap.Topic> topic(Exercise exercise) {
         int place = place(exercise);
         return place < 0 ? Optional.empty() : Optional.of(roadmap.get(place));
@@ -287,15 +285,16 @@ public final class Planning {
                                 .isPresent());
     }
 
-    /// LeetCode counts up, and its oldest problems are the ones that interviewers know best.
+    /// The LeetCode number, capped, as a measure of obscurity: the oldest problems are the ones that interviewers know
+    /// best.
     static int age(Exercise exercise) {
         return ProblemList.leetCodeNumber(exercise.aliases())
                 .map(number -> Math.min(Integer.parseInt(number), 450))
                 .orElse(Integer.MAX_VALUE);
     }
 
-    /// The last topic of the roadmap that an exercise needs, or -1. Some topics are only another
-    /// way to solve a problem, and don't count if it has others.
+    /// The index of the last roadmap topic that an exercise requires, or -1. Topics that are only an alternative
+    /// technique don't count if it has others.
     int place(Exercise exercise) {
         int last = -1;
         for (int i = 0; i < roadmap.size(); i++) {
@@ -303,7 +302,7 @@ public final class Planning {
             boolean belongs = exercise.id().is(ExerciseId.PROBLEM)
                     ? topic.problems().contains(exercise.id().slug())
                     : exercise.topics().contains(topic.id());
-            // Whatever solves a graph problem, it doesn't come before graphs.
+            // A graph problem never comes before the graphs topic, whatever technique solves it.
             belongs |= topic.id().equals("graphs") && exercise.topics().contains("graphs");
             if (belongs && (last <= 0 || !OTHER_WAYS.contains(topic.id()))) {
                 last = i;
@@ -321,8 +320,7 @@ public final class Planning {
         return target.company().flatMap(interviews::company).map(Company::name);
     }
 
-    /// The loop that a target is about; a company that the content folder lost is prepared for as a
-    /// typical one.
+    /// A target's interview loop. Falls back to a typical one if the company isn't in the content.
     public static Loop loop(StoredTarget target, InterviewContent interviews) {
         return target.company().flatMap(interviews::company).map(Loop::of).orElse(Loop.TYPICAL);
     }

@@ -21,7 +21,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 
-/// The order in which to do the exercises that aren't done yet, with or without a plan.
+/// Ranks the unfinished exercises, with or without a plan.
 final class Ranking {
     private final Journal journal;
     private final PracticeHistory practice;
@@ -60,8 +60,8 @@ final class Ranking {
                 .contains(id.slug());
     }
 
-    /// First what's typical of an interview that comes before the planned one. Then the plan's
-    /// order. Then what the company's rounds ask for, coding first, in the order of learning.
+    /// The unfinished exercises, best first: those typical of an interview before the planned one; then the plan's
+    /// order; then those for the company's rounds, coding first, in learning order.
     List<Exercise> open(Remembered remembered) {
         Optional<Company> company = company();
         boolean urgent = sooner().flatMap(Interview::slug).isPresent();

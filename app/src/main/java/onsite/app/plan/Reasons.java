@@ -16,7 +16,7 @@ import onsite.exercise.interview.Frequency;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Theme;
 
-/// Says why an exercise comes now: who asks it, how often, and at which level.
+/// Explains why an exercise is recommended: who asks it, how often, and at which level.
 public final class Reasons {
     private final Planning planning;
     private final Collection<Theme> themes;
@@ -76,7 +76,7 @@ public final class Reasons {
                         + ".");
     }
 
-    /// Only where the content says how often.
+    /// Empty unless the content gives the theme's frequency.
     private Optional<String> theme(Exercise exercise) {
         return themes.stream()
                 .filter(theme -> exercise.rounds().contains(theme.round())

@@ -31,8 +31,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.RoundType;
 
-/// Decides what's up next, for every page: a group's homework, what's left of today's list, then
-/// follow-ups, then what [Suggestions] would add.
+/// Recommends the next step for every page: a group's homework, the rest of today's list, then follow-ups, then
+/// [Suggestions].
 public final class Recommending {
     private static final NextStep GOOD_LUCK = new NextStep(
             Optional.empty(),
@@ -57,8 +57,7 @@ public final class Recommending {
         this.planning = planning;
     }
 
-    /// Most pages ask, so the ranking is kept until something is added to the journal, a card
-    /// becomes due, or the minute ends.
+    /// Most pages call this, so the result is cached until the journal changes, a card becomes due, or the minute ends.
     public NextSteps steps(List<Assigned> homework) {
         long newest = practice.newest();
         Remembered remembered = practice.now();

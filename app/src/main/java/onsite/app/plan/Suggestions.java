@@ -22,7 +22,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.RoundType;
 
-/// What to practice without a plan, or beyond it.
+/// Suggests practice when there's no plan, or beyond it.
 final class Suggestions {
     static final String CARDS = "cards";
 
@@ -62,7 +62,7 @@ final class Suggestions {
         return untried.stream().filter(suits).map(each -> step(Session.Kind.NEW, each));
     }
 
-    /// Everything there is to do, best first.
+    /// All possible steps, best first.
     Stream<Step> more(Remembered remembered) {
         CardQueue queue = queue(remembered);
         return Stream.of(

@@ -18,9 +18,9 @@ import onsite.app.web.Forms;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
 
-/// The form of a target with what stands in it.
+/// The interview target form, with its current values.
 ///
-/// @param fields the date, the hours, and single days off between commas
+/// @param fields the date, the hours, and comma-separated dates off
 public record TargetForm(
         List<Option> companies,
         List<Option> levels,
@@ -30,7 +30,7 @@ public record TargetForm(
         List<Option> known,
         List<Option> lists) {
 
-    /// Something to choose.
+    /// An option of a select, radio group or checkbox list.
     public record Option(String value, String label, boolean chosen) {}
 
     public TargetForm {
@@ -68,7 +68,7 @@ public record TargetForm(
                 target.flatMap(StoredTarget::list).orElse("")::equals);
     }
 
-    /// What was sent, so that nothing has to be typed again.
+    /// Refills the form from the request, so that nothing has to be retyped.
     static TargetForm typed(Context context, Planning planning) {
         return form(
                 planning,
@@ -99,7 +99,7 @@ public record TargetForm(
                 Forms.field(context, "list"));
     }
 
-    /// What was typed, or the answer to the question about it.
+    /// A field's value, or the user's choice if the value was ambiguous.
     private static String answered(Context context, String field) {
         return Forms.typed(context, List.of(field), Integer.MAX_VALUE).getOrDefault(field, "");
     }

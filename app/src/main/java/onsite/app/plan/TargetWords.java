@@ -24,15 +24,15 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 
-/// A target as a person words it, on the command line and in a form. An empty word is not given.
+/// The unparsed fields of an interview target, from the command line or a form. An empty string means "not given".
 ///
 /// @param company by name or slug
 /// @param kind of company, when none is named: `large` or `startup`
 /// @param date such as `2026-05-25`
-/// @param weeks until then, instead of a date
-/// @param hours a day, such as `1.5`
-/// @param daysOff days of the week and dates
-/// @param known topics of the roadmap
+/// @param weeks until the interview, instead of a date
+/// @param hours per day, such as `1.5`
+/// @param daysOff weekdays and dates
+/// @param known roadmap topics
 /// @param list of problems to work through, such as `NeetCode 150`, or `none`
 public record TargetWords(
         String company,
@@ -47,7 +47,7 @@ public record TargetWords(
         String list) {
     private static final int WEEKS_MOST = 104;
 
-    /// A word that means nothing, with the way out.
+    /// An invalid or ambiguous value. The message says how to fix it.
     public static final class UnclearException extends RuntimeException {
         private final String field;
         private final transient Reading<?> reading;
@@ -66,7 +66,7 @@ public record TargetWords(
             this.reading = reading;
         }
 
-        /// The refusal, or the question with its answers.
+        /// The parse error, or the clarifying question with its options.
         Reading<?> reading() {
             return reading;
         }
@@ -77,8 +77,10 @@ public record TargetWords(
         }
     }
 
-    /// @param before what holds where nothing is said: the target there is, if any
-    /// @throws UnclearException for the first word that means nothing
+    /// Parses the fields.
+    ///
+    /// @param before the current target, if any, which supplies the omitted values
+    /// @throws UnclearException for the first invalid value
     public StoredTarget read(
             Optional<StoredTarget> before,
             Collection<Company> companies,
@@ -253,7 +255,7 @@ public record TargetWords(
                         .findFirst();
     }
 
-    /// A question has no buttons here, because the field has several dates.
+    /// Parses one date off. An ambiguous date gets no buttons to choose from, because the field holds several dates.
     private static LocalDate dayOff(String word, LocalDate today) {
         Reading<LocalDate> reading = Typed.date(word, today);
         return reading.found()

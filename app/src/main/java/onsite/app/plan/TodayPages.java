@@ -31,12 +31,11 @@ import onsite.app.web.Chrome;
 import onsite.app.web.Html;
 import onsite.app.web.Routes;
 import onsite.career.application.Dates;
-import onsite.coach.loop.Discipline;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
-/// The page that people open every day: what to do next, today's list, and the days left.
+/// Routes for the Today page: the next step, today's list, and the days left.
 public final class TodayPages implements Routes {
     private static final String PATH = "/today";
     private static final int UNFINISHED = 3;
@@ -50,8 +49,8 @@ public final class TodayPages implements Routes {
     /// Generated tests stay on disk, so each problem is prepared only once.
     private final PerPerson<Set<ExerciseId>> prepared = new PerPerson<>(_ -> ConcurrentHashMap.newKeySet());
 
-    /// @param assigned by the teachers of a group
-    /// @param whenJudgeIsOpen delays a task, because opening the judge would slow the first page
+    /// @param assigned renders a group's assignments
+    /// @param whenJudgeIsOpen defers a task until the judge has started, because starting it would slow the first page
     public TodayPages(
             House house,
             PerPerson<Planning> plans,
@@ -81,7 +80,7 @@ public final class TodayPages implements Routes {
         Visit visit = house.visit(context);
         LocalDate today = plans.of(visit).today();
         Optional<StoredTarget> target = visit.journal().entries(Kind.TARGET).only();
-        // After a start, this doesn't have to wait for the practice history.
+        // Done first: after a server start, this doesn't have to wait for the practice history.
         List<Line> followUps = lists.of(visit).followUps();
         Remembered remembered = visit.practice().now();
         List<Line> practice = lists.of(visit).lines();
@@ -118,7 +117,7 @@ public final class TodayPages implements Routes {
         prepare(visit, practice);
     }
 
-    /// Generates the tests of the problems that are left, before the candidate gets to them.
+    /// Generates the tests of today's remaining problems in advance.
     private void prepare(Visit visit, List<Line> lines) {
         Set<ExerciseId> known = prepared.of(visit);
         List<ExerciseId> problems = lines.stream()
@@ -161,7 +160,7 @@ public final class TodayPages implements Routes {
                 line.isCards()
                         ? line.done() ? cards(remembered.on(today)) : ""
                         : exercise(visit, step)
-                                .map(TodayPages::note)
+                                .map(visit.practice().exercises()::label)
                                 .orElseGet(() -> lists.of(visit).urgency(step)),
                 Words.minutes(step.minutes()));
     }
@@ -173,23 +172,6 @@ public final class TodayPages implements Routes {
         return day.recalled() == 0 ? "" : day.recalled() + " remembered";
     }
 
-    static String note(Exercise exercise) {
-        if (exercise.id().is(Exercises.KATA)) {
-            return "Threads";
-        }
-        if (exercise.id().is(Exercises.SQUASH)) {
-            return "Bug squash";
-        }
-        if (exercise.id().is(Exercises.ASSISTED)) {
-            return "Assisted round";
-        }
-        if (exercise.id().is(Exercises.LAB)) {
-            return "Lab";
-        }
-        return exercise.id().is(ExerciseId.PROBLEM)
-                ? Words.capital(exercise.difficulty().id())
-                : Discipline.of(exercise).label();
-    }
 
     private static String summary(List<Line> lines) {
         int left = lines.stream()

@@ -5,21 +5,20 @@ import java.util.Optional;
 import onsite.app.practice.NextStep;
 import onsite.app.web.Html;
 
-/// What to do today, and how far along the candidate is.
+/// The view model of the Today page.
 ///
 /// @param next empty if everything is done
-/// @param why the next step comes now; may be empty
+/// @param why the reason for the next step; may be empty
 /// @param rest such as `Day off`; empty while something is left for today
 /// @param replaceable whether the candidate can pick another exercise
 /// @param finishable whether the candidate can check off the next step
-/// @param dates of the next seven days
-/// @param list in the order in which to do it
+/// @param dates the interviews and deadlines of the next seven days
+/// @param list today's steps, in order
 /// @param summary such as `2 of 4 done, 1 h 20 min left`
-/// @param tomorrow in words; empty if nothing is planned
+/// @param tomorrow a sentence on tomorrow's plan; empty if nothing is planned
 /// @param countdown empty without a plan
-/// @param unfinished exercises that the candidate tried but didn't solve, and that aren't on the
-///   list
-/// @param assigned by the teachers of a group; may be empty
+/// @param unfinished exercises that the candidate tried but didn't solve, and that aren't on the list
+/// @param assigned a group's assignments; may be empty
 public record TodayView(
         Optional<NextStep> next,
         String why,
@@ -42,7 +41,7 @@ public record TodayView(
         unfinished = List.copyOf(unfinished);
     }
 
-    /// @param state `done`, `now` or nothing
+    /// @param state `done`, `now` or empty
     /// @param address may be empty
     public record Row(String state, String address, String name, String note, String time) {}
 

@@ -34,21 +34,21 @@ import onsite.exercise.interview.RoundType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What to do today. Onsite makes the list when the candidate first looks at it, and keeps it until
-/// 4 a.m., so that they can finish it. Only a new target or interview changes it.
+/// Today's to-do list. It's created when the candidate first looks at it, and stays fixed until 4 a.m., so that they
+/// can finish it. Only a new target or interview changes it.
 ///
 /// Thread-safe.
 public final class TodaysList {
     private static final Logger log = LoggerFactory.getLogger(TodaysList.class);
 
-    /// The kind of a step about an application. Its own page marks it as done.
+    /// The step kind for following up on an application. The application's page marks it as done.
     static final String FOLLOW_UP = "follow-up";
 
     private static final String MOCK = "/mocks?round=";
     private static final int FOLLOW_UPS_MAX = 3;
     private static final int EMAIL_MINUTES = 5;
 
-    /// A shorter mock round was a look at the room, not practice.
+    /// A shorter mock round doesn't count as practice.
     private static final Duration ROUND_MIN = Duration.ofMinutes(5);
 
     private final Planning planning;
@@ -99,7 +99,7 @@ public final class TodaysList {
     }
 
     private List<FollowUp> due() {
-        // Deadlines ahead are among the fixed dates.
+        // Upcoming deadlines are already shown with the fixed dates.
         return board().due().stream()
                 .filter(each -> !each.isFixed() || each.on().isBefore(planning.date()))
                 .toList();
@@ -136,7 +136,7 @@ public final class TodaysList {
                 .isPresent();
     }
 
-    /// What is left of the list.
+    /// The unfinished steps.
     Stream<Step> open() {
         return lines().stream().filter(line -> !line.done()).map(Line::step);
     }
@@ -149,7 +149,7 @@ public final class TodaysList {
                 .toList();
     }
 
-    /// People delete their own stories and exercises, even those on the list.
+    /// Users can delete their own stories and exercises, even those on the list.
     private boolean stillExists(Step step) {
         return step.ids().stream().allMatch(id -> practice.exercises().find(id).isPresent());
     }
@@ -186,7 +186,7 @@ public final class TodaysList {
         return list;
     }
 
-    /// There's a limit to how many new cards one gets in a day.
+    /// Trims a card step to the daily limit on new cards.
     private Step withoutCardsOfLaterDays(Step step, Remembered remembered) {
         int left = step.kind().equals(Suggestions.CARDS)
                 ? suggestions.queue(remembered).left()
@@ -247,8 +247,8 @@ public final class TodaysList {
                         false);
     }
 
-    /// The planner fills days with rough allowances, but people see the minutes that lists and the
-    /// exercise's own page show. Only a review is shorter.
+    /// A step's displayed minutes. The planner uses rough allowances, but users should see the same time as in lists
+    /// and on the exercise's page. Only a review is shorter.
     private static int minutes(Session session, Exercises exercises) {
         return switch (session.kind()) {
             case NEW, RETRY ->

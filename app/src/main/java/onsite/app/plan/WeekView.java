@@ -12,7 +12,7 @@ import onsite.app.practice.Remembered;
 import onsite.app.store.StoredTarget;
 import onsite.app.text.Words;
 
-/// The hours of this week, from Monday to Sunday, as bars.
+/// The bar chart of this week's practice time, from Monday to Sunday.
 ///
 /// @param total such as `6½ of 12 h`; empty if nothing was done or planned
 public record WeekView(String total, List<Bar> bars) {

@@ -29,8 +29,8 @@ import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 import onsite.exercise.Language;
 
-/// The first visit: four questions, one at a time, and then a plan. The address keeps the answers
-/// so far, so the browser's Back button works.
+/// Onboarding: four questions, one at a time, and then a plan. The URL holds the answers so far, so the browser's Back
+/// button works.
 public final class WelcomePages implements Routes {
     private static final String PATH = "/welcome";
     private static final String COMPANY = "company";
@@ -51,7 +51,7 @@ public final class WelcomePages implements Routes {
     private final PerPerson<Planning> plans;
     private final Function<Context, Html> assigned;
 
-    /// @param assigned by the teachers of a group; whoever has assignments starts with them
+    /// @param assigned renders a group's assignments; users who have some skip onboarding
     public WelcomePages(House house, PerPerson<Planning> plans, Function<Context, Html> assigned) {
         this.assigned = assigned;
         this.house = house;

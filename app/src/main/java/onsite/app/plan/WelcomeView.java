@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// One question of the first visit.
+/// The view model of one onboarding question.
 ///
 /// @param given earlier answers by field
-/// @param soFar the earlier answers in words
+/// @param soFar a summary of the earlier answers
 /// @param field that an answer fills
-/// @param unsure the answer of candidates who don't know yet
-/// @param tomorrow the earliest date of an interview
-/// @param complaint about earlier answers
+/// @param unsure the answer for candidates who don't know yet
+/// @param tomorrow the earliest possible interview date
+/// @param complaint a validation error about earlier answers
 public record WelcomeView(
         Map<String, String> given,
         String soFar,

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import onsite.app.web.Tab;
 import onsite.exercise.Exercise;
 
-/// A tile of Practice, with its tab and its list: the shelves whose [Listing]s have the same name.
+/// A section of Practice, with its own tile, tab and list: the exercise types whose [Listing]s have the same name.
 public record Area(List<Shelf> shelves) {
     public static final String HOME = "/practice";
 
@@ -19,7 +19,7 @@ public record Area(List<Shelf> shelves) {
         shelves = List.copyOf(shelves);
     }
 
-    /// In the order of their tiles, including those without exercises.
+    /// All areas in tile order, including empty ones.
     public static List<Area> all(Exercises exercises) {
         Map<String, List<Shelf>> named = new LinkedHashMap<>();
         Stream.concat(exercises.shelves().stream(), Stream.of(SystemShelf.ALL))
@@ -31,14 +31,14 @@ public record Area(List<Shelf> shelves) {
                 .toList();
     }
 
-    /// Those that have an exercise.
+    /// The nonempty areas.
     public static List<Area> shown(Exercises exercises) {
         return all(exercises).stream()
                 .filter(area -> !area.exercises().isEmpty())
                 .toList();
     }
 
-    /// The row of tabs of every page under Practice.
+    /// The tab bar of every page under Practice.
     public static List<Tab> tabs(Exercises exercises) {
         return Stream.concat(
                         Stream.of(new Tab("All", HOME)),

@@ -14,18 +14,16 @@ import onsite.exercise.Card;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// What is to be answered now: cards that are due, the one that waits longest first, then new ones
-/// in the order of their decks, a few each day. Immutable.
+/// An immutable snapshot of the review queue: due cards, most overdue first, then a daily quota of new cards in deck
+/// order.
 ///
 /// @param due cards that were seen before
-/// @param fresh cards that were not, as many as are left for today
+/// @param fresh new cards, up to today's remaining quota
 /// @param later when the next card is due, if none is now
-/// @param exercises of all other kinds that are due: problems first, then the one that is overdue
-///   the longest
-/// @param done reviews of today
+/// @param exercises due exercises of other types: problems first, then the most overdue
+/// @param done the number of reviews today
 public record CardQueue(List<Card> due, List<Card> fresh, Optional<Instant> later, List<Known> exercises, int done) {
-    /// As many new cards a day come back as some hundred reviews a day later on, which is what a
-    /// quarter of an hour holds.
+    /// This many new cards a day eventually cause about a hundred reviews a day, which take about 15 minutes.
     public static final int NEW_A_DAY = 10;
 
     public CardQueue {
@@ -73,7 +71,7 @@ public record CardQueue(List<Card> due, List<Card> fresh, Optional<Instant> late
                 remembered.on(today).reviews());
     }
 
-    /// The next one; empty when nothing is left for now.
+    /// The next card; empty when nothing is left for now.
     public Optional<Card> next() {
         return due.stream().findFirst().or(() -> fresh.stream().findFirst());
     }

@@ -10,7 +10,7 @@ import onsite.catalog.yaml.Binder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads a YAML file at the top of the content folder, and logs its mistakes.
+/// Reads a YAML file at the top of the content folder, and logs its errors.
 public final class ContentFile {
     private static final Logger log = LoggerFactory.getLogger(ContentFile.class);
 

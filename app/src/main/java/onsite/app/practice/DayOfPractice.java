@@ -4,14 +4,14 @@ import onsite.app.store.Done;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 
-/// What was done on one day.
+/// One day's practice totals.
 ///
 /// @param reviews of cards
-/// @param recalled of those
+/// @param recalled how many of those were recalled
 /// @param submissions that were judged
-/// @param others exercises that nothing judges
+/// @param others finished exercises without a submission
 /// @param millis spent on cards
-/// @param minutes spent on exercises, as far as they tell
+/// @param minutes spent on exercises, where known
 public record DayOfPractice(int reviews, int recalled, int submissions, int others, long millis, int minutes) {
     public static final DayOfPractice NOTHING = new DayOfPractice(0, 0, 0, 0, 0, 0);
 
@@ -37,7 +37,7 @@ public record DayOfPractice(int reviews, int recalled, int submissions, int othe
                 minutes + more.minutes);
     }
 
-    /// Of both, rounded up.
+    /// Cards and exercises together, rounded up.
     public int minutesInAll() {
         return minutes + (int) Math.ceilDiv(millis, 60_000);
     }

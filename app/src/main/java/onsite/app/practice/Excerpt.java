@@ -3,9 +3,9 @@ package onsite.app.practice;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A text, or a part of one, in which words that were searched for are marked.
+/// A text or snippet with the search terms highlighted.
 ///
-/// @param pieces in order; together the whole
+/// @param pieces in order; concatenated, they form the text
 public record Excerpt(List<Piece> pieces) {
     static final Excerpt NONE = new Excerpt(List.of());
     private static final int BEFORE = 48;
@@ -17,7 +17,7 @@ public record Excerpt(List<Piece> pieces) {
         pieces = List.copyOf(pieces);
     }
 
-    /// With nothing marked.
+    /// Without highlights.
     public static Excerpt plain(String text) {
         return whole(text, List.of());
     }
@@ -26,9 +26,9 @@ public record Excerpt(List<Piece> pieces) {
         return pieces.isEmpty();
     }
 
-    /// The whole text with every occurrence marked.
+    /// The whole text, with every occurrence highlighted.
     ///
-    /// @param words in lower case
+    /// @param words in lowercase
     static Excerpt whole(String text, List<String> words) {
         String lower = lower(text);
         var found = new boolean[text.length()];
@@ -40,9 +40,9 @@ public record Excerpt(List<Piece> pieces) {
         return marked(text, found);
     }
 
-    /// A line or so around the first word, with every word that begins with one of them marked.
+    /// A snippet of about one line around the first term, with every word-prefix match highlighted.
     ///
-    /// @param words in lower case, the first of which begins a word of the text
+    /// @param words in lowercase; the first must be a prefix of a word in the text
     static Excerpt around(String text, List<String> words) {
         int first = Math.max(0, beginning(lower(text), words.getFirst(), 0));
         int space = text.indexOf(' ', Math.max(0, first - BEFORE));
@@ -62,7 +62,7 @@ public record Excerpt(List<Piece> pieces) {
         return marked(part, found);
     }
 
-    /// In lower case, letter by letter, so that every letter keeps its place.
+    /// Lowercases character by character, so that indices stay the same.
     static String lower(String text) {
         var lower = new StringBuilder(text);
         for (int i = 0; i < text.length(); i++) {
@@ -71,7 +71,7 @@ public record Excerpt(List<Piece> pieces) {
         return lower.toString();
     }
 
-    /// Where a word of the text begins with another one, from a place on; negative if none does.
+    /// The first index at or after `from` where a word of the text starts with `word`; negative if there's none.
     static int beginning(String text, String word, int from) {
         for (int at = text.indexOf(word, from); at >= 0; at = text.indexOf(word, at + 1)) {
             if (at == 0 || !Character.isLetterOrDigit(text.charAt(at - 1))) {

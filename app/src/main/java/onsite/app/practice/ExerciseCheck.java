@@ -12,15 +12,15 @@ import onsite.exercise.ExerciseId;
 /// The part of `content check` for one exercise that isn't a coding problem.
 ///
 /// @param name such as `object:parking-lot`
-/// @param inputs empty if this only reports files that can't be read
-/// @param chosen runs before any check does, if this is one of them. So checks that mostly wait can
-///   run together
+/// @param inputs empty if this only reports unreadable files
+/// @param chosen called before any check runs, if this one is selected, so that checks that mostly wait can run
+///     concurrently
 public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runnable chosen) {
 
-    /// The exercise's files, and the code that checks them.
+    /// The inputs of the cache key: the exercise's files, and the code that checks them.
     ///
-    /// @param prover the class that calls the engine. A remembered proof expires when this class
-    ///   changes, or a module that it uses
+    /// @param prover the class that calls the engine. A cached pass expires when this class changes, or a module that
+    ///     it uses
     public record Inputs(Path folder, Class<?> prover) {}
 
     @FunctionalInterface
@@ -29,10 +29,9 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
         Found check(CheckDepth depth) throws InterruptedException;
     }
 
-    /// @param complaints what the author has to fix, in sentences
-    /// @param undecided what couldn't be checked, because the computer was busy or a language is
-    ///   missing
-    /// @param facts such as how many scenarios there are
+    /// @param complaints the errors that the author has to fix, as sentences
+    /// @param undecided what couldn't be checked, because the computer was busy or a language is missing
+    /// @param facts such as the number of scenarios
     public record Found(List<String> complaints, List<String> undecided, List<String> facts) {
         public Found {
             complaints = List.copyOf(complaints);
@@ -45,9 +44,9 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
         }
     }
 
-    /// Also checks the exercise's question and picture.
+    /// Creates a check that also validates the exercise's teaser question and picture.
     ///
-    /// @param type the folder of its type in the content, such as `labs`
+    /// @param type its type's folder in the content, such as `labs`
     public static ExerciseCheck of(ExerciseId id, Path content, String type, Class<?> prover, Run run) {
         Run withTeaser = depth -> {
             Found found = run.check(depth);
@@ -64,7 +63,7 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
         return new ExerciseCheck(id.text(), Optional.of(inputs), withTeaser, () -> {});
     }
 
-    /// A check that fails with these mistakes; empty if there are none.
+    /// A check that fails with these errors; empty if there are none.
     ///
     /// @param folder such as `labs`
     public static Optional<ExerciseCheck> unreadable(String folder, List<Diagnostic> mistakes) {

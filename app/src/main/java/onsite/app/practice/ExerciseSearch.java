@@ -18,21 +18,20 @@ import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
 
-/// Finds exercises of every kind by their names, the names that other sites use, their topics, and
-/// their text.
+/// Keyword search over all exercises: their names, aliases, topics and text.
 ///
-/// Each word must begin a word of the exercise, and a number must be the whole number. Short words
-/// such as `of` only improve the order. Thread-safe.
+/// Each term must be a prefix of a word in the exercise, and a number must match exactly. Stop words such as `of` only
+/// affect the ranking. Thread-safe.
 public final class ExerciseSearch {
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
     private static final Pattern SHORT = Pattern.compile("\\p{L}{1,2}|the|and|for|with");
 
-    /// The prose of an exercise, made plain when it's first searched.
+    /// Caches each exercise's plain text, extracted on first search.
     private final Map<ExerciseId, String> texts = new ConcurrentHashMap<>();
 
-    /// How well an exercise fits, the best first.
+    /// Match quality, best first.
     public enum Rank {
-        /// Its name is what was typed.
+        /// An exact match of the name.
         NAMED,
         ALIAS,
         BEGINS,
@@ -41,10 +40,10 @@ public final class ExerciseSearch {
         IN_TEXT
     }
 
-    /// What somebody typed.
+    /// A parsed search query.
     ///
-    /// @param words in lower case
-    /// @param needed those that an exercise must have
+    /// @param words in lowercase
+    /// @param needed the terms that an exercise must match
     record Query(List<String> words, List<String> needed) {
         static Query of(String text) {
             List<String> words = BETWEEN_WORDS
@@ -59,9 +58,9 @@ public final class ExerciseSearch {
         }
     }
 
-    /// @param missing short words that its names don't have
-    /// @param name with what was found in it marked
-    /// @param where the alias or the place in the text that has what the name lacks; may be empty
+    /// @param missing the number of terms that its names don't contain
+    /// @param name with the matches highlighted
+    /// @param where the alias or text snippet that matches the other terms; may be empty
     public record Match(Rank rank, long missing, Excerpt name, Excerpt where) implements Comparable<Match> {
         private static final Comparator<Match> ORDER =
                 Comparator.comparing(Match::rank).thenComparingLong(Match::missing);
@@ -74,13 +73,13 @@ public final class ExerciseSearch {
 
     public record Found(Exercise exercise, Match match) {}
 
-    /// All exercises that fit, best first.
+    /// All matching exercises, best first.
     public static List<Exercise> find(Exercises exercises, String text) {
         return new ExerciseSearch()
                 .find(exercises.all(), text).stream().map(Found::exercise).toList();
     }
 
-    /// The exercises that fit, best first.
+    /// The matching exercises, best first.
     public List<Found> find(Stream<Exercise> exercises, String text) {
         Query query = Query.of(text);
         return exercises
@@ -89,7 +88,7 @@ public final class ExerciseSearch {
                 .toList();
     }
 
-    /// @param query without words fits every exercise
+    /// @param query matches every exercise if it's empty
     Optional<Match> match(Exercise exercise, Query query) {
         if (query.words().isEmpty()) {
             return Optional.of(new Match(Rank.NAMED, 0, Excerpt.whole(exercise.name(), List.of()), Excerpt.NONE));
@@ -127,8 +126,7 @@ public final class ExerciseSearch {
         return Optional.of(new Match(rank, missing, name, alias(exercise, query)));
     }
 
-    /// Whether an alias is only something that people search for, such as "sum of squares". Other
-    /// names are capitalized.
+    /// Whether an alias is only a search keyword, such as "sum of squares". Real names are capitalized.
     private static boolean isKeyword(Exercise exercise, String alias) {
         return Character.isLowerCase(alias.codePointAt(0)) && exercise.aliases().contains(alias);
     }
@@ -153,7 +151,7 @@ public final class ExerciseSearch {
                 .orElse(Excerpt.NONE);
     }
 
-    /// Whether a word, or a whole number, begins a word of the text.
+    /// Whether the term is a prefix of a word in the text. A number must match in full.
     private static boolean has(String lower, String word) {
         boolean number = isDigit(word, word.length() - 1);
         int at = Excerpt.beginning(lower, word, 0);
@@ -167,7 +165,7 @@ public final class ExerciseSearch {
         return at < text.length() && Character.isDigit(text.charAt(at));
     }
 
-    /// The prose of a statement on one line. Examples are numbers, and found by nobody.
+    /// A statement's prose on one line. Omits the examples, because nobody searches for their numbers.
     private static String plain(String markdown) {
         var text = new StringBuilder();
         Markdown.parse(markdown).accept(new AbstractVisitor() {

@@ -1,5 +1,7 @@
 package onsite.app.practice;
 
+import onsite.coach.loop.Discipline;
+import onsite.app.text.Words;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,44 +15,41 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.store.Memo;
 import onsite.codebase.assisted.Assisted;
-import onsite.codebase.squash.Squash;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// Everything that people can practice.
+/// The registry of all exercises, by type.
 public final class Exercises {
-    /// The kind of exercises about threads.
+    /// The type id of concurrency katas.
     public static final String KATA = "kata";
 
-    /// Rounds of code reviews.
+    /// The type id of code review rounds.
     public static final String REVIEWS = "reviews";
 
-    /// The reviews that mock rounds grade. For concurrent classes, a guess is right too often.
+    /// The code reviews that mock rounds use. With concurrent classes, guessing succeeds too often.
     public static final ExerciseId SOLUTION_REVIEWS = new ExerciseId(REVIEWS, new Slug("problems"));
 
-    /// Object designs.
+    /// The type id of object designs.
     public static final String OBJECT = "object";
 
-    /// Classes that run as several servers.
+    /// The type id of labs: classes that run as several servers.
     public static final String LAB = "lab";
 
-    /// Incidents in a running shop.
+    /// The type id of incident drills.
     public static final String DRILL = "drill";
 
-    /// Programs of others that have a bug.
-    public static final String SQUASH = Squash.KIND;
 
-    /// Programs that people change with an assistant.
+    /// The type id of AI-assisted rounds.
     public static final String ASSISTED = Assisted.KIND;
 
-    /// Stories that people write themselves.
+    /// The type id of the candidate's own behavioral stories.
     public static final String STORY = "story";
 
     private static final Set<String> ADDED = Set.of(ExerciseId.OWN, STORY);
 
-    /// A system design interview has the slug of the question about the same system.
+    /// The type id of system design interviews. Each has the slug of the question about the same system.
     public static final String SYSTEM_DESIGN = "design";
 
     private final List<Shelf> shelves;
@@ -76,11 +75,11 @@ public final class Exercises {
         return shelf(kind).stream().flatMap(shelf -> shelf.exercises().get().stream());
     }
 
-    /// Without the exercises that people can't do in any of these languages. An object design that
-    /// is left out gives way to the interview question about it.
+    /// Filters out the exercises that aren't available in any of these languages. The interview question about a
+    /// removed object design takes its place.
     ///
-    /// @param known empty if the candidate hasn't said
-    /// @param kept exercises that stay anyway
+    /// @param known empty to keep everything
+    /// @param kept exercises to keep regardless
     public Exercises in(Collection<Language> known, Predicate<ExerciseId> kept) {
         return known.isEmpty()
                 ? this
@@ -88,14 +87,13 @@ public final class Exercises {
                         shelves.stream().map(shelf -> shelf.in(known, kept)).toList());
     }
 
-    /// Those that interviewers ask and Onsite has, and not what people added themselves.
+    /// The built-in exercises, without those that users added, and without questions that have a hands-on version.
     public Stream<Exercise> ours() {
         return all().filter(exercise -> !ADDED.contains(exercise.id().kind()))
                 .filter(exercise -> !isBuiltElsewhere(exercise.id()));
     }
 
-    /// Whether it's an interview question about a design that people can also build here. Then
-    /// there's no need to only talk about it.
+    /// Whether it's an interview question about a design that also exists as a hands-on exercise, which supersedes it.
     public boolean isBuiltElsewhere(ExerciseId id) {
         return id.is(ExerciseId.QUESTION)
                 && (objectQuestions.of(index(OBJECT), Exercises::questions).contains(id)
@@ -106,12 +104,12 @@ public final class Exercises {
         return designs.keySet().stream().map(id -> Stage.question(id.slug())).collect(Collectors.toSet());
     }
 
-    /// Empty if it is gone.
+    /// Empty if the exercise doesn't exist, or no longer does.
     public Optional<Exercise> find(ExerciseId id) {
         return Optional.ofNullable(index(id.kind()).get(id));
     }
 
-    /// The same as [#find], for many ids in a row: it asks each shelf only once.
+    /// Like [#find], for many lookups in a row: it loads each type's index only once.
     public Function<ExerciseId, Optional<Exercise>> finder() {
         Map<String, Map<ExerciseId, Exercise>> asked = new HashMap<>();
         return id -> Optional.ofNullable(
@@ -129,11 +127,21 @@ public final class Exercises {
         return exercises.stream().collect(Collectors.toMap(Exercise::id, each -> each, (first, _) -> first));
     }
 
-    /// How people call what was submitted, such as `Parking lot, stage 2`.
+    /// The display name of a submission's exercise, such as `Parking lot, stage 2`.
     public String name(ExerciseId id) {
         ExerciseId whole = Stage.whole(id);
         return find(whole).map(Exercise::name).orElse(whole.slug().text())
                 + Stage.of(id).map(stage -> ", stage " + stage.number()).orElse("");
+    }
+
+    /// A few words beside an exercise in the plan, such as `Bug squash` or `Medium`.
+    public String label(Exercise exercise) {
+        return shelf(exercise.id().kind())
+                .map(Shelf::label)
+                .filter(label -> !label.isEmpty())
+                .orElseGet(() -> exercise.id().is(ExerciseId.PROBLEM)
+                        ? Words.capital(exercise.difficulty().id())
+                        : Discipline.of(exercise).label());
     }
 
     /// @throws Refusal if there is none, as [Shelf#named] does
@@ -145,26 +153,31 @@ public final class Exercises {
         return shelves.stream().filter(shelf -> shelf.kind().equals(kind)).findFirst();
     }
 
-    /// Whether a mock round holds it in a room of its own, which begins with a POST to its address.
+    /// Whether a mock round runs this exercise on its own page, starting with a POST to its URL.
     public static boolean hasRoom(ExerciseId id) {
         return id.is(DRILL) || id.is(SYSTEM_DESIGN) || id.is(REVIEWS) || id.is(ASSISTED);
     }
 
-    /// Leads to the list that has the exercises of a kind.
+    /// The URL of an exercise type's list.
     public static String list(String kind) {
         return Area.HOME + "/" + kind;
     }
 
-    /// The page where people practice an exercise.
+    /// The path prefix of an exercise type's pages.
+    public static String path(String kind) {
+        return kind.equals(ExerciseId.PROBLEM) ? ProblemQuery.PATH : "/" + kind;
+    }
+
+    /// The URL of an exercise's page.
     public static String address(ExerciseId id) {
         return switch (id.kind()) {
-            case ExerciseId.PROBLEM -> ProblemQuery.PATH + "/" + id.slug();
+            
             case ExerciseId.QUESTION -> "/questions/" + id.slug();
             case ExerciseId.CARD -> "/review?card=" + id.slug();
             default ->
                 Stage.of(id)
                         .map(stage -> address(stage.exercise()) + "?stage=" + stage.number())
-                        .orElse("/" + id.kind() + "/" + id.slug());
+                        .orElse(path(id.kind()) + "/" + id.slug());
         };
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A page for looking things up, from `content/handouts`.
+/// A reference page from `content/handouts`.
 ///
 /// @param text Markdown, without the title
 public record Handout(String id, String title, String text) {
@@ -17,7 +17,7 @@ public record Handout(String id, String title, String text) {
 
     private static final Logger log = LoggerFactory.getLogger(Handout.class);
 
-    /// By file name. Empty if there is no such folder; what can't be read is logged.
+    /// Sorted by file name. Empty if there is no such folder; read errors are logged.
     public static List<Handout> read(Path content) {
         Path folder = content.resolve("handouts");
         var handouts = new ArrayList<Handout>();

@@ -8,10 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import onsite.app.store.Done;
 
-/// Tells which practice was recorded by a clock that ran ahead, and moves it into the past. The
-/// journal stays as it is, because the wrong clock may be today's.
+/// Detects practice that was timestamped by a clock running ahead, and moves it into the past. The journal is left
+/// unchanged, because the current clock may be the wrong one.
 ///
-/// @param limit the latest believable time
+/// @param limit the latest plausible time
 record Horizon(Instant limit) {
     static final Horizon NONE = new Horizon(Instant.MAX);
 
@@ -22,17 +22,17 @@ record Horizon(Instant limit) {
         return new Horizon(now.truncatedTo(ChronoUnit.HOURS).plus(TOLERANCE));
     }
 
-    /// @param at when it counts as having happened
+    /// @param at the corrected time
     record Dated(Done done, Instant at) {
         boolean wasAhead() {
             return at.isBefore(done.at());
         }
     }
 
-    /// Practice from the future counts as if it directly followed the practice stored before it. If
-    /// there is none, it counts a day before the next practice, or else yesterday.
+    /// A future-dated entry counts as directly following the entry stored before it. If there is none, it counts as a
+    /// day before the next entry, or else as yesterday.
     ///
-    /// @param stored the practice of one exercise, in the journal's order
+    /// @param stored one exercise's entries, in journal order
     /// @return oldest first
     List<Dated> order(List<Done> stored) {
         Instant at = stored.stream()

@@ -9,10 +9,10 @@ import onsite.coach.memory.Rating;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.ExerciseId;
 
-/// An exercise that the candidate finished, as they remember it. The exercise itself may be gone.
+/// The spaced-repetition state of an exercise that the candidate has finished. The exercise itself may no longer exist.
 ///
-/// @param last how it went the last time
-/// @param times that they finished it
+/// @param last the latest result
+/// @param times how often they finished it
 /// @param firstDay the [StudyDay] on which they first did
 /// @param day the one on which they last did
 public record Known(Memory memory, Done last, int times, LocalDate firstDay, LocalDate day) {
@@ -29,9 +29,9 @@ public record Known(Memory memory, Done last, int times, LocalDate firstDay, Loc
         return memory.lastReview();
     }
 
-    /// Intervals of days end when a [StudyDay] starts; steps of minutes end to the minute.
+    /// The due time. Intervals of days end when a [StudyDay] starts; learning steps end to the minute.
     ///
-    /// @param zone where the candidate is now
+    /// @param zone the candidate's current time zone
     public Instant dueAt(ZoneId zone) {
         long days = memory.interval().toDays();
         return days == 0 ? memory.due() : StudyDay.start(day.plusDays(days), zone);

@@ -18,13 +18,13 @@ import onsite.exercise.Problem;
 public record KnownList(String name, List<Integer> problems, List<String> missing) {
     private record Kept(List<KnownList> lists) {}
 
-    /// Kept for the next start, which then needn't load a YAML parser.
+    /// Cached across restarts, so that startup needn't load a YAML parser.
     public static List<KnownList> of(Content content) {
         return content.extract("lists", Kept.class, () -> new Kept(read(content.root())))
                 .lists();
     }
 
-    /// Empty if there is no such file. Mistakes in it are logged.
+    /// Empty if there is no such file. Errors in it are logged.
     public static List<KnownList> read(Path content) {
         return ContentFile.read(
                         content,
@@ -35,7 +35,7 @@ public record KnownList(String name, List<Integer> problems, List<String> missin
                 .orElse(List.of());
     }
 
-    /// The list that somebody searches for by its name.
+    /// The list with this name, ignoring case.
     public static Optional<KnownList> named(List<KnownList> lists, String text) {
         return lists.stream().filter(each -> each.name().equalsIgnoreCase(text)).findFirst();
     }

@@ -6,8 +6,7 @@ import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
 import org.jspecify.annotations.Nullable;
 
-/// Part of the content folder. Onsite reads it when somebody first asks, which lets it start
-/// sooner, and again when the content has changed. Thread-safe.
+/// A lazily loaded part of the content, which speeds up startup. Reloads when the content changes. Thread-safe.
 public final class LazyContent<T> {
     private final Function<Content, T> read;
     private @Nullable Part<T> latest;
@@ -16,8 +15,8 @@ public final class LazyContent<T> {
 
     private record Listed(List<Exercise> exercises) {}
 
-    /// The exercises of a kind. Nearly every page needs those of all kinds, and reading them takes
-    /// a second, so they're kept for the next start.
+    /// One type's exercise list. Nearly every page needs those of all types, and reading them takes a second, so
+    /// they're cached across restarts.
     public static LazyContent<List<Exercise>> listing(String kind, Function<Content, List<Exercise>> read) {
         return new LazyContent<>(content ->
                 List.copyOf(content.extract(kind, Listed.class, () -> new Listed(read.apply(content)))

@@ -7,37 +7,37 @@ import onsite.app.web.Tab;
 import onsite.exercise.Category;
 import onsite.exercise.Exercise;
 
-/// Where a [Shelf] appears under Practice.
+/// Places a [Shelf] under Practice.
 ///
-/// @param area the name of its tile and tab. Shelves with the same name share one list, and the
-///   first of them decides everything but the chapters
-/// @param place among the tiles, lowest first
-/// @param address of the list
-/// @param question on the tile; if empty, the tile asks that of the first exercise
-/// @param chapter names the chapter of an exercise
-/// @param chapters in learning order; those that aren't named here come last
+/// @param area the name of its tile and tab. Types with the same name share one list, and the first of them decides
+///     everything but the chapters
+/// @param place the tile's sort key, lowest first
+/// @param address the list's URL
+/// @param summary the tile's description
+/// @param chapter maps an exercise to its chapter's name
+/// @param chapters in learning order; unlisted ones come last
 /// @param order of the exercises in a chapter
-/// @param links to pages that belong to the list
+/// @param links to related pages
 public record Listing(
         String area,
         int place,
         String address,
-        String question,
-        Function<Exercise, String> chapter,
+ String summary,
+ Function<Exercise, String> chapter,
         List<String> chapters,
         Comparator<Exercise> order,
         List<Tab> links) {
-    public static final Listing CODING = of("Coding", 10, ProblemQuery.PATH, "How long until everyone has heard?");
+    public static final Listing CODING = of("Coding", 10, ProblemQuery.PATH, "Solve algorithm problems in Java, Python or Go.");
     public static final Listing REVIEWS = of(
             "Reviews and AI",
             15,
             Exercises.list(Exercises.REVIEWS),
-            "A colleague or an assistant wrote it. Is it right?");
+            "Review code from a colleague or an AI assistant.");
     public static final Listing SYSTEMS =
-            of("Systems", 50, "/systems", "What happens to your links when a server dies?");
-    public static final Listing INCIDENTS = of("Incidents", 55, "/incidents", "Checkout is down. What do you do?");
+            of("System design", 50, "/systems", "Design a system, then watch it handle load and failures.");
+    public static final Listing INCIDENTS = of("Incidents", 55, "/incidents", "Fix a live outage, or find the bug in someone's program.");
     public static final Listing QUESTIONS =
-            of("Questions", 70, "/questions", "“Tell me about a time you said no to a customer.”");
+            of("Questions", 70, "/questions", "Rehearse behavioral and technical questions out loud.");
 
     /// The chapters of coding problems, in learning order.
     public static final List<Category> CATEGORIES = List.of(
@@ -50,8 +50,6 @@ public record Listing(
             Category.TREES_AND_GRAPHS,
             Category.DYNAMIC_PROGRAMMING);
 
-    /// After the systems, and before the questions.
-    static final int USUAL_PLACE = 60;
 
     public Listing {
         chapters = List.copyOf(chapters);
@@ -59,12 +57,12 @@ public record Listing(
     }
 
     /// A list with a chapter for each group of exercises, the easiest first.
-    public static Listing of(String area, int place, String address, String question) {
+    public static Listing of(String area, int place, String address, String summary) {
         return new Listing(
                 area,
                 place,
                 address,
-                question,
+                summary,
                 Exercise::group,
                 List.of(),
                 Comparator.comparing(Exercise::difficulty),
@@ -72,11 +70,11 @@ public record Listing(
     }
 
     public Listing inChapters(Function<Exercise, String> name, List<String> names) {
-        return new Listing(area, place, address, question, name, names, order, links);
+        return new Listing(area, place, address, summary, name, names, order, links);
     }
 
     public Listing sorted(Comparator<Exercise> other) {
-        return new Listing(area, place, address, question, chapter, chapters, other, links);
+        return new Listing(area, place, address, summary, chapter, chapters, other, links);
     }
 
     public Listing inChapter(String name) {
@@ -84,6 +82,6 @@ public record Listing(
     }
 
     public Listing linking(Tab... pages) {
-        return new Listing(area, place, address, question, chapter, chapters, order, List.of(pages));
+        return new Listing(area, place, address, summary, chapter, chapters, order, List.of(pages));
     }
 }

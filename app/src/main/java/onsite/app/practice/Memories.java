@@ -21,8 +21,8 @@ import onsite.coach.memory.Scheduler;
 import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
 
-/// What the candidate remembers, according to the journal. Whenever it has grown, this only replays
-/// the exercises that changed. Thread-safe.
+/// Incrementally computes the spaced-repetition state from the journal, replaying only the exercises that changed.
+/// Thread-safe.
 final class Memories {
     private static final int MANY = 500;
 
@@ -33,7 +33,7 @@ final class Memories {
     private final Supplier<Itinerary> itineraries;
     private final InstantSource clock;
 
-    /// What counts, by its cause.
+    /// The latest entry for each cause, such as a submission id.
     private final Map<String, Cause> latest = new HashMap<>();
 
     private final Map<ExerciseId, List<Cause>> causes = new HashMap<>();
@@ -53,17 +53,17 @@ final class Memories {
         this.log = log;
         this.disciplines = disciplines;
         this.cards = scheduler;
-        // Nobody solves a problem again after ten minutes.
+        // No learning steps: nobody solves a problem again after ten minutes.
         this.others = scheduler.withoutSteps();
         this.itineraries = itineraries;
         this.clock = clock;
     }
 
-    /// What counts of one cause. There are tens of thousands after some years, so it's small.
+    /// The current entry for one cause. Kept small, because there are tens of thousands after a few years.
     private static final class Cause {
         private long atMillis = Long.MIN_VALUE;
 
-        /// Null if the candidate took it back.
+        /// Null if the candidate undid it.
         private @Nullable Done done;
     }
 
@@ -82,7 +82,7 @@ final class Memories {
             changed.addAll(causes.keySet());
         }
         if (newest != read || !changed.isEmpty()) {
-            // After a start, that's every exercise, and the first page waits.
+            // After a server start, every exercise has changed, and the first page is waiting.
             (changed.size() > MANY ? changed.parallelStream() : changed.stream())
                     .map(exercise -> practiced(exercise, Set.of(), itinerary))
                     .toList()
@@ -93,9 +93,9 @@ final class Memories {
         return remembered;
     }
 
-    /// @return the exercise that it's about
+    /// @return the affected exercise
     private Optional<ExerciseId> read(Added added) {
-        // The record has the same text, and one copy is enough.
+        // Reuse the record's equal string to save memory.
         String name =
                 added.done().map(Done::cause).filter(added.cause()::equals).orElse(added.cause());
         Cause cause = latest.computeIfAbsent(name, _ -> new Cause());
@@ -117,7 +117,7 @@ final class Memories {
         return exercise;
     }
 
-    /// An exercise as it would be remembered without some causes.
+    /// An exercise's state, recomputed without the entries of these causes.
     synchronized Optional<Known> without(ExerciseId exercise, Set<String> ignored) {
         return practiced(exercise, ignored, itineraries.get()).known();
     }

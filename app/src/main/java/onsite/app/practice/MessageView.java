@@ -4,9 +4,9 @@ import java.util.List;
 import onsite.app.text.Legible;
 import onsite.exercise.Judgement;
 
-/// What the compiler says about a submission.
+/// The view model of a compiler message.
 ///
-/// @param line 0 if it's about no line
+/// @param line 0 if it has no line
 public record MessageView(String file, int line, int column, boolean error, String text) {
 
     public static List<MessageView> of(Judgement judgement) {

@@ -5,14 +5,14 @@ import onsite.app.web.Sketch;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
 
-/// Something to do, as `next.jte` shows it.
+/// A recommendation, as `next.jte` shows it.
 ///
 /// @param exercise the first card for cards; empty for a mock round or a follow-up
-/// @param text a question that makes people curious, or why it's due; may be empty
-/// @param minutes that it takes
+/// @param text a teaser question, or why it's due; may be empty
+/// @param minutes the expected time
 /// @param note beside the minutes, such as `Typical at Google`; may be empty
 /// @param button such as `Start`
-/// @param address of the page where it's done
+/// @param address the URL of its page
 /// @param round that the button starts, if it's a mock round
 /// @param listed whether it's on today's list, or homework
 public record NextStep(

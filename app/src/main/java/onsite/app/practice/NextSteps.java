@@ -7,13 +7,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import onsite.exercise.ExerciseId;
 
-/// The one recommendation: everything that a person could do now, the best first. Every page takes
-/// the first step that suits it, so they all agree. Answers are empty when nothing is left.
+/// A user's ranked recommendations. Every page takes the first one that suits it, so they all agree. The methods return
+/// empty when nothing is left.
 ///
-/// @param listed what's fixed or on today's list
-/// @param more everything else. That can be thousands of steps, and most pages never ask for them
+/// @param listed fixed dates and today's list
+/// @param more everything else, lazily: that can be thousands of steps, and most pages never need them
 public record NextSteps(List<NextStep> listed, Supplier<List<NextStep>> more) {
-    /// What people can say they have.
+    /// The time budgets that users can choose from.
     public static final List<Integer> MINUTES = List.of(10, 25, 45, 60);
 
     public NextSteps {
@@ -24,13 +24,12 @@ public record NextSteps(List<NextStep> listed, Supplier<List<NextStep>> more) {
         return first(_ -> true);
     }
 
-    /// The same as [#now], but never the exercise that was just done.
+    /// Like [#now], but never the exercise that was just done.
     public Optional<NextStep> after(ExerciseId done) {
         return first(step -> !step.is(Stage.whole(done)));
     }
 
-    /// The same as [#now] if that fits. Otherwise something else from today's list, or something
-    /// that uses most of the time.
+    /// [#now] if it fits in the time. Otherwise another step from today's list, or one that uses most of the time.
     public Optional<NextStep> within(int minutes) {
         Predicate<NextStep> fits = step -> step.minutes() <= minutes;
         return now().filter(fits)
@@ -38,13 +37,13 @@ public record NextSteps(List<NextStep> listed, Supplier<List<NextStep>> more) {
                 .or(() -> first(fits));
     }
 
-    /// The fewest of [#MINUTES] that are enough for [#now], for people who haven't chosen yet.
+    /// The default time budget: the smallest of [#MINUTES] that's enough for [#now].
     public int usualMinutes() {
         int needed = now().map(NextStep::minutes).orElse(0);
         return MINUTES.stream().filter(each -> each >= needed).findFirst().orElse(MINUTES.getLast());
     }
 
-    /// For a list of exercises of these kinds.
+    /// The first step whose exercise is of one of these types.
     public Optional<NextStep> among(Collection<String> kinds) {
         return first(
                 step -> step.exercise().filter(id -> kinds.contains(id.kind())).isPresent());

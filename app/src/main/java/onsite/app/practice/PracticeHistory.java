@@ -32,7 +32,7 @@ import onsite.exercise.ExerciseId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the candidate practiced, and what follows for a plan.
+/// One user's practice history, and the planner's input derived from it.
 ///
 /// Thread-safe.
 public final class PracticeHistory {
@@ -51,8 +51,8 @@ public final class PracticeHistory {
     private long zoneNotedFor;
     private List<RoundState> seen = List.of();
 
-    /// @param rounds of mock interviews, whose questions were practiced too
-    /// @param zone where the candidate is now
+    /// @param rounds past mock rounds, whose questions count as practice too
+    /// @param zone the candidate's current time zone
     public PracticeHistory(
             Journal journal,
             PastRounds rounds,
@@ -92,18 +92,17 @@ public final class PracticeHistory {
         return zone;
     }
 
-    /// The [StudyDay] of a past instant, where the candidate was then.
+    /// The [StudyDay] of a past instant, in the candidate's time zone at the time.
     public LocalDate dayOf(Instant at) {
         return journal.zones().itinerary(zone).dayOf(at);
     }
 
-    /// Grows with everything that the person does, except for drafts and submissions without a
-    /// rating.
+    /// A version number that increases with everything the user does, except for drafts and unrated submissions.
     public long newest() {
         return journal.newest();
     }
 
-    /// Does the work of the first [#now], in two parts at the same time.
+    /// Precomputes the first [#now], in two parallel parts.
     public CompletableFuture<Void> readAhead(Executor threads) {
         return CompletableFuture.allOf(
                 CompletableFuture.runAsync(memories::now, threads),
@@ -121,7 +120,7 @@ public final class PracticeHistory {
         return memories.now();
     }
 
-    /// Records what new verdicts and finished rounds mean for practice, and where it happens.
+    /// Records practice entries for new verdicts and finished rounds, and the current time zone.
     private synchronized void rate() {
         long judged = journal.practice().judgements();
         if (judged != judgements) {
@@ -141,8 +140,7 @@ public final class PracticeHistory {
         }
     }
 
-    /// What the candidate finished, leaving out the grades that they gave themselves in mock
-    /// rounds.
+    /// Looks up an exercise's state, ignoring the candidate's self-assigned grades in mock rounds.
     public Function<ExerciseId, Optional<Known>> withoutSelfGrades(Remembered remembered) {
         Map<ExerciseId, Set<String>> graded = rounds.all().stream()
                 .filter(round -> round.interviewer().isEmpty())
@@ -158,7 +156,7 @@ public final class PracticeHistory {
         return exercises.find(id).map(Discipline::of).orElse(Discipline.CODING);
     }
 
-    /// What a plan is made from.
+    /// The planner's input.
     ///
     /// @param startedOn the first day of the plan
     public History history(LocalDate startedOn, Instant now) {
@@ -185,10 +183,9 @@ public final class PracticeHistory {
                 !known.rating().recalled() && !known.exercise().is(ExerciseId.CARD));
     }
 
-    /// By topic, those of the roadmap among them, of everything that was practiced and is still
-    /// there.
+    /// Mastery by topic, including roadmap topics, from all practiced exercises that still exist.
     ///
-    /// @param counted what counts of an exercise
+    /// @param counted looks up the state to use for an exercise
     public SortedMap<String, TopicMastery> mastery(Function<ExerciseId, Optional<Known>> counted, Instant now) {
         List<PracticedExercise> practiced = new ArrayList<>();
         Set<String> topics =

@@ -14,12 +14,12 @@ import onsite.coach.memory.Scheduler;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Verdict;
 
-/// What the candidate did with one exercise.
+/// The candidate's aggregated history with one exercise.
 ///
 /// @param known empty if they never finished it
 /// @param asked whether it came up in a mock round that nobody graded
 /// @param tries submissions since they last finished it
-/// @param verdicts how often a submission got each, by its code
+/// @param verdicts submission counts by verdict code
 /// @param recall of a card
 record Practiced(
         ExerciseId exercise,
@@ -30,7 +30,7 @@ record Practiced(
         Map<LocalDate, DayOfPractice> days,
         RecallTally recall) {
 
-    /// @param all that counts, oldest first
+    /// @param all the exercise's entries, oldest first
     static Practiced of(ExerciseId exercise, List<Horizon.Dated> all, Scheduler scheduler, Itinerary itinerary) {
         Optional<Known> known = Optional.empty();
         boolean asked = false;

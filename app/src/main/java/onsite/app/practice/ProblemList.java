@@ -18,11 +18,11 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Company;
 
-/// The problems that fit a [ProblemQuery], and the filters that lead to others.
+/// The problems that match a [ProblemQuery], and the filter controls.
 ///
-/// @param filters that have something to choose
-/// @param road the topic of the roadmap that was chosen
-/// @param company that was chosen
+/// @param filters those with at least one option
+/// @param road the selected roadmap topic
+/// @param company the selected company
 public record ProblemList(
         ProblemQuery query,
         List<Row> rows,
@@ -31,13 +31,13 @@ public record ProblemList(
         Optional<Company> company) {
     private static final String LEETCODE = "LeetCode ";
 
-    /// @param state in the language that is asked for
+    /// @param state in the query's language
     public record Row(String slug, State state) {}
 
     public record Topic(String name, String address) {}
 
-    /// @param name of its parameter
-    /// @param chosen the value of a choice; empty for any
+    /// @param name of its query parameter
+    /// @param chosen the selected value; empty for any
     public record Filter(String name, String chosen, List<Choice> choices) {}
 
     public record Choice(String value, String label) {}
@@ -47,8 +47,8 @@ public record ProblemList(
         filters = List.copyOf(filters);
     }
 
-    /// @param companies that the list can be limited to
-    /// @param lists that it can be limited to; people may also search for their names
+    /// @param companies the options of the company filter
+    /// @param lists the options of the list filter; searching for a list's name also selects it
     public static ProblemList of(
             ProblemQuery query,
             Catalog catalog,

@@ -14,11 +14,11 @@ import onsite.exercise.Language;
 
 /// The problem filters in a URL. Invalid parameters are ignored, so an old bookmark still opens.
 ///
-/// @param language in which a problem's state is meant; any when empty
-/// @param company for which the guide indicates them, by its id
-/// @param list a well-known list that they are on, by its id
-/// @param roadmap the topic of the roadmap to which they belong, by its id
-/// @param text what is searched for, see [ExerciseSearch]
+/// @param language the one that a problem's state refers to; any when empty
+/// @param company a company's id
+/// @param list a well-known list's id
+/// @param roadmap a roadmap topic's id
+/// @param text the search text, see [ExerciseSearch]
 public record ProblemQuery(
         Optional<String> topic,
         Optional<Difficulty> difficulty,
@@ -32,7 +32,7 @@ public record ProblemQuery(
     public static final String PATH = "/problems";
     public static final String RANDOM = "/random";
 
-    /// How far the candidate came, from the least to the most.
+    /// The candidate's progress on a problem, in increasing order.
     public enum State implements Identified {
         NEW("Not tried", "circle-dashed"),
         TRIED("Tried", "circle-dot"),
@@ -72,7 +72,7 @@ public record ProblemQuery(
         return parameters().values().stream().anyMatch(value -> !value.isEmpty());
     }
 
-    /// Whether it only searches, which the page of search results does for all kinds.
+    /// Whether it only has search text, which the general search page handles.
     public boolean onlySearches() {
         return !text.isEmpty()
                 && parameters().values().stream()
@@ -85,7 +85,7 @@ public record ProblemQuery(
         return Forms.address(PATH, parameters());
     }
 
-    /// The address of any one of these problems.
+    /// The URL that redirects to a random matching problem.
     public String randomAddress() {
         return Forms.address(RANDOM, parameters());
     }

@@ -12,10 +12,10 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// What the candidate submitted for each exercise so far.
+/// A summary of the candidate's submissions for each exercise.
 public record Progress(Map<ExerciseId, With> exercises) {
 
-    /// @param last when something was submitted
+    /// @param last the time of the latest submission
     public record With(State state, int tries, Optional<Instant> last) {
         static final With NOTHING = new With(State.NEW, 0, Optional.empty());
 
@@ -36,7 +36,7 @@ public record Progress(Map<ExerciseId, With> exercises) {
         return in(Optional.empty(), standings);
     }
 
-    /// @param language in which alone submissions count; any when empty
+    /// @param language only submissions in this language count; all do when it's empty
     public static Progress in(Optional<Language> language, List<Standing> standings) {
         Map<ExerciseId, With> exercises = new HashMap<>();
         for (Standing standing : standings) {

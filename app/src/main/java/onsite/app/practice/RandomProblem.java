@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// Any one of the problems that a list shows; one that is not solved, while there is any.
+/// Picks a random problem from a list, preferring unsolved ones.
 public final class RandomProblem {
     private RandomProblem() {}
 

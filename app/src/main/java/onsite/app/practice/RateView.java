@@ -10,12 +10,12 @@ import onsite.coach.memory.Memory;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.Scheduler;
 
-/// The question of how an exercise went.
+/// The view model of the self-rating form.
 ///
-/// @param minutes that it usually takes
-/// @param times that it was done
-/// @param state how often it was done and when it comes back; empty if it was never done
-/// @param undoable whether the candidate's last word on it can be taken back
+/// @param minutes the expected time
+/// @param times how often it was done
+/// @param state how often it was done and when it's due; empty if it was never done
+/// @param undoable whether the latest rating can be undone
 /// @param next empty unless the candidate has just finished it
 public record RateView(
         String address,
@@ -27,8 +27,8 @@ public record RateView(
         Optional<NextStep> next,
         List<Grade> grades) {
 
-    /// @param interval after which it comes back, such as `3 days`
-    /// @param offered whether Onsite suggests it
+    /// @param interval until it's due again, such as `3 days`
+    /// @param offered whether Onsite suggests this rating
     public record Grade(int number, String label, String interval, boolean offered) {
 
         /// One for each rating.

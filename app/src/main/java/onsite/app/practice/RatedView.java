@@ -8,18 +8,17 @@ import onsite.app.text.Intervals;
 import onsite.app.text.Words;
 import onsite.coach.memory.Rating;
 
-/// How a solved problem counts for what is remembered of it, and how the candidate may correct
-/// that.
+/// A solved problem's spaced-repetition rating, with the options to override it.
 ///
 /// @param submission that solved it
 /// @param reason a sentence
-/// @param again when the problem comes back, such as `8 days`
+/// @param again the interval until it's due, such as `8 days`
 public record RatedView(String submission, String reason, List<Choice> choices, String again) {
 
-    /// @param current whether it counts now
+    /// @param current whether it's the current rating
     public record Choice(int number, String label, boolean current) {}
 
-    /// Empty unless the exercise is remembered by this submission.
+    /// Empty unless this submission determines the exercise's rating.
     public static Optional<RatedView> of(StoredSubmission stored, PracticeHistory practice) {
         return practice.now()
                 .of(stored.submission().exercise())

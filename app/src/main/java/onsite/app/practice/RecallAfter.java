@@ -1,8 +1,8 @@
 package onsite.app.practice;
 
-/// How many cards were recalled after a wait of some length.
+/// Card recall statistics for one range of review intervals.
 ///
-/// @param daysLeast since the review before
-/// @param daysMost the longest wait that counts here; `Integer.MAX_VALUE` for no bound
-/// @param foreseen how many the model of memory foresaw to be recalled
+/// @param daysLeast the shortest interval since the previous review
+/// @param daysMost the longest; `Integer.MAX_VALUE` for no bound
+/// @param foreseen the number of recalls that the memory model predicted
 public record RecallAfter(int daysLeast, int daysMost, int reviews, int recalled, double foreseen) {}

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// Counts what was recalled by the days since the review before. Reviews on the same day are
-/// learning, and not counted.
+/// Counts recalls, bucketed by the days since the previous review. Same-day reviews are learning steps, and don't
+/// count.
 final class RecallTally {
-    /// The least wait of each class, in days; a day and a half is two days.
+    /// Each bucket's lower bound, in days; a day and a half rounds to two.
     private static final int[] DAYS = {1, 2, 4, 8, 15, 31, 61};
 
     private static final double A_DAY_MIN = 0.5;
@@ -31,7 +31,7 @@ final class RecallTally {
         foreseen[bucket] += chance;
     }
 
-    /// The sums of all, shortest wait first; waits of which there was none are left out.
+    /// Sums the tallies, shortest interval first. Omits empty buckets.
     static List<RecallAfter> sum(Collection<RecallTally> tallies) {
         List<RecallAfter> sums = new ArrayList<>();
         for (int bucket = 0; bucket < DAYS.length; bucket++) {

@@ -17,12 +17,12 @@ import java.util.function.Function;
 import onsite.coach.loop.Discipline;
 import onsite.exercise.ExerciseId;
 
-/// What the candidate has practiced and remembers at a moment.
+/// A snapshot of the candidate's practice history and spaced-repetition state.
 ///
 /// @param exercises that they finished
 /// @param asked questions that came up in mock rounds that nobody graded
 /// @param days on which they practiced
-/// @param verdicts how often each exercise got each verdict, by the verdict's code
+/// @param verdicts submission counts by verdict code and exercise
 /// @param unsolved how often they tried each exercise since they last solved it
 /// @param failed when they last tried each exercise that they haven't solved since
 /// @param minutes spent on exercises of each discipline, without cards
@@ -84,7 +84,7 @@ public record Remembered(
                 RecallTally.sum(recall));
     }
 
-    /// Whether the candidate solved a problem, or answered a question in whatever way.
+    /// Whether the candidate finished the exercise, or was asked it in a mock round.
     public boolean isDone(ExerciseId exercise) {
         return exercises.containsKey(exercise) || asked.contains(exercise);
     }
@@ -93,7 +93,7 @@ public record Remembered(
         return Optional.ofNullable(exercises.get(exercise));
     }
 
-    /// What they finished of one kind.
+    /// The finished exercises of one type.
     public List<Known> all(String kind) {
         return exercises.values().stream()
                 .filter(known -> known.exercise().is(kind))
@@ -104,7 +104,7 @@ public record Remembered(
         return days.getOrDefault(day, DayOfPractice.NOTHING);
     }
 
-    /// How often a verdict was given.
+    /// The number of submissions with a verdict.
     ///
     /// @param code such as `WA`
     public int count(String code) {

@@ -21,8 +21,8 @@ import onsite.coach.memory.StudyDay;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// The end of every exercise that nothing judges: people say how it went and how long it took, and
-/// it comes back like a card.
+/// Self-rating for exercises without a judge: the candidate reports how it went and how long it took, and it's
+/// scheduled like a card.
 public final class SelfRating {
     private static final Duration JUST_NOW = Duration.ofMinutes(10);
 
@@ -38,7 +38,7 @@ public final class SelfRating {
 
     /// For the templates `practice/done` and `practice/rate`.
     ///
-    /// @param next what to do after an exercise
+    /// @param next supplies the recommendation after an exercise
     public RateView view(Exercise exercise, Function<ExerciseId, Optional<NextStep>> next) {
         Instant now = clock.instant();
         Optional<Known> known = history.now().of(exercise.id());
@@ -66,7 +66,7 @@ public final class SelfRating {
                 + (left.isPositive() ? ", due in " + Intervals.words(left) : ", due now");
     }
 
-    /// Adds what the form of that template sent.
+    /// Handles the self-rating form.
     public void done(Context context, Exercise exercise) {
         Rating rating = Forms.rating(context);
         int minutes = Forms.whole(context, "minutes");
@@ -83,7 +83,7 @@ public final class SelfRating {
         return history.now().of(exercise.id()).map(Known::times).orElse(0);
     }
 
-    /// Takes the last rating back.
+    /// Undoes the latest rating.
     public void undo(Context context, Exercise exercise) {
         log.lastRated(exercise.id(), clock.instant()).ifPresent(last -> log.takeBack(last, clock.instant()));
         context.redirect(Exercises.address(exercise.id()), HttpStatus.SEE_OTHER);

@@ -1,11 +1,9 @@
 package onsite.app.practice;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import onsite.app.web.Refusal;
@@ -15,53 +13,37 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 
-/// All exercises of one kind.
+/// All exercises of one type, with its display names and listing.
 ///
-/// @param kind the first half of their ids
-/// @param name such as `Cards`
-/// @param showsSubmissions whether the kind has pages of its own for submissions, at
-///   `/KIND/SLUG/submissions/ID`
-/// @param exercises asked each time, because people add exercises of their own
+/// @param kind the prefix of their ids
+/// @param name such as `Bug squashes`
+/// @param label shown beside an exercise in the plan, such as `Bug squash`; empty to show its discipline
+/// @param showsSubmissions whether the type has its own submission pages, at `/KIND/SLUG/submissions/ID`
+/// @param exercises called on every use, because users add their own exercises
 /// @param listing where they appear under Practice
-/// @param languages in which people can do an exercise
 public record Shelf(
         String kind,
         String name,
+        String label,
         boolean showsSubmissions,
         Supplier<List<Exercise>> exercises,
-        Listing listing,
-        Function<Exercise, List<Language>> languages) {
+        Listing listing) {
 
-    /// With exercises that people can do in every language.
-    public Shelf(
-            String kind, String name, boolean showsSubmissions, Supplier<List<Exercise>> exercises, Listing listing) {
-        this(kind, name, showsSubmissions, exercises, listing, _ -> List.of(Language.values()));
+    public Shelf(String kind, String name, Supplier<List<Exercise>> exercises, Listing listing) {
+        this(kind, name, "", false, exercises, listing);
     }
 
-    /// With a tile of its own, and a list at `/practice/KIND`.
-    public Shelf(String kind, String name, boolean showsSubmissions, Supplier<List<Exercise>> exercises) {
-        this(kind, name, showsSubmissions, exercises, Listing.of(name, Listing.USUAL_PLACE, Exercises.list(kind), ""));
-    }
-
-    public Shelf(String kind, String name, Supplier<List<Exercise>> exercises) {
-        this(kind, name, false, exercises);
-    }
-
-    public Shelf listed(Listing other) {
-        return new Shelf(kind, name, showsSubmissions, exercises, other, languages);
-    }
-
-    /// Only the exercises that people can do in one of these languages, and those that are `kept`.
+    /// Only the exercises that are available in one of these languages, and those that are `kept`.
     Shelf in(Collection<Language> known, Predicate<ExerciseId> kept) {
         List<Exercise> left = exercises.get().stream()
-                .filter(each -> !Collections.disjoint(known, languages.apply(each)) || kept.test(each.id()))
+                .filter(each -> each.suits(known) || kept.test(each.id()))
                 .toList();
-        return new Shelf(kind, name, showsSubmissions, () -> left, listing, languages);
+        return new Shelf(kind, name, label, showsSubmissions, () -> left, listing);
     }
 
     /// The exercise with this slug.
     ///
-    /// @throws Refusal if there is none, with the one that was probably meant
+    /// @throws Refusal if there is none; the message suggests the closest slug
     public Exercise named(String slug) {
         Map<String, Slug> names = new HashMap<>();
         for (Exercise exercise : exercises.get()) {

@@ -1,5 +1,6 @@
 package onsite.app.practice;
 
+import java.util.Set;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,19 +10,28 @@ import java.util.stream.Stream;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 
-/// A part of an object design or a lab that people submit on its own. Submissions for it have an id
-/// such as `object:parking-lot-stage-2`. Those for the last stage have the id of the exercise
-/// itself, because they finish it.
+/// A separately submitted stage of an exercise. Its submissions have an id such as `object:parking-lot-stage-2`. Those
+/// for the last stage have the id of the exercise itself, because they finish it.
 ///
-/// @param exercise that it belongs to
-/// @param number from 1
+/// @param number 1-based
 public record Stage(ExerciseId exercise, int number) {
     private static final int MAX = 9;
     private static final Pattern FORM = Pattern.compile("(.+)-stage-([1-9])");
 
-    /// Whether exercises of this kind come in stages.
-    public static boolean divides(ExerciseId id) {
-        return id.is(Exercises.OBJECT) || id.is(Exercises.LAB);
+    /// Kinds whose slugs may end in `-stage-2` without meaning a stage.
+    private static final Set<String> UNSTAGED =
+            Set.of(ExerciseId.PROBLEM, ExerciseId.QUESTION, ExerciseId.CARD, ExerciseId.OWN);
+
+    private static boolean divides(ExerciseId id) {
+        return !UNSTAGED.contains(id.kind());
+    }
+
+    /// The stage that a submission with this id is for; empty if the exercise has no such stage.
+    ///
+    /// @param stages the number of stages that the exercise has
+    public static Optional<Integer> number(ExerciseId id, int stages) {
+        Optional<Stage> stage = of(id);
+        return stage.isEmpty() ? Optional.of(stages) : stage.map(Stage::number).filter(number -> number < stages);
     }
 
     /// Empty if the id names a whole exercise.
@@ -33,18 +43,18 @@ public record Stage(ExerciseId exercise, int number) {
                 : Optional.empty();
     }
 
-    /// The exercise that somebody practiced who submitted code under this id.
+    /// The id of the whole exercise, without a stage suffix.
     public static ExerciseId whole(ExerciseId id) {
         return of(id).map(Stage::exercise).orElse(id);
     }
 
     /// The interview question about the same design.
     public static ExerciseId question(Slug design) {
-        // A question about the system behind a chat has the plain name.
+        // The slug "chat" belongs to the system design question.
         return ExerciseId.question(design.text().equals("chat") ? new Slug("chat-objects") : design);
     }
 
-    /// All ids under which people submit code for an exercise.
+    /// All possible submission ids of an exercise: its own, and those of its stages.
     public static List<ExerciseId> ids(ExerciseId exercise) {
         return divides(exercise)
                 ? Stream.concat(
@@ -58,7 +68,7 @@ public record Stage(ExerciseId exercise, int number) {
         return new ExerciseId(exercise.kind(), new Slug(exercise.slug() + "-stage-" + number));
     }
 
-    /// The id of its submissions and drafts, if the exercise has so many stages.
+    /// The id of its submissions and drafts, given the exercise's number of stages.
     public ExerciseId idAmong(int stages) {
         return number == stages ? exercise : id();
     }

@@ -12,7 +12,7 @@ import onsite.career.story.Part;
 import onsite.career.story.Span;
 import onsite.career.story.Story;
 
-/// A story with what to fix in it.
+/// The view model of a behavioral story, with feedback.
 ///
 /// @param remarks about the whole story
 /// @param toFix such as `2 things to fix`; empty if there's nothing

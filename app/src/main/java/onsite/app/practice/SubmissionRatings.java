@@ -34,11 +34,11 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Verdict;
 
-/// Rates judged submissions, and adds them to what the journal says about practice.
+/// Derives spaced-repetition ratings from judged submissions, and records them as practice in the journal.
 ///
 /// Only an accepted submission gets a rating, and only the first one of a day.
 public final class SubmissionRatings {
-    /// People read and think before they submit for the first time on a day.
+    /// The assumed time for reading and thinking before a day's first submission.
     private static final Duration BEFORE_THE_FIRST = Duration.ofMinutes(10);
 
     private final Journal journal;
@@ -46,20 +46,20 @@ public final class SubmissionRatings {
     private final ZoneId zone;
     private volatile long ratedUpTo;
 
-    /// @param expected the time that an exercise takes a candidate who is ready
-    /// @param zone where the candidate is now
+    /// @param expected the time that a well-prepared candidate needs for an exercise
+    /// @param zone the candidate's current time zone
     public SubmissionRatings(Journal journal, Function<ExerciseId, Optional<Duration>> expected, ZoneId zone) {
         this.journal = journal;
         this.expected = expected;
         this.zone = zone;
     }
 
-    /// Rates the submissions that have no rating yet, and all later ones for the same exercises
-    /// again: their ratings depend on what came before.
+    /// Rates the unrated submissions, and re-rates all later ones for the same exercises, because a rating depends on
+    /// the earlier ones.
     public void rate() {
         PracticeLog.Unrated found = journal.practice().unrated(ratedUpTo);
         ratedUpTo = found.rated();
-        // A transaction for each, because an import may bring years of submissions.
+        // One transaction per exercise, because an import may bring years of submissions.
         for (ExerciseId id :
                 found.exercises().stream().map(Stage::whole).distinct().toList()) {
             journal.together(() -> journal.done().add(unrated(id)));
@@ -71,7 +71,9 @@ public final class SubmissionRatings {
                 expected.apply(exercise).orElse(ExpectedTime.of(Difficulty.MEDIUM)),
                 journal.interviews().steps(InterviewLog.name(exercise)));
         List<Done> done = new ArrayList<>();
-        for (Attempt attempt : journal.practice().of(Stage.ids(exercise))) {
+        List<Attempt> attempts = journal.practice().of(Stage.ids(exercise));
+        boolean staged = attempts.stream().anyMatch(attempt -> !attempt.exercise().equals(exercise));
+        for (Attempt attempt : attempts) {
             boolean changed = !attempt.rated() || !done.isEmpty();
             Duration spent = solving.spent(attempt);
             Optional<Boolean> complexityRight =
@@ -83,7 +85,7 @@ public final class SubmissionRatings {
                         attempt.id().text(),
                         exercise,
                         rated.map(RatedAttempt::rating),
-                        rated.map(each -> reason(exercise, each)).orElse(attempt.verdict()),
+                        rated.map(each -> reason(staged, each)).orElse(attempt.verdict()),
                         spent,
                         attempt.at()));
             }
@@ -91,8 +93,8 @@ public final class SubmissionRatings {
         return done;
     }
 
-    private static String reason(ExerciseId exercise, RatedAttempt rated) {
-        return Stage.divides(exercise)
+    private static String reason(boolean staged, RatedAttempt rated) {
+        return staged
                 ? rated.reason()
                         .replace(" submissions", " submissions for one stage")
                         .replace("the editorial", "the reference solution")
@@ -113,16 +115,16 @@ public final class SubmissionRatings {
                 });
     }
 
-    /// How far the candidate got with an exercise, submission by submission.
+    /// Accumulates the candidate's progress on an exercise, submission by submission.
     private final class Solving {
         private final Duration expected;
         private final List<Entry<Step>> steps;
         private final Itinerary itinerary = journal.zones().itinerary(zone);
 
-        /// The last submission that got a rating.
+        /// The time of the last rated submission.
         private Instant solvedAt = Instant.EPOCH;
 
-        /// By the id they were submitted under; several if the exercise has stages.
+        /// Submission counts by submitted id; several ids if the exercise has stages.
         private final Map<ExerciseId, Integer> submissions = new HashMap<>();
 
         private final Set<ExerciseId> passed = new HashSet<>();
@@ -192,7 +194,7 @@ public final class SubmissionRatings {
             return evidence;
         }
 
-        /// People may spread several stages over several days, so only the practice counts.
+        /// The solving time. Stages may be spread over several days, so for those only the active time counts.
         private Optional<Duration> time(Attempt solved, int submissions) {
             return this.submissions.size() > 1
                     ? Optional.of(worked)

@@ -11,14 +11,13 @@ import onsite.exercise.Slug;
 import onsite.exercise.Teaser;
 import onsite.systems.run.SystemGuide;
 
-/// The systems that people run and break, for lists and search alone: nobody plans or rates them.
+/// Lists the runnable systems, for lists and search only: they're never planned or rated.
 public final class SystemShelf {
     public static final String KIND = "systems";
     static final Shelf ALL = new Shelf(
                     KIND,
                     "Systems you can run",
-                    () -> SystemGuide.all().stream().map(SystemShelf::exercise).toList())
-            .listed(Listing.SYSTEMS);
+                    () -> SystemGuide.all().stream().map(SystemShelf::exercise).toList(), Listing.SYSTEMS);
 
     private SystemShelf() {}
 
@@ -33,8 +32,7 @@ public final class SystemShelf {
                 List.of(),
                 Duration.ofMinutes(10),
                 Optional.empty(),
-                system.summary(),
-                new Teaser(
+                system.summary()).with(new Teaser(
                         system.summary(),
                         Sketch.named(KIND + "-" + system.slug()).shapes().text()));
     }

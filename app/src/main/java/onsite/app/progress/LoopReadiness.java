@@ -35,11 +35,10 @@ import onsite.exercise.Language;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
 
-/// How ready the candidate is for the rounds of the loop they prepare for, by what they practiced
-/// and how their mock rounds went.
+/// Estimates the candidate's readiness for each round of their target loop, from their practice and their mock rounds.
 ///
-/// A round asks for the topics of its problems, the themes of its questions, and the topics of the
-/// decks that prepare for it.
+/// A round requires the topics of its problems, the themes of its questions, and the topics of the decks that prepare
+/// for it.
 public final class LoopReadiness {
     /// A card takes two minutes where an exercise takes twenty or more.
     private static final double BRIEF_WEIGHT = 0.2;
@@ -53,7 +52,7 @@ public final class LoopReadiness {
     private final InterviewContent interviews;
     private final Clock clock;
 
-    /// @param votes what was measured in a mock round
+    /// @param votes looks up a mock round's hiring vote
     public LoopReadiness(
             Entries<StoredTarget> targets,
             PracticeHistory history,
@@ -69,7 +68,7 @@ public final class LoopReadiness {
         this.clock = clock;
     }
 
-    /// The loop of the target; a typical one without a target, or without its company.
+    /// The target's loop; a typical one if there's no target or no company.
     public Loop loop() {
         return targets.only().map(target -> Planning.loop(target, interviews)).orElse(Loop.TYPICAL);
     }
@@ -86,8 +85,7 @@ public final class LoopReadiness {
         return known.last().reason().isEmpty();
     }
 
-    /// The rounds whose estimate rests on no mock round, and mostly on what the candidate rated
-    /// themselves.
+    /// The rounds whose estimate is based on no mock round, and mostly on self-ratings.
     public Set<Discipline> selfRated(List<RoundReadiness> estimates, Remembered remembered) {
         Function<ExerciseId, Optional<Known>> counted = history.withoutSelfGrades(remembered);
         Map<Discipline, Double> measured = new EnumMap<>(Discipline.class);
@@ -104,8 +102,13 @@ public final class LoopReadiness {
                 .collect(Collectors.toSet());
     }
 
-    /// The chance to pass a round, as practice alone promises it now; empty for a kind of round
-    /// that the content has nothing about.
+    /// The rounds for which the lists show an exercise as done, whether or not anything graded it.
+    public Set<Discipline> tried(Remembered remembered) {
+        return history.exercises().all().filter(exercise -> remembered.isDone(exercise.id())).map(Discipline::of).collect(Collectors.toSet());
+    }
+
+    /// The current chance of passing a round, predicted from practice alone; empty for a round type that has no
+    /// content.
     public OptionalDouble foreseen(RoundType type) {
         Instant now = clock.instant();
         Demand demand = demands().get(Discipline.of(type));
@@ -138,7 +141,7 @@ public final class LoopReadiness {
         return demands;
     }
 
-    /// The names of topics, as a list shows them.
+    /// The topics' display names.
     private Map<String, String> names() {
         Map<String, String> names = new HashMap<>();
         history.exercises()
@@ -153,7 +156,7 @@ public final class LoopReadiness {
         return ACRONYMS.contains(topic) ? topic.toUpperCase(Locale.ROOT) : Words.capital(topic.replace('-', ' '));
     }
 
-    /// Rounds with a result. One that began without a prediction is compared with today's.
+    /// The mock rounds that have a vote. One that started without a prediction is compared with today's.
     private List<MockResult> mocks(Map<Discipline, Demand> demands, Map<String, TopicMastery> mastery, Instant now) {
         Map<Discipline, Double> today = new EnumMap<>(Discipline.class);
         demands.forEach((discipline, demand) -> today.put(

@@ -14,8 +14,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 
-/// What went wrong, by kind, with the problems that train against it: first those that still fail
-/// in that way, then new ones of the topics where it happens most.
+/// Groups failed submissions by verdict, and suggests problems for each: first the unsolved ones that failed that way,
+/// then new ones from the most affected topics.
 final class Mistakes {
     private static final int PROBLEMS = 3;
 
@@ -34,7 +34,7 @@ final class Mistakes {
                 .toList();
     }
 
-    /// @param failed how often each problem failed in that way
+    /// @param failed how often each problem got that verdict
     private static List<ProgressView.Training> training(
             Map<ExerciseId, Integer> failed, Remembered remembered, Catalog catalog) {
         Set<Problem> chosen = new LinkedHashSet<>();

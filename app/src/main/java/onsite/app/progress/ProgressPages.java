@@ -39,7 +39,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.RoundType;
 
-/// How practice has gone: days, memory, mistakes, readiness.
+/// The Progress page: activity, retention, mistakes and readiness.
 public final class ProgressPages implements Routes {
     private static final RoundReadiness WITHOUT_CONTENT =
             new RoundReadiness(Discipline.CODING, 0, 0, 0, 1, 0, 0, "There are no exercises yet.", List.of());
@@ -70,6 +70,7 @@ public final class ProgressPages implements Routes {
         Remembered remembered = visit.practice().now();
         List<RoundReadiness> rounds = readiness.of(visit).rounds(remembered);
         List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
+        Set<Discipline> tried = readiness.of(visit).tried(remembered);
         Set<Discipline> selfRated = readiness.of(visit).selfRated(ready, remembered);
         var view = new ProgressView(
                 weeks(remembered, today),
@@ -81,10 +82,9 @@ public final class ProgressPages implements Routes {
                 RecallCurve.of(remembered.recall()),
                 Mistakes.of(remembered, house.catalog()),
                 goal(visit, today),
-                Readiness.summary(ready, selfRated),
+                Readiness.summary(ready, selfRated, tried),
                 visit.next().now(),
-                readiness.of(visit).loop(),
-                selfRated,
+                readiness.of(visit).loop(), selfRated, tried,
                 ready,
                 StageTimes.of(visit.practice().rounds().all(), frames),
                 remembered.all(ExerciseId.PROBLEM).size(),
@@ -105,7 +105,7 @@ public final class ProgressPages implements Routes {
                 LocalDate date = first.plusDays(day);
                 days.add(day(date, remembered.on(date), date.isAfter(today)));
             }
-            // A name needs the width of two weeks.
+            // A month's label needs the width of two weeks.
             boolean named = first.getMonthValue() != month
                     && first.getMonthValue() == first.plusWeeks(1).getMonthValue();
             month = named ? first.getMonthValue() : month;

@@ -11,19 +11,20 @@ import onsite.coach.loop.Loop;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 
-/// How practice has gone so far.
+/// The view model of the Progress page.
 ///
-/// @param weeks oldest first, of seven days each from Monday
-/// @param active on how many of the last 28 days something was done
-/// @param retention by week, oldest first; weeks without a review are left out
+/// @param weeks oldest first, each seven days from Monday
+/// @param active the number of active days in the last 28
+/// @param retention by week, oldest first; omits weeks without a review
 /// @param recall by the time since a card was last seen
 /// @param goal such as `21 days to Google`; empty without a plan
-/// @param summary where the candidate stands, in one or two sentences
-/// @param next what to do next
-/// @param loop that the candidate prepares for
-/// @param selfRated rounds whose estimate rests on the candidate's own ratings
+/// @param summary the candidate's readiness, in one or two sentences
+/// @param next the recommended next step
+/// @param loop that the candidate is preparing for
+/// @param selfRated rounds whose estimate is based on self-ratings
+/// @param tried rounds for which the candidate has done an exercise
 /// @param rounds of that loop, the least ready first
-/// @param stages of rounds that were practiced
+/// @param stages the stage times of practiced rounds
 /// @param coming the next days on which cards are due
 public record ProgressView(
         List<Week> weeks,
@@ -37,17 +38,18 @@ public record ProgressView(
         Optional<NextStep> next,
         Loop loop,
         Set<Discipline> selfRated,
+ Set<Discipline> tried,
         List<RoundReadiness> rounds,
         List<StageTimes.OfRound> stages,
         int solved,
         int cards,
         int cardsThere) {
 
-    /// @param month named above the first week in it, otherwise empty
+    /// @param month the label above a month's first week; otherwise empty
     public record Week(String month, List<Day> days) {}
 
     /// @param level 0 (nothing) to 4
-    /// @param words of date and what was done
+    /// @param words the date and a summary of the practice
     public record Day(int level, String words, boolean future) {}
 
     /// @param share such as `92%`
@@ -56,7 +58,7 @@ public record ProgressView(
 
     public record Coming(String day, int cards) {}
 
-    /// @param training problems that train against it, the best first
+    /// @param training suggested problems, best first
     public record Mistake(String verdict, int count, String advice, List<Training> training) {}
 
     public record Training(String name, String address) {}
@@ -69,7 +71,7 @@ public record ProgressView(
         return round.isOnTrack() && !selfRated.contains(round.discipline());
     }
 
-    /// The list of exercises for a round.
+    /// The URL of the exercise list for a round.
     public static String exercises(RoundReadiness round) {
         return Exercises.list(
                 switch (round.discipline()) {
@@ -81,9 +83,9 @@ public record ProgressView(
     }
 
     /// Such as `3 in 10`.
-    public static String chance(RoundReadiness round) {
+    public String chance(RoundReadiness round) {
         if (!round.isKnown()) {
-            return "Not tried yet";
+            return tried.contains(round.discipline()) ? "Not graded yet" : "Not tried yet";
         }
         return round.inTen() == 0 ? "Under 1 in 10" : round.inTen() + " in 10";
     }

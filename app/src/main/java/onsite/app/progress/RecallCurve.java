@@ -5,8 +5,8 @@ import java.util.List;
 import onsite.app.practice.RecallAfter;
 import onsite.app.web.Plot;
 
-/// The share of cards that were recalled, over the days since they were last seen, beside what the
-/// model of memory foresaw.
+/// The forgetting curve: the share of cards recalled by days since the last review, beside the memory model's
+/// prediction.
 ///
 /// @param recalled the points of a polyline
 /// @param foreseen likewise

@@ -1,5 +1,4 @@
-/// The page Progress, and `onsite stats`: readiness for each round ([LoopReadiness]), time, recall
-/// and mistakes.
+/// The Progress page and `onsite stats`: readiness for each round ([LoopReadiness]), time, recall and mistakes.
 @NullMarked
 package onsite.app.progress;
 

@@ -19,7 +19,7 @@
       <li class="${view.isOnTrack(round) ? "done" : null}">
         <span><a href="${ProgressView.exercises(round)}">${round.discipline().label()}</a> <small>${Words.count(view.loop().rounds(round.discipline()), "round", "rounds")}</small></span>
         @template.web.boxes(filled = round.isKnown() ? round.inTen() : 0, of = 10)
-        <span class="${round.isKnown() ? null : "muted"}">${ProgressView.chance(round)} <small>@if(view.isOnTrack(round))On track@elseif(view.selfRated().contains(round.discipline()))by your own ratings@endif</small></span>
+        <span class="${round.isKnown() ? null : "muted"}">${view.chance(round)} <small>@if(view.isOnTrack(round))On track@elseif(view.selfRated().contains(round.discipline()))by your own ratings@endif</small></span>
       </li>
       @endfor
     </ul>

@@ -20,8 +20,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
-/// Exercises that nothing judges: the questions of interviews and what the candidate added from
-/// elsewhere.
+/// Routes for self-rated exercises: interview questions, and exercises that the candidate added from other sites.
 public final class ExercisePages implements Routes {
     private static final Set<RoundType> SHORT_ANSWERS =
             Set.of(RoundType.BEHAVIORAL, RoundType.CROSS_FUNCTIONAL, RoundType.DOMAIN);

@@ -6,13 +6,13 @@ import onsite.app.practice.RateView;
 import onsite.app.practice.StoriesAtHand;
 import onsite.app.web.Html;
 
-/// An exercise that nothing judges.
+/// The view model of a self-rated exercise.
 ///
-/// @param about of what kind it is
-/// @param minutes on the clock
-/// @param link to where it is; empty without one
-/// @param touches what a good answer touches
-/// @param stories empty unless people answer it with a story
+/// @param about its round type and theme
+/// @param minutes on the timer
+/// @param link its external URL; may be empty
+/// @param touches the points that a good answer covers
+/// @param stories empty unless it's answered with a story
 public record ExerciseView(
         String id,
         String name,

@@ -20,7 +20,7 @@ import onsite.exercise.Teaser;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
-/// What interviewers ask in rounds where nobody runs your code.
+/// Registers interview questions, which are answered without running code, as an exercise type.
 public final class InterviewQuestions implements Feature {
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
@@ -39,7 +39,7 @@ public final class InterviewQuestions implements Feature {
         List<Exercise> questions = all.questions().values().stream()
                 .map(question -> exercise(question, all.theme(question)))
                 .toList();
-        return new Shelf(ExerciseId.QUESTION, "Interview questions", () -> questions).listed(LISTING);
+        return new Shelf(ExerciseId.QUESTION, "Interview questions", () -> questions, LISTING);
     }
 
     @Override
@@ -58,11 +58,10 @@ public final class InterviewQuestions implements Feature {
                 List.of(question.round()),
                 expected(question.round()),
                 Optional.empty(),
-                question.asks(),
-                new Teaser(opening(question), ""));
+                question.asks()).with(new Teaser(opening(question), ""));
     }
 
-    /// The interviewer's first words: up to a question, or to a full stop after 60 characters.
+    /// The question's opening: up to the first question mark, or the first period after 60 characters.
     private static String opening(Question question) {
         String text = SPACES.matcher(question.asks()).replaceAll(" ").replace("`", "");
         for (int i = text.indexOf(' ', 1); i > 0; i = text.indexOf(' ', i + 1)) {

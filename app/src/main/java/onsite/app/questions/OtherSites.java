@@ -18,9 +18,9 @@ import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
 
-/// Exercises on other sites, which people add themselves.
+/// Registers the exercises that users add from other sites as an exercise type.
 public final class OtherSites implements Feature {
-    /// A plan would ask for anything shorter in a row with cards.
+    /// The plan would batch anything shorter with the cards.
     private static final int MINUTES_MIN = 5;
 
     @Override
@@ -30,8 +30,7 @@ public final class OtherSites implements Feature {
         return new Shelf(
                         ExerciseId.OWN,
                         "Exercises on other sites",
-                        () -> exercises.of(own.current(), OtherSites::exercises))
-                .listed(Listing.CODING);
+                        () -> exercises.of(own.current(), OtherSites::exercises), Listing.CODING);
     }
 
     private static List<Exercise> exercises(List<Entry<OwnExercise>> own) {

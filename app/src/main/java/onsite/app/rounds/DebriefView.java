@@ -6,15 +6,15 @@ import java.util.Optional;
 import onsite.coach.mock.Score;
 import onsite.exercise.interview.Grade;
 
-/// What `debrief.jte` shows after any interview: coding, behavioral, system design or negotiation.
+/// The view model of `debrief.jte`, shown after any interview: coding, behavioral, system design or negotiation.
 ///
 /// @param subject such as `Merge Intervals, Google coding round`
 /// @param headline one or two short sentences: what worked, and what didn't
 /// @param weakest empty if nothing went wrong
-/// @param result what the rows add up to, such as `16 of 20: Yes`
-/// @param why what the rows don't say about the result; may be empty
+/// @param result the total, such as `16 of 20: Yes`
+/// @param why an explanation of the result beyond the rows; may be empty
 /// @param guess the candidate's own guess, as a sentence; empty if they didn't guess
-/// @param links where to look back
+/// @param links to related pages
 public record DebriefView(
         String subject,
         List<String> headline,
@@ -30,7 +30,7 @@ public record DebriefView(
     /// @param advice what to do differently; may be empty
     public record Weakest(String time, String measured, String advice) {}
 
-    /// @param most 0 for a row that only informs, and shows no boxes
+    /// @param most the maximum points; 0 for an informational row, which shows no boxes
     /// @param value such as `3 of 4` or `$12,000`; may be empty
     /// @param measured the reason for the points; each line is a paragraph, or a calculation
     public record Row(String name, int points, int most, String value, String measured) {

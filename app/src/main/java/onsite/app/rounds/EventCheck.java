@@ -5,13 +5,13 @@ import java.util.Optional;
 import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog.Event;
 
-/// Checks the session events of exports and imports.
+/// Validates the session events of exports and imports.
 public final class EventCheck {
     private EventCheck() {}
 
-    /// Only checks how a session begins, because a replay skips later events that it can't use.
+    /// Only checks a session's first event, because a replay skips later events that it can't use.
     ///
-    /// @return what is wrong with the event; empty if it is valid
+    /// @return the validation error; empty if the event is valid
     public static Optional<String> complaint(Event event) {
         return switch (event.kind()) {
             case ROUND ->

@@ -4,10 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 import onsite.exercise.interview.Grade;
 
-/// What `guess.jte` asks before the debrief. One click posts the field `guess`.
+/// The view model of `guess.jte`, where the candidate guesses the result before the debrief. One click posts the field
+/// `guess`.
 ///
 /// @param subject as in [DebriefView]
-/// @param action the address that gets the guess
+/// @param action the form's URL
 public record GuessView(String subject, String question, String action, List<Choice> choices) {
     public record Choice(String value, String label) {}
 
@@ -15,7 +16,7 @@ public record GuessView(String subject, String question, String action, List<Cho
         choices = List.copyOf(choices);
     }
 
-    /// The four grades, which [Grade#of] reads back.
+    /// Offers the four hiring grades, which [Grade#of] parses.
     public static GuessView hiring(String subject, String action) {
         return new GuessView(
                 subject,

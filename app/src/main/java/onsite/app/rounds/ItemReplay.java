@@ -20,7 +20,7 @@ import onsite.exercise.Identified;
 import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;
 
-/// Goes through the events of one exercise, for [RoundReplay].
+/// Replays one exercise's events, for [RoundReplay].
 final class ItemReplay {
     private static final int STAGES_MAX = 20;
 
@@ -109,7 +109,7 @@ final class ItemReplay {
                         Grade.of(body.path("vote").asText()),
                         body.path("headline").asText());
             case ROUND, LOOP, LINK, BEGUN, ITEM, PAUSED, RESUMED, ENDED, PREDICTED, GRADED -> {
-                // not of a single exercise
+                // Round-level events, not specific to an exercise.
             }
         }
     }
@@ -123,7 +123,7 @@ final class ItemReplay {
         if (now.text().isEmpty()) {
             for (Asked unclear : asked) {
                 if (now.index().filter(unclear.maybe()::contains).isPresent()) {
-                    // The candidate only says what an earlier question means.
+                    // The candidate is only clarifying an earlier question.
                     asked.set(
                             asked.indexOf(unclear),
                             new Asked(seq, now.index(), unclear.text(), List.of(), unclear.seq(), intent));
@@ -149,7 +149,7 @@ final class ItemReplay {
         return body.path("text").asText();
     }
 
-    /// Only a page of Onsite, even if the event was imported.
+    /// Only accepts a local path, because the event may have been imported.
     private static String address(JsonNode body) {
         String address = body.path("address").asText();
         return address.matches("/\\w[\\w/-]*") ? address : "";

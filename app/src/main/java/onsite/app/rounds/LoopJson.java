@@ -21,7 +21,7 @@ import onsite.exercise.interview.Phase;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
-/// A drawn loop as it is kept: whole, so that it stays the same when the content changes.
+/// Serializes a generated loop in full, so that it stays the same when the content changes.
 public final class LoopJson {
     private LoopJson() {}
 
@@ -64,7 +64,7 @@ public final class LoopJson {
         drawn.gaps().forEach(gaps::add);
     }
 
-    /// @return empty if it is damaged
+    /// @return empty if the JSON is corrupt
     static Optional<MockLoop> read(JsonNode json) {
         try {
             List<LoopRound> rounds = new ArrayList<>();

@@ -11,13 +11,13 @@ import onsite.app.store.SessionLog.Event;
 import onsite.app.store.SessionLog.Kind;
 import onsite.coach.mock.MockLoop;
 
-/// The state of a loop after its events.
+/// The state of a loop, rebuilt from its events.
 ///
-/// @param company as it was called when the loop was drawn
+/// @param company its name when the loop was generated
 /// @param link to the interviewer's page
-/// @param rounds the session of each round that has started, by round number; the latest session if
-///   the round was repeated
-/// @param replaced the earlier tries of all rounds, oldest first
+/// @param rounds the session of each round that has started, by round number; the latest session if the round was
+///     repeated
+/// @param replaced the earlier attempts at all rounds, oldest first
 public record LoopState(
         SessionId id,
         MockLoop loop,
@@ -32,7 +32,7 @@ public record LoopState(
         replaced = List.copyOf(replaced);
     }
 
-    /// @return empty if they are not a loop's, or its first event is damaged
+    /// @return empty if the events aren't a loop's, or the first is corrupt
     public static Optional<LoopState> of(List<Event> events) {
         if (events.isEmpty() || events.getFirst().kind() != Kind.LOOP) {
             return Optional.empty();

@@ -12,8 +12,8 @@ import onsite.app.store.SessionLog.Kind;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 
-/// Makes an interview that has a room of its own, such as a system design interview, part of a mock
-/// round. What was measured there is the round's evidence.
+/// Links an interview that runs on its own page, such as a system design interview, to a mock round. Its result becomes
+/// the round's evidence.
 public final class OwnRooms {
     private final SessionLog log;
     private final Clock clock;
@@ -21,7 +21,7 @@ public final class OwnRooms {
     private final Consumer<RoundState> changed;
 
     /// @param begin starts a round
-    /// @param changed tells whoever is watching a round
+    /// @param changed notifies a round's viewers
     public OwnRooms(SessionLog log, Clock clock, Function<RoundPlan, SessionId> begin, Consumer<RoundState> changed) {
         this.log = log;
         this.clock = clock;
@@ -29,11 +29,11 @@ public final class OwnRooms {
         this.changed = changed;
     }
 
-    /// Call this when the interview begins, and keep the round that it returns.
+    /// Call when the interview starts, and keep the returned round id.
     ///
-    /// @param round the id of the round that sent the candidate. If no such round is waiting for
-    ///   this exercise, the interview becomes a round of its own
-    /// @param address of the room, and later of its debrief
+    /// @param round the id of the round that sent the candidate. If no such round is waiting for this exercise, the
+    ///     interview becomes a standalone round
+    /// @param address the URL of the interview, and later of its debrief
     public SessionId enter(String round, RoundPlan.Item exercise, String address) {
         Optional<RoundState> sender =
                 find(round).filter(state -> waiting(state, exercise.exercise()).isPresent());
@@ -53,8 +53,8 @@ public final class OwnRooms {
                 .findFirst();
     }
 
-    /// Call this when the interview is over. The round goes on with its next question, or ends.
-    /// Does nothing if the round doesn't exist or already has this result.
+    /// Call when the interview is over. The round moves on to its next question, or ends. Does nothing if the round
+    /// doesn't exist or already has this result.
     public void leave(String round, String address, RoundItem.Result result) {
         find(round)
                 .ifPresent(state -> state.items().stream()
@@ -73,7 +73,7 @@ public final class OwnRooms {
         changed.accept(round);
     }
 
-    /// The room's guess reveals the result of a round that consists of this interview alone. A
+    /// Records the interview's guess for a round that consists of this interview alone, which reveals its result. A
     /// longer round asks for its own guess. Does nothing if the round already has one.
     public void guessed(String round, Grade guess) {
         find(round)
@@ -84,7 +84,7 @@ public final class OwnRooms {
                 });
     }
 
-    /// Where the debrief's button leads while the candidate is in the middle of a round or a loop.
+    /// The URL of the debrief's button while the candidate is in the middle of a round or a loop.
     public Optional<String> onward(String round) {
         return find(round)
                 .flatMap(state -> state.ended()
@@ -92,7 +92,7 @@ public final class OwnRooms {
                         : Optional.of(state.address()));
     }
 
-    /// Whether the round has another question after this interview, so that the room can say so.
+    /// Whether the round has another question after this interview.
     public boolean hasAnotherQuestion(String round) {
         return find(round).flatMap(RoundState::following).isPresent();
     }

@@ -19,14 +19,14 @@ import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 
-/// Checks the answers that a candidate expects from their own tests against those of the reference
-/// solution, which every run of the tests records.
+/// Checks the expected answers of the candidate's own tests against the reference solution's, which every test run
+/// records.
 public record OwnTests(Problem problem, RoundItem item, Function<SubmissionId, Optional<Judgement>> judged) {
     private static final Pattern VALUE = Pattern.compile("-?\\d+(?:\\.\\d+)?|[\\p{L}\\p{N}]+|[^\\s\\[\\],;\"']");
     private static final MathContext ROUGHLY = new MathContext(3);
 
-    /// The best of the tests before the first submission. A run shows the right answer, so only the
-    /// first test with each input counts.
+    /// The best result among the tests written before the first submission. A run reveals the right answer, so only the
+    /// first test for each input counts.
     Tested beforeSubmitting() {
         int submitted = item.submissions().isEmpty()
                 ? Integer.MAX_VALUE
@@ -61,7 +61,7 @@ public record OwnTests(Problem problem, RoundItem item, Function<SubmissionId, O
         return right ? Tested.RIGHT : Tested.WRONG;
     }
 
-    /// Where several answers are valid, the one that the candidate's code gave may be another.
+    /// The reference answer, plus the candidate's output if it was accepted, because several answers may be valid.
     private Stream<String> rightAnswers(CaseResult result) {
         return Stream.concat(
                         result.expected().stream(),
@@ -71,7 +71,7 @@ public record OwnTests(Problem problem, RoundItem item, Function<SubmissionId, O
                         Notation.showAnswer(problem.signature(), result.input().orElse(""), answer)));
     }
 
-    /// What an answer says, whatever its brackets, quotes and spaces.
+    /// Normalizes an answer to its values, ignoring brackets, quotes and spaces.
     private List<String> values(String answer) {
         Stream<String> values = VALUE.matcher(answer.toLowerCase(Locale.ROOT))
                 .results()

@@ -1,28 +1,51 @@
 package onsite.app.rounds;
 
+import onsite.exercise.ExerciseId;
+import java.util.Optional;
+import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import onsite.app.store.SessionLog;
 
-/// Rounds that are over, of loops and single interviews, the one that was begun first in front.
-/// Reads the log anew only when it has grown. Thread-safe.
+/// One person's mock rounds, oldest first. Reads the log again only when it has grown. Thread-safe.
 public final class PastRounds {
+    /// A round that has been open for longer was abandoned.
+    private static final Duration OPEN_MAX = Duration.ofHours(3);
+
     private final SessionLog log;
-    private List<RoundState> rounds = List.of();
+    private List<RoundState> ended = List.of();
+    private List<RoundState> open = List.of();
     private long seen = -1;
 
     public PastRounds(SessionLog log) {
         this.log = log;
     }
 
+    /// The rounds that have ended.
     public synchronized List<RoundState> all() {
+        refresh();
+        return ended;
+    }
+
+    /// The start of the running round that asks for this exercise, if there is one.
+    public synchronized Optional<Instant> askingSince(ExerciseId exercise, Instant now) {
+        refresh();
+        return open.reversed().stream()
+                .filter(round -> round.plan().items().stream().anyMatch(item -> item.exercise().equals(exercise)))
+                .map(RoundState::startedAt)
+                .filter(start -> start.plus(OPEN_MAX).isAfter(now))
+                .findFirst();
+    }
+
+    private void refresh() {
         long newest = log.newest();
         if (newest != seen) {
-            rounds = log.rounds().stream()
+            List<RoundState> rounds = log.rounds().stream()
                     .flatMap(events -> RoundState.of(events).stream())
-                    .filter(RoundState::ended)
                     .toList();
+            ended = rounds.stream().filter(RoundState::ended).toList();
+            open = rounds.stream().filter(round -> !round.ended()).toList();
             seen = newest;
         }
-        return rounds;
     }
 }

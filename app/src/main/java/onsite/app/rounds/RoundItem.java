@@ -13,23 +13,23 @@ import onsite.exercise.Identified;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
 
-/// One exercise of a round, and what has happened in it so far.
+/// The state of one exercise in a round.
 ///
-/// @param stage the current one, from 0
+/// @param stage the current one, 0-based
 /// @param stageSeq the event that started the stage; 0 for the first one
-/// @param millisByStage time in each stage, without the time since the clock last started
+/// @param millisByStage time in each stage, excluding the time since the clock last started
 /// @param clock see [#at]
-/// @param asked clarifying questions and whatever else the candidate typed, in order
-/// @param said what the interviewer said, in order
+/// @param asked clarifying questions and the candidate's other messages, in order
+/// @param said the interviewer's messages, in order
 /// @param approaches in order, even blank ones
 /// @param tests the candidate's own, in order
 /// @param complexity as stated at the end; empty until then
 /// @param complexitySeq the event that stated it; 0 until then
 /// @param runs on own tests, oldest first
 /// @param submissions oldest first
-/// @param notes the newest text; empty without one
-/// @param room the address of the exercise's own room; empty if the candidate never entered one
-/// @param result of the interview in that room
+/// @param notes the latest text; may be empty
+/// @param room the URL of the exercise's own interview page; empty if the candidate never entered one
+/// @param result of that interview
 public record RoundItem(
         int index,
         RoundPlan.Item plan,
@@ -50,15 +50,15 @@ public record RoundItem(
         String room,
         Optional<Result> result) {
 
-    /// @param points of 20
+    /// @param points out of 20
     /// @param vote empty if there's not enough to tell
     public record Result(int points, Optional<Grade> vote, String headline) {}
 
     /// @param seq the event's sequence number, as in the records below
-    /// @param index of the question in [Clarifications] that the candidate means; empty if unclear
-    /// @param text as typed; empty if it was chosen
-    /// @param maybe questions that the candidate may mean
-    /// @param firstSeq the event that asked it first, before the candidate said what it means
+    /// @param index of the matched question in [Clarifications]; empty if unclear
+    /// @param text as typed; empty if it was picked from the list
+    /// @param maybe the possible matches
+    /// @param firstSeq the event that first asked it, before the candidate clarified it
     public record Asked(
             int seq, Optional<Integer> index, String text, List<Integer> maybe, int firstSeq, Intent intent) {
         public Asked {
@@ -66,16 +66,16 @@ public record RoundItem(
         }
     }
 
-    /// What the candidate meant by something that they typed to the interviewer.
+    /// The intent of a candidate's message to the interviewer.
     public enum Intent implements Identified {
         QUESTION,
         STUCK,
         GIVING_UP,
         /// Thinking aloud before the first submission.
         REMARK,
-        /// What's wrong with code that failed.
+        /// A diagnosis of code that failed.
         DIAGNOSIS,
-        /// About accepted code, before the follow-up question.
+        /// An explanation of accepted code, before the follow-up question.
         EXPLANATION,
         FOLLOW_UP
     }
@@ -84,7 +84,7 @@ public record RoundItem(
 
     public record Hint(int seq, int index, boolean given) {}
 
-    /// Growths as they are written in a submission, such as `n log n`; empty if not stated.
+    /// Time and space complexity in submission notation, such as `n log n`; empty if not stated.
     public record Costs(String time, String space) {}
 
     /// @param offTopic see [ApproachWords#isOffTopic]
@@ -94,7 +94,7 @@ public record RoundItem(
     /// @param expected as the candidate wrote it
     public record OwnTest(int seq, String input, String expected) {}
 
-    /// Code that went to the judge.
+    /// A run or submission that was sent to the judge.
     public record Sent(int seq, SubmissionId id) {}
 
     public RoundItem {
@@ -109,7 +109,7 @@ public record RoundItem(
         submissions = List.copyOf(submissions);
     }
 
-    /// Whether the question with this place has been asked, in whatever words.
+    /// Whether the question with this index has been asked, in any phrasing.
     public boolean hasAsked(int clarification) {
         return asked.stream()
                 .anyMatch(a -> a.index().filter(i -> i == clarification).isPresent());
@@ -126,8 +126,8 @@ public record RoundItem(
                 .findFirst();
     }
 
-    /// Whether the interviewer can follow an approach. For a bug, any sentence explains it. Nobody
-    /// has to name their technique again when they answer a question about it.
+    /// Whether the interviewer can follow an approach. In a debugging round, any sentence will do. A reply to a
+    /// follow-up needn't name the technique again.
     public boolean isClear(Approach approach) {
         var words = new ApproachWords(approach.text());
         boolean goesOn = !words.isList()
@@ -146,8 +146,8 @@ public record RoundItem(
         return approaches.stream().anyMatch(this::standsAlone);
     }
 
-    /// The best question before the first clear approach, and before code. It's enough if the
-    /// interviewer could guess what it means.
+    /// Rates the best question asked before the first clear approach and before any submission. It's enough if the
+    /// interviewer could guess its meaning.
     Questioned askedFirst() {
         int begun = Stream.concat(
                         approaches.stream().filter(this::isClear).map(Approach::seq),
@@ -163,7 +163,7 @@ public record RoundItem(
                 .orElse(Questioned.NONE);
     }
 
-    /// What was stated last.
+    /// The most recently stated complexity.
     public Optional<Costs> stated() {
         return complexity
                 .filter(_ ->
@@ -176,7 +176,8 @@ public record RoundItem(
         return approach().isPresent() && !tests.isEmpty();
     }
 
-    /// All other kinds have their own pages, where people work without notes.
+    /// Whether the candidate worked on it. Types other than problems and questions have their own pages, without notes,
+    /// so they always count.
     boolean isAttempted() {
         return plan.exercise().is(ExerciseId.PROBLEM)
                 ? approach().isPresent()

@@ -14,14 +14,13 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 
-/// What a round is to consist of, as its first event says.
+/// A round's configuration, stored as its first event.
 ///
-/// @param loop that it belongs to; empty for an interview on a single problem
-/// @param number in its loop, from 1
-/// @param items exercises in the order of their asking; empty if none could be drawn
-/// @param foreseen chance to pass it that practice alone promised when it began, from 0 to 1; empty
-///   where nobody could tell
-/// @param shared whether a friend holds it through a link
+/// @param loop that it belongs to; empty for a standalone round
+/// @param number in its loop, 1-based
+/// @param items the exercises, in order; empty if none could be drawn
+/// @param foreseen the chance of passing, predicted from practice when it started, from 0 to 1; empty if unknown
+/// @param shared whether a friend conducts it through a link
 public record RoundPlan(
         Optional<SessionId> loop,
         int number,
@@ -40,7 +39,7 @@ public record RoundPlan(
         items = List.copyOf(items);
     }
 
-    /// A round that Onsite holds.
+    /// A round that Onsite conducts.
     public RoundPlan(
             Optional<SessionId> loop,
             int number,
@@ -139,7 +138,7 @@ public record RoundPlan(
         return round.path("name").asText().replace("Behavioural", "Behavioral");
     }
 
-    /// @return empty if the event is damaged
+    /// @return empty if the event is corrupt
     public static Optional<RoundPlan> read(JsonNode json) {
         List<Item> items = new ArrayList<>();
         for (JsonNode item : json.path("items")) {

@@ -14,10 +14,10 @@ import onsite.coach.mock.RoundVote;
 import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;
 
-/// Goes through the events of a round.
+/// Rebuilds a round's state from its events.
 ///
-/// Nothing that comes after the end changes what was done before it; grades come after the end, and
-/// a guess is made once. The candidate can undo the end for a short time.
+/// Events after the end don't change what came before; grades come after the end, and only the first guess counts. The
+/// candidate can undo the end for a short time.
 final class RoundReplay {
     private final RoundPlan plan;
     private final Event first;
@@ -34,7 +34,7 @@ final class RoundReplay {
         this.plan = plan;
         this.first = first;
         this.since = first.at();
-        // A round for which nothing could be drawn still has time that passes.
+        // Time passes even in a round without exercises.
         plan.items().forEach(each -> items.add(new ItemReplay(each)));
     }
 
@@ -146,10 +146,10 @@ final class RoundReplay {
         }
     }
 
-    /// Adds the running stretch to the stage that is on.
+    /// Stops the clock, and adds the elapsed time to the current stage.
     private void stop(Instant at) {
         if (since != null && item < items.size()) {
-            // A clock that was set back takes no time away.
+            // Never subtract time if the clock was set back.
             items.get(item).spend(Math.max(0, Duration.between(since, at).toMillis()));
         }
         since = null;

@@ -7,12 +7,12 @@ import java.util.OptionalInt;
 import onsite.coach.mock.Score;
 import onsite.exercise.interview.Grade;
 
-/// How a round went, by evidence alone.
+/// A round's result, based on evidence alone.
 ///
-/// @param scores of the exercises that Onsite measured, by their places in the round
-/// @param points of 20, on average; empty unless they decide the round
-/// @param vote what was measured; for a discussion round, what the interviewer said. Empty if
-///   there's not enough to tell, or if only the candidate heard the round
+/// @param scores of the exercises that Onsite measured, by item index
+/// @param points out of 20, on average; empty unless they decide the round
+/// @param vote from the measurements; for a discussion round, the interviewer's. Empty if there's not enough to tell,
+///     or if nobody else heard the round
 /// @param counts false if there's so little evidence that the round can be repeated
 /// @param settled false while the judge is still working on a submission
 /// @param why it has no vote, as a sentence; empty if it has one, or if the headline says why
@@ -28,7 +28,7 @@ public record RoundResult(
         scores = Map.copyOf(scores);
     }
 
-    /// One vote for several exercises. A strong yes needs one for each.
+    /// Combines the votes of several exercises. A strong yes needs a strong yes on each.
     static Optional<Grade> vote(List<Score> scores, OptionalInt points) {
         if (scores.stream().allMatch(score -> score.vote().isEmpty())) {
             return Optional.empty();

@@ -33,7 +33,6 @@ import onsite.coach.mock.RoundVote;
 import onsite.coach.mock.Score;
 import onsite.coach.mock.Score.Mark;
 import onsite.coach.mock.TimeGoal;
-import onsite.codebase.squash.Squash;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
@@ -43,8 +42,8 @@ import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// Collects the evidence of one person's rounds, and scores it. Their own grades and guesses are no
-/// evidence. Thread-safe.
+/// Collects the evidence of one user's rounds, and scores it. Their own grades and guesses don't count as evidence.
+/// Thread-safe.
 public final class RoundScores {
     /// Someone who read the solution this recently still remembers it.
     private static final Duration FRESH = Duration.ofHours(1);
@@ -62,7 +61,7 @@ public final class RoundScores {
 
     private record Kept(RoundState round, RoundResult result) {}
 
-    /// @param parts the ids under which people submit code for an exercise
+    /// @param parts maps an exercise to its submission ids, one per stage
     public RoundScores(Journal journal, Catalog catalog, Function<ExerciseId, List<ExerciseId>> parts, Clock clock) {
         this.journal = journal;
         this.catalog = catalog;
@@ -94,7 +93,7 @@ public final class RoundScores {
 
     private RoundResult score(RoundState round) {
         boolean early = round.isEarly(clock.instant());
-        // Asked first, so that a verdict that arrives meanwhile isn't missing from a kept result.
+        // Check this first, so that a verdict that arrives meanwhile isn't missing from a cached result.
         boolean settled = round.items().stream().allMatch(item -> isSettled(round, item));
         if (round.plan().shared()) {
             return withFriend(round, early, settled);
@@ -156,7 +155,7 @@ public final class RoundScores {
         if (id.is(ExerciseId.PROBLEM)) {
             return catalog.problem(id.slug()).map(problem -> CodingScore.of(evidence(round, item, problem, early)));
         }
-        return item.result().map(RoundScores::reported).or(() -> judged(round, id, early));
+        return item.result().map(RoundScores::reported).or(() -> judged(round, item.plan(), early));
     }
 
     private static Score reported(RoundItem.Result result) {
@@ -164,8 +163,10 @@ public final class RoundScores {
         return new Score(List.of(all), result.vote(), List.of(result.headline()), Optional.empty());
     }
 
-    /// Katas and object designs have their own pages and no points: the judge's verdict decides.
-    private Optional<Score> judged(RoundState round, ExerciseId exercise, boolean early) {
+    /// Scores an exercise that's solved in the shared editor, such as a kata or an object design. It has no points: the
+    /// judge's verdict decides.
+    private Optional<Score> judged(RoundState round, RoundPlan.Item asked, boolean early) {
+        ExerciseId exercise = asked.exercise();
         List<StoredSubmission> all = during(round, exercise)
                 .filter(each ->
                         each.judgement().filter(not(MachineTrouble::prevented)).isPresent())
@@ -173,19 +174,15 @@ public final class RoundScores {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Duration> took = all.stream()
+        Optional<Instant> accepted = all.stream()
                 .filter(each -> each.submission().exercise().equals(exercise))
                 .filter(each -> each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
                 .findFirst()
-                .map(first -> usedUntil(round, first.at()));
+                .map(StoredSubmission::at);
+        Optional<Duration> took = accepted.map(at -> usedUntil(round, at));
         boolean solved = took.isPresent();
         boolean late = solved && took.get().toMinutes() > round.plan().minutes() * 3L / 2;
-        Optional<String> helped = all.stream()
-                .filter(each -> exercise.is(Squash.KIND)
-                        && each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
-                .findFirst()
-                .flatMap(first ->
-                        HelpTaken.tooMuch(journal, exercise, round.startedAt().minus(FRESH), first.at()));
+        Optional<String> helped = accepted.flatMap(at -> HelpTaken.tooMuch(journal, asked, round.startedAt().minus(FRESH), at));
         Judgement last = all.getLast().judgement().orElseThrow();
         boolean failed = all.stream()
                 .map(each -> each.judgement().orElseThrow().verdict())
@@ -207,7 +204,7 @@ public final class RoundScores {
                 Optional.empty()));
     }
 
-    /// What the round's timer showed at that moment.
+    /// The round's timer reading at that moment.
     private Duration usedUntil(RoundState round, Instant moment) {
         return RoundState.of(journal.sessions().of(round.id()).stream()
                         .takeWhile(event -> !event.at().isAfter(moment))
@@ -216,7 +213,7 @@ public final class RoundScores {
                 .used(moment);
     }
 
-    /// What was submitted for an exercise on any page while the round ran, oldest first.
+    /// The submissions for an exercise, from any page, made while the round ran; oldest first.
     private Stream<StoredSubmission> during(RoundState round, ExerciseId exercise) {
         Instant end = round.endedAt().orElse(Instant.MAX);
         return parts.apply(exercise).stream()
@@ -272,7 +269,7 @@ public final class RoundScores {
                 elsewhere.stream().anyMatch(step -> step.kind() == Help.EDITORIAL));
     }
 
-    /// The submissions that have a verdict. A failure of the judge isn't the candidate's.
+    /// The submissions that have a verdict. Judge errors don't count against the candidate.
     public List<Attempt> attempts(RoundItem item) {
         return item.submissions().stream()
                 .flatMap(sent -> judgement(sent.id())

@@ -14,14 +14,14 @@ import onsite.coach.mock.Score;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 
-/// A round as it stands after its events.
+/// The state of a round, rebuilt from its events.
 ///
-/// @param item the place of the exercise that is shown
-/// @param runningSince empty while it is paused, and after its end
-/// @param guess what the candidate expected before they saw the result
-/// @param self grades that the candidate gave
-/// @param interviewer grades that the interviewer gave
-/// @param remark of the interviewer
+/// @param item the index of the current exercise
+/// @param runningSince empty while it's paused, and after its end
+/// @param guess the candidate's prediction of the result
+/// @param self the candidate's own grades
+/// @param interviewer the interviewer's grades
+/// @param remark the interviewer's comment
 public record RoundState(
         SessionId id,
         RoundPlan plan,
@@ -74,7 +74,7 @@ public record RoundState(
         return item + 1 < items.size() ? Optional.of(items.get(item + 1)) : Optional.empty();
     }
 
-    /// The address of its room, and later of its debrief.
+    /// The URL of the round's page, which later shows its debrief.
     public String address() {
         return "/interview/session/" + id;
     }
@@ -89,14 +89,13 @@ public record RoundState(
         return Score.isEarly(used(now), Duration.ofMinutes(plan.minutes()));
     }
 
-    /// Whether the candidate may see the result. An interview in a room of its own asks for the
-    /// guess there.
+    /// Whether the candidate may see the result. An interview on its own page asks for the guess there.
     public boolean isRevealed() {
         return guess.isPresent() || plan.shared();
     }
 
-    /// The questions that the round asked, with a rating that schedules their review if somebody
-    /// graded them. Problems and interviews in rooms of their own already count.
+    /// Practice entries for the round's questions, with a rating that schedules their review if somebody graded them.
+    /// Problems and interviews on their own pages record their own.
     public List<Done> done() {
         Instant at = endedAt.orElse(startedAt);
         boolean held = !interviewer.isEmpty() || items.stream().anyMatch(RoundItem::isAttempted);
@@ -128,7 +127,7 @@ public record RoundState(
         return Duration.ofMillis(millis).plus(running ? running(now) : Duration.ZERO);
     }
 
-    /// Time spent in the whole round, pauses left out.
+    /// Time spent in the whole round, excluding pauses.
     public Duration used(Instant now) {
         long millis = items.stream()
                 .flatMap(each -> each.millisByStage().values().stream())

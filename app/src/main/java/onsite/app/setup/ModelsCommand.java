@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "models", description = "Shows or installs the models for meaning and hearing.")
+@Command(name = "models", description = "Shows or installs the embedding and speech-to-text models.")
 public final class ModelsCommand implements Callable<Integer> {
     private static final int LABEL = 10;
 

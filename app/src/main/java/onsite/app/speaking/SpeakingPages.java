@@ -68,7 +68,7 @@ public final class SpeakingPages implements Routes {
         List<String> marks = context.queryParams("mark");
         byte[] samples = Body.bytes(context, Body.BYTES_MAX);
         if (samples.length % Recording.BYTES_PER_MILLI != 0) {
-            throw new Refusal(422, "Not sound", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
+            throw new Refusal(422, "Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
         }
         var piece = new Recordings.Piece(at(context), samples, marks.contains("typed"), marks.contains("code"));
         if (marks.contains("fresh")) {
@@ -115,7 +115,7 @@ public final class SpeakingPages implements Routes {
                         it.used(house.now()).minusMinutes(it.plan().minutes()).compareTo(OVERTIME_MAX) > 0)
                 .isPresent()) {
             throw new Refusal(
-                    409, "Long over", "The round is more than an hour over its time, so Onsite doesn't record it.");
+                    409, "This round has run too long", "The round is more than an hour over its time, so Onsite doesn't record it.");
         }
         return model(house)
                 .map(Hearing::new)

@@ -19,12 +19,12 @@ import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Scope;
 import onsite.exercise.Verdict;
 
-/// The result of a run or a submission.
+/// The view model of a bug squash's run or submission.
 ///
 /// @param scope `all`, `samples` or `custom`
-/// @param pending whether the verdict will appear without further action
-/// @param finding a few sentences about what no test below shows; may be empty
-/// @param tests those that candidates may see
+/// @param pending whether the verdict is still being computed
+/// @param finding describes a failure that the listed tests don't show; may be empty
+/// @param tests those that the candidate may see
 public record SquashReport(
         String id,
         String address,
@@ -38,7 +38,7 @@ public record SquashReport(
         List<ResultView.Case> tests,
         Optional<NextStep> next) {
 
-    /// For runs that have nothing to compare their output with.
+    /// The label for runs without an expected output.
     private static final VerdictSign RAN = new VerdictSign("Output", "play", "v-wait");
 
     public SquashReport {
@@ -46,7 +46,7 @@ public record SquashReport(
         tests = List.copyOf(tests);
     }
 
-    /// @param next asked only after a success
+    /// @param next only called after a success
     static SquashReport of(StoredSubmission stored, boolean awaited, Supplier<Optional<NextStep>> next) {
         Optional<Judgement> judged = stored.judgement();
         boolean all = stored.counts();

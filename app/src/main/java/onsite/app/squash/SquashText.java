@@ -1,5 +1,6 @@
 package onsite.app.squash;
 
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 
-/// A bug squash for a person at a terminal.
+/// Adapts a bug squash to the terminal commands, and formats its results.
 record SquashText(Squash squash) implements InTerminal {
     private static final String REPORT = "REPORT.md";
     private static final int MESSAGES_MAX = 5;
@@ -43,6 +44,16 @@ record SquashText(Squash squash) implements InTerminal {
     @Override
     public Optional<Language> language() {
         return Optional.of(squash.about().language());
+    }
+
+    @Override
+    public Layout layout() {
+        return Layout.PROGRAM;
+    }
+
+    @Override
+    public Set<String> extraFiles() {
+        return Set.of(Squash.TESTS);
     }
 
     @Override

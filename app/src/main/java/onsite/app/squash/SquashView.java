@@ -7,7 +7,7 @@ import onsite.app.web.Markdown;
 import onsite.codebase.TextTest;
 import onsite.codebase.squash.Squash;
 
-/// A bug squash, as the editor shows it.
+/// The view model of a bug squash in the editor.
 public record SquashView(Squash squash) {
 
     public record Repair(String about, Changes changes) {}
@@ -16,7 +16,7 @@ public record SquashView(Squash squash) {
         return Markdown.render(squash.report());
     }
 
-    /// Without its title, which the page already has.
+    /// The README without its title, which the page already shows.
     public Html readme() {
         return Markdown.render(squash.readme().replaceFirst("\\A# .*", ""));
     }
@@ -39,7 +39,7 @@ public record SquashView(Squash squash) {
                 .toList();
     }
 
-    /// Where the program starts.
+    /// The file with the program's entry point.
     String firstFile() {
         var names = squash.program().files();
         String main = "main." + squash.about().language().extension();

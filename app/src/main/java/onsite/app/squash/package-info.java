@@ -1,11 +1,10 @@
-/// Bug squashes in the browser and in the terminal: fixing somebody else's program.
+/// Bug squashes, in the browser and in the terminal: fixing a bug in an unfamiliar program.
 ///
-/// [SquashExercises] is the feature. [SquashPages] fills the editor, [SquashReport] puts a
-/// judgement on the page, and [SquashText] into the terminal. `onsite.codebase.squash` reads and
-/// judges them.
+/// [SquashType] describes them. [SquashTask] adapts them to the editor, [SquashReport] shows a judgement on the page,
+/// and [SquashText] in the terminal. `onsite.codebase.squash` loads and judges them.
 ///
-/// A candidate's own tests are one more file of the program. So drafts, versions, submissions and
-/// exports have them, too.
+/// The candidate's own tests are just another file of the program, so drafts, versions, submissions and exports include
+/// them.
 @NullMarked
 package onsite.app.squash;
 

@@ -53,6 +53,16 @@ public final class TalkLog {
         });
     }
 
+    /// Runs the writes that end a session in one transaction, so that a crash leaves all of them or none. Does nothing
+    /// if the session has grown since it was read, as after a double click.
+    public void finish(Talk talk, Runnable writes) {
+        store.together(() -> {
+            if (steps.all(talk.id().text()).size() == talk.said().size()) {
+                writes.run();
+            }
+        });
+    }
+
     private void add(SubmissionId talk, Said said) {
         steps.append(talk.text(), new Fields(said.fields()), said.at());
     }

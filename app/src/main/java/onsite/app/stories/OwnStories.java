@@ -24,7 +24,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
-/// Stories that candidates write themselves and practice telling.
+/// Registers the candidate's own behavioral stories as an exercise type.
 public final class OwnStories implements Feature {
     private static final Duration REHEARSAL = Duration.ofMinutes(5);
 
@@ -36,8 +36,7 @@ public final class OwnStories implements Feature {
         return new Shelf(
                         Exercises.STORY,
                         "Your stories",
-                        () -> exercises.of(stories.current(), all -> exercises(all, questions)))
-                .listed(Listing.QUESTIONS);
+                        () -> exercises.of(stories.current(), all -> exercises(all, questions)), Listing.QUESTIONS);
     }
 
     @Override
@@ -59,7 +58,7 @@ public final class OwnStories implements Feature {
                 .toList();
     }
 
-    /// It trains the themes of the questions that it answers.
+    /// A story's topics are the themes of the questions that it answers.
     private static Exercise exercise(Entry<Story> saved, Map<Slug, Question> questions) {
         List<String> themes = saved.body().answers().stream()
                 .map(answer -> Optional.ofNullable(questions.get(new Slug(answer)))

@@ -39,7 +39,7 @@ final class RehearsalPages implements Routes {
         return visit.practice().exercises().named(Exercises.STORY, context.pathParam("slug"));
     }
 
-    /// In an interview, nobody says which story to tell.
+    /// Redirects to a random question, because in an interview nobody says which story to tell.
     private void ask(Context context) {
         Visit visit = house.visit(context);
         List<Question> likely = Topics.of(house.interview(), visit).likely();

@@ -7,7 +7,7 @@ import onsite.app.practice.RateView;
 import onsite.app.practice.StoryView;
 import onsite.app.web.Marked;
 
-/// Telling a story out loud.
+/// The view model of the page for rehearsing a story out loud.
 ///
 /// @param prompt the question to answer; empty if the candidate hasn't chosen any for this story
 /// @param hasOthers whether the story answers other questions, too

@@ -5,13 +5,13 @@ import java.util.Optional;
 import onsite.app.practice.StoryView;
 import onsite.app.text.Words;
 
-/// All stories, and what they are good for.
+/// The view model of the Stories page: all stories, and the topics that they cover.
 ///
-/// @param next what to write about next; empty if there's a story for everything
-/// @param overused a sentence about a story that does too much; may be empty
-/// @param open the story that is unfolded
-/// @param example for those who have no story yet
-/// @param removed a story that was just removed
+/// @param next the next gap to fill; empty if there's a story for everything
+/// @param overused a warning about a story that covers too many topics; may be empty
+/// @param open the expanded story
+/// @param example for candidates who have no story yet
+/// @param removed a story that was just deleted
 public record StoriesView(
         Optional<Next> next,
         String overused,
@@ -24,8 +24,8 @@ public record StoriesView(
     /// @param question its slug
     public record Next(String name, String question, String asks) {}
 
-    /// @param uses how many topics it's good for
-    /// @param state of practice; empty if it was never told
+    /// @param uses the number of topics that it covers
+    /// @param state its practice status; empty if it was never rehearsed
     public record Told(String id, String title, int uses, String state, StoryView story) {}
 
     public record Group(String name, List<Row> rows) {
@@ -37,8 +37,8 @@ public record StoriesView(
         }
     }
 
-    /// @param question to write about if no story covers it
-    /// @param stories that are good for it
+    /// @param question to write about if no story covers the topic
+    /// @param stories that cover it
     public record Row(String name, String question, List<Told> stories) {}
 
     public long gaps() {

@@ -31,7 +31,7 @@ import onsite.career.story.Story;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 
-/// The list of stories, and writing them.
+/// Routes for listing and editing behavioral stories.
 final class StoryPages implements Routes {
     private static final String PATH = "/stories";
     private static final int TITLE_MAX = 80;

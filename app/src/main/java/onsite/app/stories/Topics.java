@@ -18,8 +18,7 @@ import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Theme;
 
-/// What candidates need stories for: the principles of their company, and the questions that every
-/// company asks.
+/// The topics that candidates need stories for: their company's principles, and the questions that every company asks.
 ///
 /// @param company whose principles they are; empty if the content folder doesn't have any
 public record Topics(InterviewContent content, Optional<Company> company, Optional<Company> target) {
@@ -82,7 +81,7 @@ public record Topics(InterviewContent content, Optional<Company> company, Option
         return groups().stream().flatMap(group -> group.topics().stream()).toList();
     }
 
-    /// How many companies like to ask about a theme. The candidate's own counts more.
+    /// The number of companies that typically ask about a theme. The candidate's target company weighs more.
     private int weight(String theme) {
         return content.companies().values().stream()
                 .filter(each -> each.typical().themes().contains(theme))
@@ -104,7 +103,7 @@ public record Topics(InterviewContent content, Optional<Company> company, Option
                 .findFirst();
     }
 
-    /// What an interviewer could ask to hear a story, at the candidate's company if possible.
+    /// The questions that a story could answer, at the candidate's company if possible.
     List<Prompt> prompts(Story story) {
         List<String> likely = all().stream()
                 .map(Topic::id)
@@ -115,8 +114,8 @@ public record Topics(InterviewContent content, Optional<Company> company, Option
                 .toList();
     }
 
-    /// A story that shows a principle needn't answer every question about it, so the principle
-    /// itself is asked for.
+    /// A story that shows a principle needn't answer every question about it, so the prompt asks about the principle
+    /// itself.
     private Optional<Prompt> prompt(String answer) {
         return question(answer)
                 .map(Prompt::of)
@@ -128,7 +127,7 @@ public record Topics(InterviewContent content, Optional<Company> company, Option
                         .findFirst());
     }
 
-    /// What interviewers at the candidate's company are likely to ask.
+    /// The questions that the candidate's company is likely to ask.
     List<Question> likely() {
         Set<String> themes = company.map(each -> each.typical().themes()).orElse(Set.of());
         return questions()

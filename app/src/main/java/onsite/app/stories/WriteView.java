@@ -9,13 +9,13 @@ import onsite.career.story.Part;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
 
-/// The form in which a story is written or changed.
+/// The view model of the story editor.
 ///
-/// @param draft names the text that the browser keeps until it's saved
+/// @param draft the key under which the browser keeps unsaved text
 /// @param isNew whether it was never saved
 /// @param seen the version that it was opened with
 /// @param question that it should answer, if the candidate came to fill a gap
-/// @param others what it answers besides the groups, such as the principles of another company
+/// @param others its topics outside the groups, such as another company's principles
 /// @param errors by field
 public record WriteView(
         String id,
@@ -38,7 +38,7 @@ public record WriteView(
         return errors.getOrDefault(field, "");
     }
 
-    /// What to fix in a part that was saved before.
+    /// The feedback on one section of a saved story.
     public List<String> remarks(Part part) {
         return isNew ? List.of() : StoryView.remarks(Feedback.of(story), part);
     }

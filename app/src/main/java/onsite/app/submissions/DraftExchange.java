@@ -30,7 +30,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 
-/// Loads and saves the text of an editor, for problems and interview rounds alike.
+/// Handles the HTTP requests that load and save editor drafts, for exercises and mock rounds alike.
 public final class DraftExchange {
     private static final int WRITER_CHARACTERS_MAX = 40;
 
@@ -132,7 +132,7 @@ public final class DraftExchange {
             Submission submission = stored.submission();
             if (submission.language() == editor.language()) {
                 stored.judgement().map(Judgement::verdict).ifPresent(verdict -> {
-                    // An editor saves one file as it is, and several with their names.
+                    // An editor saves a single file as is, and several joined with their names.
                     verdicts.putIfAbsent(submission.files().firstEntry().getValue(), verdict);
                     verdicts.putIfAbsent(EditorCode.join(submission.files()), verdict);
                 });

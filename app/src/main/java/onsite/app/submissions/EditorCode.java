@@ -14,7 +14,7 @@ import onsite.exercise.Growth;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 
-/// The code that an editor opens with in one language.
+/// An editor's initial code in one language.
 ///
 /// @param available whether its toolchain is installed
 /// @param starter the code before the candidate types anything
@@ -25,15 +25,15 @@ public record EditorCode(String language, String label, boolean available, Strin
         return new EditorCode(language.id(), language.label(), available, starter, draft);
     }
 
-    /// Several files as the text of one editor: each below a line such as `//// Prices.java`.
-    /// `files.js` takes them apart.
+    /// Joins several files into one editor text, each below a header such as `//// Prices.java`. `files.js` splits them
+    /// again.
     public static String join(SortedMap<String, String> files) {
         return files.entrySet().stream()
                 .map(file -> "//// " + file.getKey() + "\n" + file.getValue())
                 .collect(Collectors.joining("\n"));
     }
 
-    /// Takes apart what [#join] wrote, as candidates changed it.
+    /// Splits an editor text into files; the inverse of [#join].
     public static SortedMap<String, String> files(String text) {
         SortedMap<String, String> files = new TreeMap<>();
         List<MatchResult> headers = HEADER.matcher(text).results().toList();
@@ -45,7 +45,7 @@ public record EditorCode(String language, String label, boolean available, Strin
         return files;
     }
 
-    /// What the editor shows.
+    /// The draft, or else the starter code.
     public String text() {
         return draft.map(each -> each.text().source()).orElse(starter);
     }

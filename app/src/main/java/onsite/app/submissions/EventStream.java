@@ -19,20 +19,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends the events of one submission to one client: `queued`, `compiling`, `running`,
-/// `remeasuring`, `explaining`, and at last `verdict` or `postponed`.
+/// Streams one submission's server-sent events to one client: `queued`, `compiling`, `running`, `remeasuring`,
+/// `explaining`, and finally `verdict` or `postponed`.
 ///
-/// `explaining` holds the judgement as soon as the verdict is known; it is skipped if there is
-/// nothing left to explain. `verdict` holds the complete judgement.
+/// `explaining` holds the judgement as soon as the verdict is known; it's skipped if there is nothing left to explain.
+/// `verdict` holds the complete judgement.
 ///
-/// The judging thread only puts events into a queue; a client that reads slowly holds up nobody.
+/// The judging thread only writes to a queue, so a slow client can't block it.
 public final class EventStream {
     private static final Logger log = LoggerFactory.getLogger(EventStream.class);
 
-    /// Proxies and browsers give up a connection on which nothing is heard.
+    /// Proxies and browsers close idle connections.
     private static final int HEARTBEAT_SECONDS = 15;
 
-    /// Showing each count would cost a browser time that the tests need.
+    /// Throttles progress events, because rendering each one would take CPU time from the tests.
     private static final long COUNT_NANOS_MIN = 100_000_000;
 
     private final HttpServletResponse response;
@@ -40,7 +40,7 @@ public final class EventStream {
     private final BlockingQueue<SubmissionEvent> events = new LinkedBlockingQueue<>();
     private long countedNanos;
 
-    /// If so, the stream just ends, and the browser reconnects to another server.
+    /// Whether the submission was handed to another server. If so, the stream just ends, and the browser reconnects.
     private BooleanSupplier handedOver = () -> false;
 
     public EventStream(Context context, SubmissionId id) {

@@ -16,7 +16,7 @@ final class FilteredProgress implements Progress {
         this.filter = filter;
     }
 
-    /// Whether a verdict has passed.
+    /// Whether a verdict has passed the filter.
     boolean hasAnnounced() {
         return announced;
     }

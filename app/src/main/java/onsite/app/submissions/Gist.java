@@ -7,7 +7,7 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Scope;
 import onsite.exercise.Verdict;
 
-/// The sentence beside a verdict. It claims only what was measured.
+/// The one-sentence summary beside a verdict. It only claims what was measured.
 public final class Gist {
     private Gist() {}
 
@@ -25,10 +25,10 @@ public final class Gist {
         };
     }
 
-    /// Such as `14 of 16 scenarios passed.` Empty if none did, or if all did and the code was
-    /// rejected for another reason.
+    /// Such as `14 of 16 scenarios passed.` Empty if none did, or if all did and the code was rejected for another
+    /// reason.
     ///
-    /// @param what the judge counts, in the singular
+    /// @param what the singular noun for the judge's unit, such as `test`
     public static String passed(Judgement judgement, String what) {
         int total = judgement.testsTotal();
         if (judgement.testsPassed() == 0) {

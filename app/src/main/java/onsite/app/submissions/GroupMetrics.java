@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import onsite.app.store.Jobs.Job;
 import onsite.app.store.Machines.Machine;
 
-/// Answers whether a group needs another worker. Every server reports the whole group, as it last
-/// saw it, so a scrape never waits for the database.
+/// Gauges that show whether a group needs another worker. Every server reports its last snapshot of the whole group, so
+/// a scrape never waits for the database.
 final class GroupMetrics {
-    /// @param workers those of this server's edition
-    /// @param others how many workers have another edition
+    /// @param workers those with this server's build fingerprint
+    /// @param others the number of remaining workers
     private record Seen(boolean up, List<Job> jobs, List<Machine> workers, int others) {
         Stream<Job> waiting() {
             return jobs.stream().filter(job -> !job.taken());

@@ -32,18 +32,18 @@ import onsite.exercise.Submission;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A group's queue: stores a job with each submission, and follows what the workers do with it. Any
-/// server can follow any submission.
+/// A group's judging queue: stores a job with each submission, and tracks the workers' progress on it. Any server can
+/// follow any submission.
 ///
-/// Signals make that quick. A regular look at the jobs makes it certain, because signals get lost.
-/// One thread does both, so listeners hear events in order.
+/// Database notifications make that fast. Polling the jobs makes it reliable, because notifications can get lost. One
+/// thread does both, so listeners get events in order.
 final class GroupQueue implements JudgingQueue {
-    /// For each person, so that nobody can fill the queue for the others.
+    /// Per user, so that nobody can fill the queue for the others.
     static final int WAITING_MAX = 100;
 
     private static final Logger log = LoggerFactory.getLogger(GroupQueue.class);
 
-    /// If no worker can take a job for this long, its listeners stop waiting. The job stays.
+    /// If no worker can take a job for this long, its listeners stop waiting. The job stays queued.
     private static final Duration STRANDED_MAX = Duration.ofSeconds(60);
 
     private final Store store;
@@ -62,7 +62,7 @@ final class GroupQueue implements JudgingQueue {
     private static final class Followed {
         final JudgingEvents events;
 
-        /// Only the server that accepted a submission counts it.
+        /// Whether this server accepted the submission; only that one counts it in metrics.
         final boolean own;
 
         boolean started;
@@ -120,7 +120,7 @@ final class GroupQueue implements JudgingQueue {
         }
     }
 
-    /// A refusal rolls the transaction back.
+    /// Throws if the user has too many waiting, which rolls the transaction back.
     private void addJob(SubmissionId id, Submission submission) {
         if (jobs.add(id, submission, self.edition()) > WAITING_MAX) {
             throw new Refusal(
@@ -137,7 +137,8 @@ final class GroupQueue implements JudgingQueue {
                 .or(() -> jobs.has(id) ? Optional.of(watch(id, false)) : Optional.empty());
     }
 
-    /// A worker may have been quicker, so this reads what is stored once signals can't be missed.
+    /// Starts following a submission. A worker may already have finished, so this reads the stored state after
+    /// subscribing.
     private JudgingEvents watch(SubmissionId id, boolean own) {
         Followed one = followed.computeIfAbsent(
                 id,
@@ -186,7 +187,7 @@ final class GroupQueue implements JudgingQueue {
         });
     }
 
-    /// Tells listeners only what is stored, so all of them hear the same verdict.
+    /// Publishes only the stored judgement, so that all listeners get the same verdict.
     private void read(SubmissionId id) {
         Followed one = followed.get(id);
         if (one == null) {
@@ -207,7 +208,7 @@ final class GroupQueue implements JudgingQueue {
         followed.keySet().forEach(this::read);
     }
 
-    /// Renews this server's row, and compares what it follows with the jobs.
+    /// One poll: sends this server's heartbeat, and reconciles the followed submissions with the job table.
     void look() {
         store.machines().renew(self);
         Map<SubmissionId, Followed> before = Map.copyOf(followed);
@@ -259,7 +260,7 @@ final class GroupQueue implements JudgingQueue {
         thread.execute(() -> attempt(work));
     }
 
-    /// The next look makes up for what fails here.
+    /// Swallows failures; the next poll catches up.
     private void attempt(Runnable work) {
         try {
             work.run();
@@ -272,7 +273,7 @@ final class GroupQueue implements JudgingQueue {
         }
     }
 
-    /// The jobs stay, and browsers can follow them through another server.
+    /// The jobs stay queued, and browsers can follow them through another server.
     @Override
     public void close() {
         closed = true;

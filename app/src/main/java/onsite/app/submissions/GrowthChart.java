@@ -13,14 +13,13 @@ import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
 
-/// Measured time or memory over the size of the input, beside the growth that is asked for; both
-/// axes are logarithmic, so that a power is a straight line.
+/// A log-log chart of measured time or memory over input size, beside the expected growth. A polynomial is a straight
+/// line.
 ///
-/// @param sentence what the picture says
+/// @param sentence the chart's text summary
 /// @param measured the points of a polyline
-/// @param asked the points of a polyline through the first measured point; empty where it can't be
-///   drawn
-/// @param amount what was measured, such as `CPU time`
+/// @param asked the expected growth, as a polyline through the first measured point; empty if it can't be drawn
+/// @param amount the measured quantity, such as `CPU time`
 public record GrowthChart(
         String sentence,
         String measured,
@@ -44,7 +43,7 @@ public record GrowthChart(
     /// @param amount microseconds or bytes
     private record Point(long size, long amount) {}
 
-    /// What is measured, and how it is written.
+    /// The measured quantity's name and formatter.
     private record Quantity(String name, LongFunction<String> words) {}
 
     static GrowthChart of(MeasuredComplexity complexity) {
@@ -150,7 +149,7 @@ public record GrowthChart(
                 .toList();
     }
 
-    /// Maps values to places, logarithmically.
+    /// A logarithmic scale from values to coordinates.
     private record Scale(double low, double high, double from, double to) {
         static Scale over(double[] values, double from, double to) {
             double low = Double.MAX_VALUE;

@@ -10,10 +10,10 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.web.Moment;
 import onsite.exercise.ExerciseId;
 
-/// Submissions, newest first.
+/// The view model of the submission history, newest first.
 ///
-/// @param exercise if they are all for the same one
-/// @param older the address of those before these, when there are more
+/// @param exercise present if they're all for the same one
+/// @param older the URL of the next page, if there are more
 /// @param next the next step; empty on the page of one exercise
 public record HistoryView(Optional<Named> exercise, List<Row> rows, Optional<String> older, Optional<NextStep> next) {
 
@@ -47,7 +47,7 @@ public record HistoryView(Optional<Named> exercise, List<Row> rows, Optional<Str
                 .collect(Collectors.groupingBy(row -> row.at().day(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /// The page with all submissions for one exercise.
+    /// The URL of one exercise's submission history.
     public static String address(ExerciseId exercise) {
         return exercise.is(ExerciseId.PROBLEM)
                 ? "/problems/" + exercise.slug() + "/submissions"

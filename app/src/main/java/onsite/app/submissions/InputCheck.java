@@ -9,16 +9,15 @@ import onsite.catalog.NotationException;
 import onsite.exercise.Problem;
 import onsite.judge.tests.PackageFault;
 
-/// Checks an input that a candidate made up against the constraints of the problem:
-/// [onsite.judge.Judge#validate].
+/// Validates a candidate's custom input against the problem's constraints: [onsite.judge.Judge#validate].
 @FunctionalInterface
 public interface InputCheck {
     Optional<String> complaint(Problem problem, String input) throws PackageFault, IOException, InterruptedException;
 
-    /// Reads one or more inputs as a candidate wrote them.
+    /// Parses and validates one or more typed inputs.
     ///
     /// @return canonical JSON
-    /// @throws Refusal says what to write instead
+    /// @throws Refusal with a message that says what to write instead
     default List<String> inputs(Problem problem, String text, int inputsMax) {
         try {
             String sample = problem.examples().getFirst().input();

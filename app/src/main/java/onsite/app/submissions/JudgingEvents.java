@@ -14,14 +14,14 @@ import onsite.exercise.Progress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One submission on its way to a verdict, with the events so far for those who come late.
+/// Broadcasts one submission's judging events, and replays the past ones to late subscribers.
 ///
-/// Thread-safe. Listeners are called one at a time, each with every event in order, from the
-/// judging thread or, for the replay, from their own.
+/// Thread-safe. Listeners are called one at a time, each with every event in order, from the judging thread or, for the
+/// replay, from their own.
 final class JudgingEvents implements Progress {
     private static final Logger log = LoggerFactory.getLogger(JudgingEvents.class);
 
-    /// Each step is sent to every listener, and drawn, while the tests run.
+    /// Limits the progress events, because each is sent to every listener and rendered while the tests run.
     private static final int STEPS_SHOWN = 16;
 
     private final SubmissionId id;
@@ -37,9 +37,9 @@ final class JudgingEvents implements Progress {
     private volatile boolean scored;
     private boolean waiting = true;
 
-    /// @param person who waits; nobody if a server that was killed left it behind
-    /// @param started called once, when the submission no longer waits
-    /// @param keep stores a verdict before it is announced; returns false if that fails
+    /// @param person the submitter; empty for a submission recovered after a crash
+    /// @param started called once, when the submission leaves the queue
+    /// @param keep stores a verdict before it's announced; returns false if that fails
     JudgingEvents(SubmissionId id, Optional<Person> person, Runnable started, Predicate<Judgement> keep) {
         this.id = id;
         this.person = person;
@@ -72,7 +72,7 @@ final class JudgingEvents implements Progress {
                 waiting = false;
                 started.run();
             }
-            // Only the newest place in the queue and the newest count matter to a late listener.
+            // A late listener only needs the latest queue position and the latest count.
             if (events.getLast().getClass() == event.getClass()) {
                 events.removeLast();
             }
@@ -103,7 +103,7 @@ final class JudgingEvents implements Progress {
         return "" + person.n();
     }
 
-    /// A program waits for the complete judgement.
+    /// Notes that an API or command-line client is waiting for the complete judgement.
     void markAwaited() {
         awaited = true;
     }
@@ -118,7 +118,7 @@ final class JudgingEvents implements Progress {
         return scored;
     }
 
-    /// Stops measuring the complexity, now or when that begins.
+    /// Cancels the complexity measurement, now or when it starts.
     void abandon() {
         abandoned.complete(null);
     }

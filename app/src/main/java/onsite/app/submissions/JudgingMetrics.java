@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.atomic.AtomicInteger;
 import onsite.exercise.Judgement;
 
-/// What is counted and timed about judging.
+/// Micrometer counters and timers for judging.
 public final class JudgingMetrics {
     private final MeterRegistry registry;
     private final AtomicInteger waiting = new AtomicInteger();
@@ -24,9 +24,9 @@ public final class JudgingMetrics {
         return registry;
     }
 
-    /// A submission begins to wait.
+    /// Records that a submission entered the queue.
     ///
-    /// @return to be run once, when it waits no longer
+    /// @return to be run once, when it leaves the queue
     Runnable waitingStarted() {
         waiting.incrementAndGet();
         Timer.Sample sample = Timer.start(registry);

@@ -9,37 +9,36 @@ import onsite.exercise.Language;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 
-/// Where submissions wait for their verdicts: in memory for one person, or in PostgreSQL for a
-/// group. Thread-safe.
+/// The queue of submissions awaiting a verdict: in memory for a single user, or in PostgreSQL for a group. Thread-safe.
 sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQueue {
-    /// Call it before adding.
+    /// Admission control; call it before adding.
     ///
-    /// @throws onsite.app.web.Refusal if the queue takes nothing now
+    /// @throws onsite.app.web.Refusal if the queue isn't accepting submissions
     void admit();
 
-    /// Stores the submission. From then on, it will get a verdict.
+    /// Stores the submission, which guarantees that it will get a verdict.
     ///
-    /// @throws onsite.app.web.Refusal if this person has too many waiting
+    /// @throws onsite.app.web.Refusal if this user has too many waiting
     void add(Person person, SubmissionId id, Submission submission, Scope scope);
 
-    /// Asks for the verdict on a stored submission that has none.
+    /// Enqueues a stored submission that has no verdict.
     ///
-    /// @throws onsite.app.web.Refusal if this person has too many waiting
+    /// @throws onsite.app.web.Refusal if this user has too many waiting
     void add(StoredSubmission stored);
 
-    /// @return empty unless a verdict or an explanation is on its way
+    /// @return empty unless a verdict or an explanation is pending
     Optional<JudgingEvents> follow(SubmissionId id);
 
     boolean has(SubmissionId id);
 
-    /// Prepares the first verdict on an exercise. Returns immediately.
+    /// Warms up the judge for an exercise. Returns immediately.
     void prepare(ExerciseId exercise, Language language);
 
-    /// Prepares the verdict on a saved draft. Returns immediately. A group does nothing, because
-    /// any of its workers may get the submission.
+    /// Warms up the judge for a saved draft. Returns immediately. Does nothing in a group, because any worker may get
+    /// the submission.
     default void prepare(Person person, Submission draft) {}
 
-    /// Takes over what a server left behind when it ended.
+    /// Resumes the submissions that a stopped server left unjudged.
     void recover();
 
     /// Whether this server is shutting down, and others can follow its submissions.
@@ -47,7 +46,7 @@ sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQue
         return false;
     }
 
-    /// How many submissions this server is waiting for.
+    /// The number of submissions that this server is waiting for.
     int size();
 
     @Override

@@ -20,10 +20,10 @@ import onsite.exercise.Verdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The submissions that are being judged now.
+/// Runs the submissions that are being judged, one thread each.
 ///
-/// Each has a platform thread that waits in the judge's own queue: it reads from processes, which
-/// would hold the carrier of a virtual thread. Thread-safe.
+/// These are platform threads that wait in the judge's own queue: they read from processes, which would pin a virtual
+/// thread's carrier. Thread-safe.
 final class JudgingThreads implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(JudgingThreads.class);
     private static final int MAX = 200;
@@ -44,7 +44,7 @@ final class JudgingThreads implements AutoCloseable {
         }
     }
 
-    /// Does nothing while Onsite is shutting down.
+    /// Starts judging on a new thread. Postpones the submission instead while Onsite is shutting down.
     ///
     /// @param work judges, and returns the last event
     void start(JudgingEvents judging, Supplier<SubmissionEvent> work) {
@@ -98,7 +98,7 @@ final class JudgingThreads implements AutoCloseable {
         return Optional.ofNullable(all.get(id));
     }
 
-    /// Stops measuring what already has its verdict, unless a program waits for all of it.
+    /// Cancels the measurements of submissions that already have a verdict, unless a client is waiting for them.
     void abandonMeasurements() {
         List<JudgingEvents> earlier;
         synchronized (this) {
@@ -131,7 +131,7 @@ final class JudgingThreads implements AutoCloseable {
         return closing;
     }
 
-    /// Takes no more, and waits a moment for the others.
+    /// Stops accepting submissions, and waits briefly for the running ones.
     @Override
     public void close() {
         synchronized (this) {

@@ -21,8 +21,8 @@ import onsite.exercise.Submission;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One person's queue: the workshop's own, in memory. Stored submissions that a killed server left
-/// behind are judged again.
+/// The single-user judging queue, which uses the program runner's own in-memory queue. Stored submissions that a killed
+/// server left behind are judged again.
 final class LocalQueue implements JudgingQueue {
     private static final Logger log = LoggerFactory.getLogger(LocalQueue.class);
     private static final int BACKLOG = 8;
@@ -93,7 +93,7 @@ final class LocalQueue implements JudgingQueue {
         inBackground(draft.exercise(), grader -> grader.prepare(draft, JudgingEvents.owner(person)));
     }
 
-    /// The workshop may still be opening.
+    /// Runs on a new thread, because the program runner may still be starting.
     private void inBackground(ExerciseId exercise, Consumer<Grader> work) {
         graders.apply(exercise)
                 .ifPresent(
@@ -110,9 +110,8 @@ final class LocalQueue implements JudgingQueue {
         }
     }
 
-    /// Takes one submission at a time, and only while nothing newer is being judged. Of a backlog,
-    /// it takes several, so that the judge keeps its explanations short. If somebody opens one of
-    /// them, it is judged immediately.
+    /// Resumes one submission at a time, and only while nothing newer is being judged. With a backlog, it resumes
+    /// several, so that the judge keeps its explanations short. If a user opens one of them, it's judged immediately.
     @Override
     public void recover() {
         try {
@@ -125,7 +124,7 @@ final class LocalQueue implements JudgingQueue {
         }
     }
 
-    /// Starts judging a stored submission, unless somebody does so already.
+    /// Starts judging a stored submission, unless it's already claimed.
     private synchronized void resume(SubmissionId id, Predicate<StoredSubmission> wanted) {
         owed.claim(
                         id,

@@ -24,7 +24,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.workshop.language.Toolchain;
 
-/// Turns the words of a request into what they name, or refuses them.
+/// Resolves a request's parameters to problems, exercises and submissions, or rejects the request.
 public final class Lookup {
     private final Catalog catalog;
     private final Exercises exercises;
@@ -32,8 +32,8 @@ public final class Lookup {
     private final Function<SubmissionId, Optional<StoredSubmission>> submissions;
     private final Function<Language, Toolchain> toolchains;
 
-    /// @param judged whether people can submit code for an exercise
-    /// @param submissions those that the visitor may see
+    /// @param judged whether an exercise takes code submissions
+    /// @param submissions finds those that the user may see
     /// @param toolchains whether a language can be judged here
     public Lookup(
             Catalog catalog,
@@ -68,7 +68,7 @@ public final class Lookup {
                         new Refusal(404, "No such submission", "There is no submission " + Wording.quoted(id) + "."));
     }
 
-    /// What `"complexity"` says about the growth of the running time; nothing if it is not there.
+    /// Parses the claimed time complexity in `"complexity"`; empty if it's absent.
     public static Optional<Growth> stated(ObjectNode body) {
         if (!body.hasNonNull("complexity")) {
             return Optional.empty();
@@ -78,7 +78,7 @@ public final class Lookup {
                 Languages.complexity(notation, sentence -> new Refusal(422, "Unknown complexity", sentence)));
     }
 
-    /// `{"problem":…,"language":…,"source":…}` or, for several files, `"files":{NAME:TEXT}`; with
+    /// Parses `{"problem":…,"language":…,"source":…}` or, for several files, `"files":{NAME:TEXT}`; with
     /// `"complexity":"n log n"` if the candidate states one.
     public Submission submission(ObjectNode body) {
         ExerciseId exercise = exercise(Body.text(body, "problem"));
@@ -95,7 +95,7 @@ public final class Lookup {
         }
     }
 
-    /// A problem by its slug, or an exercise of another kind by its id.
+    /// Resolves a problem's slug, or the id of an exercise of another type.
     public ExerciseId exercise(String name) {
         try {
             ExerciseId id = ExerciseId.of(name);
@@ -103,7 +103,7 @@ public final class Lookup {
                 return id;
             }
         } catch (IllegalArgumentException e) {
-            // The refusal below suggests what may have been meant.
+            // The lookup below throws an error that suggests the closest slug.
         }
         return problem(name).id();
     }
@@ -126,7 +126,7 @@ public final class Lookup {
         return files;
     }
 
-    /// The message of an argument that was refused, as a sentence.
+    /// An exception's message, formatted as a sentence.
     static String sentence(RuntimeException e) {
         String message = String.valueOf(e.getMessage());
         return Words.capital(message) + (message.endsWith(".") ? "" : ".");

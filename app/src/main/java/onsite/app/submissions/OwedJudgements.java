@@ -18,8 +18,8 @@ import onsite.exercise.Verdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The stored submissions that need a judgement. Whoever judges one claims it first, so that no two
-/// servers on the same data folder judge the same submission. Thread-safe.
+/// The stored submissions that still need a judgement. A server claims one before judging it, so that no two servers on
+/// the same data folder judge the same submission. Thread-safe.
 final class OwedJudgements implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OwedJudgements.class);
 
@@ -43,8 +43,8 @@ final class OwedJudgements implements AutoCloseable {
         submissions.acceptHere(person, id, submission, scope, clock.instant());
     }
 
-    /// @param wanted whether to judge it, according to what is stored now
-    /// @return empty if somebody else has claimed it, or if it isn't wanted
+    /// @param wanted whether to judge it, given its current stored state
+    /// @return empty if it's already claimed, or not wanted
     Optional<StoredSubmission> claim(SubmissionId id, Predicate<StoredSubmission> wanted) {
         if (!claims.claim(id)) {
             return Optional.empty();
@@ -56,7 +56,7 @@ final class OwedJudgements implements AutoCloseable {
         return stored;
     }
 
-    /// Lets others judge it.
+    /// Releases the claim, so that other servers can judge it.
     void release(SubmissionId id) {
         claims.release(id);
     }

@@ -8,21 +8,21 @@ import onsite.app.web.Marked;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Problem;
 
-/// The result of one run: the verdict, then its evidence, the most useful piece first.
+/// The view model of one run's result: the verdict, then its evidence, most useful first.
 ///
 /// @param scope `all`, `samples` or `custom`
-/// @param verdict empty while it is being judged, and if nobody has asked for a verdict
-/// @param pending whether the verdict will appear without further action
-/// @param explaining what the judge is doing to explain the verdict, as a sentence; empty when it
-///   has finished. The page shows the evidence only when it is complete, so that nothing moves
+/// @param verdict empty while it's being judged, and if judging was never requested
+/// @param pending whether the verdict is still being computed
+/// @param explaining what the judge is doing to explain the verdict, as a sentence; empty when it has finished. The
+///     page only shows complete evidence, to avoid layout shifts
 /// @param gist a sentence beside the verdict; may be empty
-/// @param slow whether the time complexity is the main finding, so its chart starts open
+/// @param slow whether the time complexity is the main finding, so its chart starts expanded
 /// @param facts such as tests passed, time and memory
 /// @param timed the tests for [#times]; empty for a run on samples or custom input
-/// @param next what to do now that the problem is solved
-/// @param variations problems to offer now that this one is solved
-/// @param address of the problem; empty in a mock round, where the interviewer gives the hints
-/// @param hinted whether the exercise has hints at that address
+/// @param next the recommendation once the problem is solved
+/// @param variations follow-up problems, once this one is solved
+/// @param address the problem's URL; empty in a mock round, where the interviewer gives the hints
+/// @param hinted whether the exercise has hints at that URL
 public record ResultView(
         String id,
         String scope,
@@ -50,15 +50,15 @@ public record ResultView(
 
     public record Fact(String name, String value) {}
 
-    /// An input with what was expected and what came.
+    /// An input with its expected and actual output.
     ///
     /// @param id of the element that holds the input's text
     /// @param title such as `Smallest failing input`
-    /// @param whole false when the input was too long to be kept and `input` is its beginning
+    /// @param whole false if the input was too long to store, and `input` is truncated
     public record Evidence(
             String id, String title, String input, boolean whole, Optional<Marked> expected, Optional<Marked> actual) {}
 
-    /// One of the samples or of the candidate's own inputs.
+    /// The result of one sample or custom input.
     public record Case(
             String name,
             VerdictSign verdict,
@@ -79,7 +79,7 @@ public record ResultView(
         return !message.isEmpty() || !evidence.isEmpty();
     }
 
-    /// Drawn on demand, because it has hundreds of bars, and only a submission's own page shows it.
+    /// Built on demand, because it has hundreds of bars, and only a submission's own page shows it.
     public TimeStrip times() {
         return TimeStrip.of(timed);
     }

@@ -33,7 +33,7 @@ import onsite.exercise.Signature;
 import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
 
-/// Turns what is stored of a run into what is shown of it.
+/// Builds the [ResultView] of a stored submission.
 public final class Results {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -45,7 +45,7 @@ public final class Results {
     private final Optional<Function<ExerciseId, Optional<NextStep>>> next;
     private final Function<Slug, List<Problem>> variations;
 
-    /// @param awaited whether a submission without a verdict will get one without further action
+    /// @param awaited whether a submission without a verdict is going to get one
     public Results(Clock clock, ZoneId zone, Predicate<SubmissionId> awaited) {
         this(clock, zone, awaited, Optional.empty(), _ -> List.of());
     }
@@ -63,9 +63,9 @@ public final class Results {
         this.variations = variations;
     }
 
-    /// The same for practice outside of mock rounds: with hints and the next step.
+    /// A copy for practice outside mock rounds, which adds hints and the next step.
     ///
-    /// @param variations the problems that follow up on a solved one
+    /// @param variations looks up a solved problem's follow-ups
     public Results with(Function<ExerciseId, Optional<NextStep>> next, Function<Slug, List<Problem>> variations) {
         return new Results(clock, zone, awaited, Optional.of(next), variations);
     }
@@ -123,7 +123,7 @@ public final class Results {
                 next.isPresent() && problem.isPresent());
     }
 
-    /// What to do when an exercise is done; empty in mock rounds.
+    /// The recommendation after an exercise; empty in mock rounds.
     public Optional<NextStep> next(ExerciseId done) {
         return next.flatMap(after -> after.apply(done));
     }
@@ -246,7 +246,7 @@ public final class Results {
         return new ResultView.Evidence(id, title, inputText, whole, wanted.map(Marked::plain), came.map(Marked::plain));
     }
 
-    /// A text that was cut is no JSON any more.
+    /// Whether the input is complete: truncated JSON doesn't parse.
     private static boolean whole(String json) {
         try {
             JSON.readTree(json);
@@ -256,7 +256,7 @@ public final class Results {
         }
     }
 
-    /// As the judge says it, with the look of a sentence.
+    /// Formats a judge's message as a sentence.
     private static String sentence(String message) {
         if (message.isBlank()) {
             return "";

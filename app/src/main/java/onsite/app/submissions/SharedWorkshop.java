@@ -25,11 +25,11 @@ import onsite.workshop.sandbox.Programs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The workshop that runs everybody's programs, and the judge for coding problems in it.
+/// Lazily starts and holds the program runner that all users share, and the judge for coding problems.
 ///
-/// They open on a thread of their own, so that no page waits until toolchains are found and workers
-/// are trained. Whoever needs them waits, and starts a new attempt if the last one failed. Without
-/// a sandbox, nobody gets them until the user has given a [Waiver]. Thread-safe.
+/// They start on a background thread, so that no page waits for toolchain detection and worker warm-up. A caller that
+/// needs them blocks, and retries if the last start failed. Without a sandbox, they're unavailable until the user has
+/// given a [Waiver]. Thread-safe.
 public final class SharedWorkshop implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SharedWorkshop.class);
 
@@ -50,14 +50,14 @@ public final class SharedWorkshop implements AutoCloseable {
         });
     }
 
-    /// @param question gets the reasons why there is no sandbox; throws unless the user agrees
+    /// @param question prompts the user with the reasons why there's no sandbox; throws unless they agree
     public SharedWorkshop(Supplier<Workshop> opener, Waiver waiver, Consumer<List<String>> question) {
         this.opener = opener;
         this.waiver = waiver;
         this.question = question;
     }
 
-    /// The answer to a request that would run code, if [#mayRun] says no.
+    /// The error for a request that would run code while [#mayRun] is false.
     public static Refusal refusal() {
         return new Refusal(
                 403,
@@ -68,14 +68,14 @@ public final class SharedWorkshop implements AutoCloseable {
                         + "=yes. A group's server always needs a sandbox.");
     }
 
-    /// Begins, if nothing has begun yet.
+    /// Starts the program runner in the background, unless it has already been started.
     public void open() {
         if (begun.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().name("opening-workshop").start(this::complete);
         }
     }
 
-    /// Begins after a pause, unless somebody needs it earlier or it's closed by then.
+    /// Starts after a delay, unless a caller needs it earlier or it's closed by then.
     public void openAfter(Duration pause) {
         var _ = closing.completeOnTimeout(false, pause.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(closed -> {
@@ -85,7 +85,7 @@ public final class SharedWorkshop implements AutoCloseable {
                 });
     }
 
-    /// Runs a quick task once the workshop is open, but doesn't open it.
+    /// Runs a quick task once the program runner has started, but doesn't start it.
     public void whenOpen(Runnable task) {
         var _ = ready.thenRun(task);
     }
@@ -157,10 +157,10 @@ public final class SharedWorkshop implements AutoCloseable {
         return opened;
     }
 
-    /// False while the user has to be asked first. Waits until the sandbox has been tried.
+    /// False if there's no sandbox and no waiver. Blocks until the sandbox has been probed.
     public boolean mayRun() {
         open();
-        // A workshop that can't be opened runs nothing anyway, and says why to whoever needs it.
+        // A program runner that failed to start runs nothing anyway, and reports why to its callers.
         return (!isOpen() && opening.handle((_, failure) -> failure != null).join()) || isolates() || waiver.isGiven();
     }
 
@@ -180,14 +180,14 @@ public final class SharedWorkshop implements AutoCloseable {
         return ready.isDone();
     }
 
-    /// Whether a language's toolchain is there, as far as is known: until the workshop is open,
-    /// each is. A page need not wait for what matters only to the first run.
+    /// Whether a language's toolchain is installed. Nonblocking: true for every language until the program runner has
+    /// started.
     public boolean canRun(Language language) {
         return !isOpen() || toolchain(language).isPresent();
     }
 
-    /// What pages say. They don't wait for the workshop: until it's open, they assume that an
-    /// installed bubblewrap works. No code runs on that assumption.
+    /// The sandbox status for pages. Nonblocking: until the program runner has started, it assumes that an installed
+    /// bubblewrap works. No code runs on that assumption.
     public Protection protection() {
         if (isOpen() ? isolates() : Programs.find("bwrap").isPresent()) {
             return Protection.SANDBOX;
@@ -195,12 +195,12 @@ public final class SharedWorkshop implements AutoCloseable {
         return waiver.isGiven() ? Protection.WAIVED : Protection.ASKING;
     }
 
-    /// The environment would say so, too, but only after looking for every language.
+    /// Avoids [#environment], which would first detect every language.
     private boolean isolates() {
         return opened().workshop().sandbox().startsWith("bubblewrap");
     }
 
-    /// A workshop that is not open yet is closed when it is, or ends with the program.
+    /// A program runner that's still starting is closed once it's ready, or exits with the JVM.
     @Override
     public void close() {
         closing.complete(true);

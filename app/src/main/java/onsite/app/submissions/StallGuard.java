@@ -14,10 +14,10 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.workshop.sandbox.MachineTrouble;
 
-/// Judges again if a program or its compiler may have run out of time because this computer stood
-/// still. See [Stalls]. Other [MachineTrouble] gets one more try.
+/// A grader that retries if the program or its compiler may have timed out because this computer stalled. See [Stalls].
+/// Other [MachineTrouble] gets one retry.
 public record StallGuard(Grader grader, Clock clock) implements Grader {
-    /// After so many, there's no verdict.
+    /// After this many tries, the result is a judge error.
     static final int TRIES = 3;
 
     private static final Set<Verdict> TIMED =

@@ -4,9 +4,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Notices when this process stood still: the machine was overloaded, or suspended. A program in
-/// the sandbox stood still as well, and may have run out of time through no fault of its own.
-/// Thread-safe.
+/// Detects when this process stalled, because the machine was overloaded or suspended. A sandboxed program stalled as
+/// well, and may have timed out through no fault of its own. Thread-safe.
 public final class Stalls {
     /// How often to call [#count], from a thread that waits for nothing else.
     public static final Duration TICK = Duration.ofMillis(500);
@@ -22,7 +21,7 @@ public final class Stalls {
         this.last = clock.instant();
     }
 
-    /// How many there have been, including one that has only just ended.
+    /// The number of stalls so far, including one that has only just ended.
     public synchronized int count() {
         Instant now = clock.instant();
         if (now.isAfter(last.plus(GAP_MAX))) {

@@ -15,14 +15,14 @@ import org.commonmark.node.Document;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
 
-/// A problem's statement as a sequence of prose and examples. Ends with what its nodes look like.
+/// A problem's statement as a sequence of prose and examples. Ends with a description of its node types.
 public record Statement(List<Block> blocks) {
     public sealed interface Block {
         record Prose(Html html) implements Block {}
 
-        /// @param number from 1
+        /// @param number 1-based
         /// @param id of the element that holds the input's text
-        /// @param input in the notation in which a candidate types inputs too
+        /// @param input in the same notation as custom input
         /// @param answer empty for a class, whose calls show their results beside them
         record Sample(int number, String id, String input, String shown, String answer, Html explanation)
                 implements Block {}

@@ -10,14 +10,14 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.Statement;
 
-/// What became of the time complexity that the candidate stated: words, a sign and a color.
+/// The view model of the check of a candidate's claimed time complexity: text, an icon and a color.
 ///
-/// @param growth as people read it
+/// @param growth the claim, formatted for display
 /// @param words `You said O(n log n): confirmed.`
-/// @param reason why
-/// @param outcome `confirmed`, `refuted`, `not clear`, or nothing where it was not compared
+/// @param reason for the outcome
+/// @param outcome `confirmed`, `refuted`, `not clear`, or empty if it wasn't compared
 /// @param icon see [Icons]
-/// @param tone the class that colors it
+/// @param tone its CSS color class
 public record StatementView(String growth, String words, String reason, String outcome, String icon, String tone) {
 
     /// @return empty if nothing was stated

@@ -3,12 +3,12 @@ package onsite.app.submissions;
 import java.util.Optional;
 import onsite.app.store.SubmissionId;
 
-/// The signals by which workers tell servers how far a submission is, and servers tell workers what
-/// to prepare. Verdicts don't travel this way: servers read them from the database.
+/// Encodes the database notifications with which workers report judging progress, and servers request warm-ups.
+/// Verdicts aren't sent this way: servers read them from the database.
 public final class Steps {
     public static final String TOPIC = "step";
 
-    /// The text is an exercise and a language.
+    /// The topic for warm-up requests. The payload is an exercise id and a language.
     public static final String PREPARE = "prepare";
 
     private Steps() {}

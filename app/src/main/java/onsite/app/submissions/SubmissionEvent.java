@@ -6,7 +6,7 @@ import onsite.exercise.Judgement;
 /// A step in the judging of one submission.
 public sealed interface SubmissionEvent {
 
-    /// It is kept and waits for a free core; `ahead` others go first.
+    /// The submission is stored, and waiting for a free core behind `ahead` others.
     record Queued(int ahead) implements SubmissionEvent {}
 
     record Compiling() implements SubmissionEvent {}
@@ -14,7 +14,7 @@ public sealed interface SubmissionEvent {
     /// @param done tests whose answer has been checked
     record Running(int done, int total) implements SubmissionEvent {}
 
-    /// It exceeded its time limit, so the judge measures again.
+    /// The submission exceeded its time limit, so the judge is measuring again.
     record Remeasuring() implements SubmissionEvent {}
 
     /// The verdict is known and stored. Its explanation follows in the last event.
@@ -22,7 +22,7 @@ public sealed interface SubmissionEvent {
     /// @param verdict the judgement so far
     record Explaining(Judgement verdict) implements SubmissionEvent {}
 
-    /// The last event. The judgement is kept already.
+    /// The last event. The judgement is already stored.
     record Judged(Judgement judgement) implements SubmissionEvent {}
 
     /// The last event of a submission that has no judgement for now, because Onsite is shutting

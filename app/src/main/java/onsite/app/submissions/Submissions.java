@@ -25,7 +25,7 @@ import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 
-/// Takes submissions, has them judged, and tells whoever listens. Thread-safe.
+/// Accepts submissions, has them judged, and notifies listeners. Thread-safe.
 public final class Submissions implements AutoCloseable {
     private final Function<ExerciseId, Optional<Grader>> graders;
     private final BooleanSupplier mayRun;
@@ -35,16 +35,16 @@ public final class Submissions implements AutoCloseable {
     private final Clock clock;
     private final RandomGenerator random;
 
-    /// What the command line has judged without storing it.
+    /// Runs the command line's submissions, which aren't stored.
     private final JudgingThreads unstored = new JudgingThreads();
 
     private final ScheduledExecutorService recovery = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("recovery").factory());
 
-    /// For one person.
+    /// For a single user.
     ///
-    /// @param graders empty for an exercise that doesn't exist, or that nobody judges
-    /// @param mayRun see [SharedWorkshop#mayRun]; until then, stored submissions wait
+    /// @param graders empty for an exercise that doesn't exist, or takes no code
+    /// @param mayRun see [SharedWorkshop#mayRun]; while it's false, stored submissions wait
     /// @param claims closed together with this
     public Submissions(
             Function<ExerciseId, Optional<Grader>> graders,
@@ -104,12 +104,12 @@ public final class Submissions implements AutoCloseable {
         this.random = random;
     }
 
-    /// Whether people can submit code for this exercise.
+    /// Whether this exercise takes code submissions.
     public boolean judges(ExerciseId exercise) {
         return graders.apply(exercise).isPresent();
     }
 
-    /// Prepares the first verdict on an exercise. Returns immediately.
+    /// Warms up the judge for an exercise. Returns immediately.
     public void prepare(ExerciseId exercise, Language language) {
         if (judges(exercise)) {
             queue.prepare(exercise, language);
@@ -127,10 +127,10 @@ public final class Submissions implements AutoCloseable {
         queue.prepare(person, draft);
     }
 
-    /// Stores the submission and starts to judge it.
+    /// Stores the submission, and starts judging it.
     ///
     /// @param person who submitted it
-    /// @return its id; from here on it will have a judgement, even if the program ends now
+    /// @return its id; it's now guaranteed a judgement, even if the process dies
     /// @throws Refusal if too many are waiting, the exercise is unknown, or Onsite is shutting down
     public SubmissionId submit(Person person, Submission submission, Scope scope) {
         var _ = known(submission.exercise());
@@ -161,7 +161,7 @@ public final class Submissions implements AutoCloseable {
         return judge(id, submission, grader(submission.exercise()), listener);
     }
 
-    /// Judges without storing, too, but stops at the verdict.
+    /// Judges without storing, and stops at the verdict.
     public Subscription judgeWithoutExplaining(
             SubmissionId id, Submission submission, Consumer<SubmissionEvent> listener) {
         return judge(id, submission, new VerdictOnly(grader(submission.exercise())), listener);
@@ -185,10 +185,10 @@ public final class Submissions implements AutoCloseable {
         return SubmissionId.next(clock.instant(), random);
     }
 
-    /// For code that isn't the candidate's attempt at the exercise, and isn't stored. It runs on
-    /// this server, also in a group.
+    /// A grader for code that isn't the candidate's attempt at the exercise, and isn't stored. It runs on this server,
+    /// even in a group.
     ///
-    /// @throws Refusal if nobody judges this exercise, or no code may run
+    /// @throws Refusal if the exercise has no grader, or no code may run
     public Grader grader(ExerciseId exercise) {
         if (!mayRun.getAsBoolean()) {
             throw SharedWorkshop.refusal();
@@ -202,12 +202,12 @@ public final class Submissions implements AutoCloseable {
                         () -> new Refusal(503, "Unavailable", "Onsite can't judge '" + exercise.shortText() + "'."));
     }
 
-    /// Finishes measuring its complexity even if the person submits again, or others wait.
+    /// Keeps measuring the submission's complexity even if the user submits again, or others are waiting.
     public void keepMeasuring(SubmissionId id) {
         queue.follow(id).ifPresent(JudgingEvents::markScored);
     }
 
-    /// Waits until an announced verdict is explained, but no longer than this.
+    /// Blocks until an announced verdict is explained, for at most `max`.
     public void awaitExplanation(SubmissionId id, Duration max) {
         if (kept.find(id)
                 .flatMap(StoredSubmission::judged)
@@ -221,9 +221,9 @@ public final class Submissions implements AutoCloseable {
         }
     }
 
-    /// Waits for the judgement.
+    /// Blocks until the judgement is complete.
     ///
-    /// @return empty if it has to wait for the next start, or for space on the disk
+    /// @return empty if it's postponed until the next start, or until there's disk space
     public Optional<Judgement> await(SubmissionId id) {
         Optional<JudgingEvents> underWay = queue.follow(id);
         underWay.ifPresent(JudgingEvents::markAwaited);
@@ -233,13 +233,11 @@ public final class Submissions implements AutoCloseable {
                 .orElseGet(() -> kept.find(id).flatMap(StoredSubmission::judgement));
     }
 
-    /// Tells the listener every event, those of the past first. A submission that has its judgement
-    /// has one event.
+    /// Subscribes to a submission's events, replaying past ones first. A judged submission has just one event.
     ///
-    /// The listener is called from the judging thread and must be quick. What it throws is its own
-    /// loss: it is told nothing more.
+    /// The listener is called from the judging thread and must be quick. If it throws, it's unsubscribed.
     ///
-    /// @return what ends the listening; empty when no such submission is kept
+    /// @return the subscription; empty if there's no such submission
     public Optional<Subscription> listen(SubmissionId id, Consumer<SubmissionEvent> listener) {
         Optional<JudgingEvents> judging = queue.follow(id);
         if (judging.isPresent()) {
@@ -252,15 +250,14 @@ public final class Submissions implements AutoCloseable {
         });
     }
 
-    /// Ends a listening.
+    /// Close to unsubscribe.
     @FunctionalInterface
     public interface Subscription extends AutoCloseable {
         @Override
         void close();
     }
 
-    /// Judges what nobody is judging, because a server was killed: now, and again after every
-    /// pause.
+    /// Resumes the submissions orphaned by a killed server: now, and then periodically.
     public void recoverEvery(Duration pause) {
         var _ = recovery.scheduleWithFixedDelay(this::recover, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -273,7 +270,7 @@ public final class Submissions implements AutoCloseable {
         queue.recover();
     }
 
-    /// Whether a verdict will come without anybody asking for it.
+    /// Whether a verdict will arrive without another request.
     public boolean awaited(SubmissionId id) {
         return queue.has(id)
                 || kept.find(id)
@@ -285,13 +282,12 @@ public final class Submissions implements AutoCloseable {
                         .isPresent();
     }
 
-    /// How many are being judged.
+    /// The number of submissions being judged.
     public int underWay() {
         return queue.size() + unstored.size();
     }
 
-    /// Takes no more, waits a moment for what is being judged, and leaves the rest to the next
-    /// start.
+    /// Stops accepting submissions, waits briefly for the running ones, and leaves the rest to the next start.
     @Override
     public void close() {
         recovery.shutdownNow();

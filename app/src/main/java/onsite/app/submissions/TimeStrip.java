@@ -6,16 +6,16 @@ import onsite.app.text.Words;
 import onsite.app.web.Plot;
 import onsite.exercise.Judgement.CaseResult;
 
-/// The time of every test as a strip of bars, in the order in which they ran.
+/// A bar chart of each test's CPU time, in execution order.
 ///
-/// @param width of the drawing
-/// @param slowest in words
+/// @param width of the SVG
+/// @param slowest the slowest time, formatted
 public record TimeStrip(int width, List<Bar> bars, String slowest, List<Row> rows) {
     static final int HEIGHT = 40;
     private static final int WIDTH = 640;
     private static final double BAR_MAX = 12;
 
-    /// @param tone the class that colors it
+    /// @param tone its CSS color class
     public record Bar(String x, String y, String width, String height, String tone, String title) {}
 
     public record Row(String name, VerdictSign verdict, String time) {}

@@ -6,7 +6,7 @@ import onsite.exercise.Progress;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 
-/// Stops any grader as soon as it announces its verdict, so that it explains nothing.
+/// Stops a grader as soon as it announces its verdict, which skips the explanation.
 public record VerdictOnly(Grader grader) implements Grader {
     /// Unwinds the grader, which closes what it holds. It isn't an exception, because graders turn
     /// those into Judge Error.

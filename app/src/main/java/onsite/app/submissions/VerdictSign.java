@@ -6,10 +6,10 @@ import onsite.app.web.Icons;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 
-/// How a verdict is shown: words, a sign and a color, never one of them alone.
+/// A verdict's label, icon and color. They're always shown together.
 ///
 /// @param icon see [Icons]
-/// @param tone the class that colors it
+/// @param tone its CSS color class
 public record VerdictSign(String label, String icon, String tone) {
     public static final VerdictSign WAITING = new VerdictSign("Waiting", "circle-dashed", "v-wait");
     public static final VerdictSign NOT_JUDGED = new VerdictSign("Not judged", "circle-dashed", "v-wait");

@@ -8,10 +8,10 @@ import java.util.function.Supplier;
 import onsite.app.store.Home;
 import onsite.app.terminal.BadInput;
 
-/// The user's permission to run code without a sandbox. It's a file in the data folder, so the
-/// server and the command line see each other's answer. It has no effect where the sandbox works.
+/// The user's permission to run code without a sandbox. It's a file in the data folder, so the server and the command
+/// line share it. It has no effect where the sandbox works.
 ///
-/// @param home asked only where there is no sandbox
+/// @param home only called if there is no sandbox
 /// @param counts false on a group's server, which never runs code without a sandbox
 public record Waiver(Supplier<Home> home, Map<String, String> environment, boolean counts) {
     /// `yes` allows it for one process, and isn't remembered.

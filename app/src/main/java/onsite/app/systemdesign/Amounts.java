@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import onsite.app.text.Words;
 
-/// Writes numbers as people say them.
+/// Formats times, rates, percentages and prices.
 final class Amounts {
     private static final double MINUTE = 60;
 
@@ -44,7 +44,7 @@ final class Amounts {
         return Words.clock(Duration.ofSeconds(Math.round(seconds)));
     }
 
-    /// Three digits, or all before the decimal point.
+    /// Three significant digits, or the whole integer part if it's longer.
     static String digits(double number) {
         int decimals = number >= 99.95 || number < 0.005 ? 0 : number >= 9.995 ? 1 : 2;
         String text = String.format(Locale.ROOT, "%,." + decimals + "f", number);

@@ -21,11 +21,11 @@ import onsite.design.Speeds;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.Kind;
 
-/// A design while somebody draws it: the picture, what it costs, and what it still has to do.
+/// The view model of the design editor: the diagram, its cost, and its unmet requirements.
 ///
-/// @param at the name of the part that's being edited
-/// @param drawing empty if it can't run
-/// @param mistakes why it can't
+/// @param at the name of the selected component
+/// @param drawing empty if the design is invalid
+/// @param mistakes its validation errors
 public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Drawing> drawing, List<String> mistakes) {
     private static final Set<String> CALLERS = Set.of("balancer", "service", "sockets", "worker", "queue");
 
@@ -34,7 +34,7 @@ public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Dr
     /// @param hint empty unless the interviewer has pointed this out
     public record Requirement(String says, boolean met, String hint) {}
 
-    /// @param serves what one machine can do
+    /// @param serves one machine's throughput
     public record Price(String kind, String note, String takes, String serves, String price) {}
 
     public Board {
@@ -61,7 +61,7 @@ public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Dr
         return shapes.stream().map(Shape::name).toList();
     }
 
-    /// The kinds of request.
+    /// The request types.
     public List<String> kinds() {
         return now.interview().requests().stream().map(RequestType::id).toList();
     }
@@ -80,7 +80,7 @@ public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Dr
                 && drawing.filter(it -> it.cost() > now.budget()).isPresent();
     }
 
-    /// How to meet a need is part of the question, so hints wait until the design has run.
+    /// The requirements. Meeting them is part of the question, so hints only appear once the design has run.
     public List<Requirement> needs() {
         boolean hints = now.hasRun() || now.isRepair();
         List<Requirement> all = new ArrayList<>();
@@ -95,8 +95,7 @@ public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Dr
         return shapes.stream().filter(shape -> shape.name().equals(at)).findFirst();
     }
 
-    /// Who probably calls the next part: the selected one, or else the last that does more than
-    /// store something.
+    /// The likely caller of the next component: the selected one, or else the last that isn't just a store.
     public String caller() {
         return selected()
                 .or(() -> shapes.reversed().stream()
@@ -107,14 +106,14 @@ public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Dr
                 .orElse("");
     }
 
-    /// Whether the selected part calls others, or is of a kind that usually does.
+    /// Whether the selected component calls others, or is of a kind that usually does.
     public boolean isCaller() {
         return selected()
                 .filter(it -> !it.arrows().isEmpty() || !STORES.contains(it.setting("kind")))
                 .isPresent();
     }
 
-    /// What the selected part can call.
+    /// The components that the selected one can call.
     public List<String> others() {
         return names().stream().filter(name -> !name.equals(at)).toList();
     }
@@ -125,7 +124,7 @@ public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Dr
                 .anyMatch(it -> it.to().equals(other));
     }
 
-    /// What a call can be for: every request, one kind, or all kinds but one.
+    /// The options for a call's request types: all, one, or all but one.
     public List<String> choices(Arrow call) {
         Set<String> choices = new LinkedHashSet<>(List.of(""));
         choices.addAll(kinds());
@@ -141,13 +140,13 @@ public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Dr
         return drawing.map(it -> it.architecture().components().get(at));
     }
 
-    /// Of the selected part; empty if it has none.
+    /// The selected component's machine count; empty if it has none.
     public String machines() {
         return part().map(it -> it.cost().orElse(0.0) > 0 ? String.valueOf(it.machines()) : "")
                 .orElse(selected().map(it -> it.setting("machines")).orElse(""));
     }
 
-    /// The speed and price of the selected part, as a sentence.
+    /// The speed and price of the selected component, as a sentence.
     public String about() {
         return part().flatMap(Component::kind)
                 .map(this::price)

@@ -26,13 +26,13 @@ import onsite.design.Reference;
 import onsite.design.Walkthrough;
 import onsite.exercise.interview.Grade;
 
-/// What candidates read after an interview.
+/// The view model of a design interview's debrief.
 ///
-/// @param shared what every debrief has
-/// @param onward where the mock round goes on; empty if there's nothing more to it
+/// @param shared the part that all debriefs share
+/// @param onward the URL at which the mock round continues; empty if there is none
 /// @param fix the deep dive to repair the design for, or an empty id; absent if the design is fine
-/// @param picture the final design in the run that went worst
-/// @param words what the candidate wrote, beside strong answers
+/// @param picture the final design in its worst run
+/// @param words the candidate's written answers, beside strong ones
 public record DesignDebrief(
         String address,
         DebriefView shared,
@@ -97,7 +97,7 @@ public record DesignDebrief(
         over.interview().system().ifPresent(slug -> links.add(new Link("Break a real one", "/systems/" + slug, "")));
         links.add(new Link(
                 "Try again with new numbers",
-                "/" + SystemDesigns.KIND + "/" + over.interview().slug(),
+                "/" + SystemDesignType.KIND + "/" + over.interview().slug(),
                 ""));
         return new DebriefView(
                 subject(over),

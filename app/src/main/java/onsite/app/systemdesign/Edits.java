@@ -10,12 +10,12 @@ import onsite.design.Part;
 import onsite.design.Shapes;
 import onsite.exercise.Identified;
 
-/// Turns the forms of a drawing into changes of its text.
+/// Applies the diagram's form submissions to its YAML text.
 final class Edits {
     private static final int TEXT_MAX = 40_000;
     private static final int NAME_MAX = 40;
 
-    /// What a form can change about a component. An interview only uses the first two.
+    /// The component settings that a form can change. An interview only uses the first two.
     private static final List<String> SETTINGS = List.of("machines", "servers", "service", "queue", "hits");
 
     /// @param at the component to select afterward; may be empty
@@ -23,7 +23,7 @@ final class Edits {
 
     private Edits() {}
 
-    /// A field that may be empty.
+    /// Reads an optional form field.
     static String text(Context context, String name) {
         String text = Optional.ofNullable(context.formParam(name)).orElse("");
         if (text.length() > TEXT_MAX) {

@@ -39,7 +39,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Identified;
 import onsite.exercise.interview.Grade;
 
-/// What a candidate can do in an interview.
+/// POST routes for the candidate's actions in a design interview.
 final class InterviewActions {
     private static final int WORDS_MAX = 2_000;
 
@@ -48,7 +48,7 @@ final class InterviewActions {
     private final Turns simulations;
 
     private interface Action {
-        /// @return the part of the address behind the interview's own, such as `?at=feed`
+        /// @return the suffix of the redirect URL, such as `?at=feed`
         String act(Context context, Held held);
     }
 
@@ -71,7 +71,7 @@ final class InterviewActions {
         add(config, path + "/choose", this::choose);
         add(config, path + "/run", this::run);
         add(config, path + "/next", (_, held) -> next(held));
-        add(config, path + "/end", (_, held) -> end(held));
+        add(config, path + "/end", (_, held) -> finish(held));
         config.post(path + "/guess", this::guess);
         config.post(path + "/fix", this::fix);
     }
@@ -137,7 +137,7 @@ final class InterviewActions {
         return drawings.isEmpty() ? "" : draw(held, drawings.size() == 1 ? first : drawings.get(drawings.size() - 2));
     }
 
-    /// A second click, or one in a tab that's behind, changes nothing.
+    /// Records a walkthrough answer. A second click, or one in a stale tab, is ignored.
     private String choose(Context context, Held held) {
         String id = Forms.text(context, "id", 80);
         String text = Forms.text(context, "text", WORDS_MAX);
@@ -160,7 +160,7 @@ final class InterviewActions {
         return "";
     }
 
-    /// A design that can't run stays on the board, which shows why.
+    /// Moves to another step. An invalid design stays in the editor, which shows the errors.
     private String go(Context context, Held held) {
         Step step = Identified.of(Step.class, Forms.text(context, "step", 20))
                 .orElseThrow(() -> new Refusal(422, "No such step", "Choose a step."));
@@ -171,7 +171,7 @@ final class InterviewActions {
         return "";
     }
 
-    /// Runs the deep dive's event on the candidate's design, and writes down what they predicted.
+    /// Simulates the deep dive's event on the candidate's design, and records their predictions.
     private String run(Context context, Held held) {
         DeepDive dive = held.now()
                 .current()
@@ -187,7 +187,7 @@ final class InterviewActions {
         return "";
     }
 
-    /// @return empty if the design has a mistake
+    /// @return empty if the design is invalid
     private Optional<Held> run(Held held, Optional<DeepDive> dive, Map<String, String> predicted) {
         Interviewing now = held.now();
         Optional<Drawing> drawn = now.drawn((_, _) -> {});
@@ -204,20 +204,35 @@ final class InterviewActions {
         return Optional.of(routes.add(held, Act.Kind.RUN, fields));
     }
 
-    /// Measures the final design, and ends the interview with its points.
+    /// Measures an interview that ended without a measurement.
     Held measured(Held held) {
+        return end(held, measure(held));
+    }
+
+    /// Simulates the final design, which takes seconds.
+    private Map<String, String> measure(Held held) {
         var fields = new HashMap<String, String>();
         simulations
                 .inTurn(held.now()::measure)
                 .forEach((key, outcome) -> fields.put(key, InterviewRoutes.json(outcome)));
-        Held measured = routes.add(held, Act.Kind.MEASURE, fields);
+        return fields;
+    }
+
+    private Held end(Held held, Map<String, String> measurement) {
+        Held measured = routes.add(held, Act.Kind.MEASURE, measurement);
         String points = String.valueOf(Marks.of(measured.now()).points());
         return routes.add(measured, Act.Kind.END, Map.of(InterviewRoutes.POINTS, points));
     }
 
-    /// The interview counts as done unless there's not enough to tell.
-    private String end(Held held) {
-        Interviewing over = measured(held).now();
+    private String finish(Held held) {
+        Map<String, String> measurement = measure(held);
+        InterviewRoutes.log(held.visit()).finish(held.talk(), () -> score(end(held, measurement)));
+        return "";
+    }
+
+    /// The interview counts as practice unless there's too little to grade.
+    private void score(Held held) {
+        Interviewing over = held.now();
         Marks marks = Marks.of(over);
         routes.rooms(held.visit())
                 .leave(
@@ -230,12 +245,11 @@ final class InterviewActions {
                     .journal()
                     .done()
                     .add(Done.rated(
-                            new ExerciseId(SystemDesigns.KIND, over.interview().slug()),
+                            new ExerciseId(SystemDesignType.KIND, over.interview().slug()),
                             rating(marks),
                             Duration.ofMinutes(minutes),
                             house.now()));
         }
-        return "";
     }
 
     private static Rating rating(Marks marks) {
@@ -256,7 +270,7 @@ final class InterviewActions {
         context.redirect(held.address(), HttpStatus.SEE_OTHER);
     }
 
-    /// Goes on with the design and the numbers of an interview, at the deep dive that it failed.
+    /// Starts a repair session with an interview's design and numbers, at the deep dive that it failed.
     private void fix(Context context) {
         Held held = routes.held(house.visit(context), context);
         Interviewing over = held.now();

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,29 +46,29 @@ import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
 
-/// Where people begin a system design interview, hold it, and read how it went.
+/// Routes for starting a system design interview, conducting it, and showing its debrief.
 final class InterviewRoutes implements Routes {
-    /// The field of [Act.Kind#END] that lists show.
+    /// The field of [Act.Kind#END] with the score that lists show.
     static final String POINTS = "points";
 
-    private static final String PATH = "/" + SystemDesigns.KIND + "/{slug}";
+    private static final String PATH = "/" + SystemDesignType.KIND + "/{slug}";
     private static final String ROOM = PATH + "/{id}";
     private static final int PAST = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final House house;
-    private final Supplier<SortedMap<Slug, DesignInterview>> interviews;
+    private final Supplier<SequencedMap<Slug, DesignInterview>> interviews;
     private final InterviewActions actions;
 
-    /// Somebody's interview as it was stored, and as it stands.
+    /// A user's interview: its stored events, and the state rebuilt from them.
     record Held(Visit visit, TalkLog.Talk talk, Interviewing now) {
         String address() {
-            return "/" + SystemDesigns.KIND + "/" + now.interview().slug() + "/"
+            return "/" + SystemDesignType.KIND + "/" + now.interview().slug() + "/"
                     + talk.id().text();
         }
     }
 
-    InterviewRoutes(House house, Supplier<SortedMap<Slug, DesignInterview>> interviews, Turns simulations) {
+    InterviewRoutes(House house, Supplier<SequencedMap<Slug, DesignInterview>> interviews, Turns simulations) {
         this.house = house;
         this.interviews = interviews;
         actions = new InterviewActions(house, this, simulations);
@@ -83,7 +83,7 @@ final class InterviewRoutes implements Routes {
     }
 
     private static Exercise exercise(Visit visit, Context context) {
-        return visit.practice().exercises().named(SystemDesigns.KIND, context.pathParam("slug"));
+        return visit.practice().exercises().named(SystemDesignType.KIND, context.pathParam("slug"));
     }
 
     private DesignInterview interview(Visit visit, Context context) {
@@ -92,7 +92,7 @@ final class InterviewRoutes implements Routes {
                 .orElseThrow();
     }
 
-    /// The newest first.
+    /// The user's sessions of this interview, newest first.
     private static Stream<Held> past(Visit visit, DesignInterview interview) {
         return log(visit).latest(PAST).stream().flatMap(talk -> restored(visit, talk, interview).stream());
     }
@@ -125,7 +125,7 @@ final class InterviewRoutes implements Routes {
         return over.isRepair() ? "A repair" : points.matches("0?") ? "The debrief" : points + " of " + Score.MOST;
     }
 
-    /// A mock round sends its `round` and `level` in the query.
+    /// Starts an interview. A mock round passes `round` and `level` as query parameters.
     private void begin(Context context) {
         Visit visit = house.visit(context);
         DesignInterview interview = interview(visit, context);
@@ -142,7 +142,7 @@ final class InterviewRoutes implements Routes {
         String numbers = ScaleDraw.text(ScaleDraw.draw(interview, level, last, seed));
         String sender = Optional.ofNullable(context.queryParam("round")).orElse("");
         var item = new RoundPlan.Item(
-                RoundType.DESIGN, new ExerciseId(SystemDesigns.KIND, interview.slug()), interview.minutes());
+                RoundType.DESIGN, new ExerciseId(SystemDesignType.KIND, interview.slug()), interview.minutes());
         open(
                 visit,
                 context,
@@ -166,12 +166,12 @@ final class InterviewRoutes implements Routes {
                         rooms(visit).enter(sender, item, address).text()));
     }
 
-    /// Begins an interview and goes there.
+    /// Creates an interview, and redirects to it.
     ///
-    /// @param fields of [Act.Kind#BEGIN], for the interview's address
+    /// @param fields maps the interview's URL to the fields of [Act.Kind#BEGIN]
     void open(Visit visit, Context context, DesignInterview interview, Function<String, Map<String, String>> fields) {
         SubmissionId id = SubmissionId.next(house.now(), house.random());
-        String address = "/" + SystemDesigns.KIND + "/" + interview.slug() + "/" + id.text();
+        String address = "/" + SystemDesignType.KIND + "/" + interview.slug() + "/" + id.text();
         var all = new HashMap<>(fields.apply(address));
         all.put(Act.KIND, Act.Kind.BEGIN.id());
         all.put("design", interview.slug().text());
@@ -215,7 +215,7 @@ final class InterviewRoutes implements Routes {
         }
     }
 
-    /// The interview that the address names.
+    /// Loads the interview whose id is in the URL.
     Held held(Visit visit, Context context) {
         DesignInterview interview = interview(visit, context);
         return SubmissionId.of(context.pathParam("id"))
@@ -224,7 +224,7 @@ final class InterviewRoutes implements Routes {
                 .orElseThrow(() -> new Refusal(404, "No such interview", "This interview doesn't exist."));
     }
 
-    /// Adds what the candidate did.
+    /// Appends an action, and returns the new state.
     Held add(Held held, Act.Kind kind, Map<String, String> fields) {
         var all = new HashMap<>(fields);
         all.put(Act.KIND, kind.id());
@@ -235,7 +235,7 @@ final class InterviewRoutes implements Routes {
                 .orElseThrow();
     }
 
-    /// Empty if the row is damaged, or about another system.
+    /// Empty if the stored session is corrupt, or about another system.
     private static Optional<Held> restored(Visit visit, TalkLog.Talk talk, DesignInterview interview) {
         List<Act> acts = talk.said().stream()
                 .flatMap(said -> Identified.of(Act.Kind.class, said.fields().getOrDefault(Act.KIND, ""))
@@ -266,7 +266,7 @@ final class InterviewRoutes implements Routes {
         }
     }
 
-    private static TalkLog log(Visit visit) {
+    static TalkLog log(Visit visit) {
         return visit.journal().talks(Kind.DESIGN_INTERVIEW);
     }
 }

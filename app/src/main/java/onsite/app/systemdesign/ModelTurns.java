@@ -12,12 +12,12 @@ import onsite.app.systemdesign.InterviewRoutes.Held;
 import onsite.design.Act;
 import onsite.design.Interviewing;
 
-/// When the candidate's language model speaks in a design interview, and what it gets to know.
+/// Decides when the candidate's language model speaks in a design interview, and builds its prompt.
 ///
-/// It only asks questions, and only knows the facts that the candidate has found out: asking for
-/// the others earns points.
+/// It only asks questions, and only knows the facts that the candidate has discovered, because asking for the others
+/// earns points.
 record ModelTurns(House house, Held held) {
-    /// A turn is the number of lines before the remark.
+    /// The model's remarks. A remark's turn is the number of lines before it.
     List<Remarks.Remark> said() {
         return remarks().said();
     }
@@ -31,7 +31,7 @@ record ModelTurns(House house, Held held) {
         return due ? remarks().awaited(held.now().lines().size(), held.address() + "/remark", "") : Optional.empty();
     }
 
-    /// Waits for the model, if it owes a remark.
+    /// Generates the pending remark, if there is one. Blocks until the model replies.
     void reply() {
         if (awaited().isPresent()) {
             remarks().make(held.now().lines().size(), brief());

@@ -3,9 +3,9 @@ package onsite.app.systemdesign;
 import java.util.List;
 import onsite.app.drawing.Canvas;
 
-/// How a design did in a run.
+/// The view model of a design's result in one simulation.
 ///
-/// @param tone `good`, `bad`, or empty if there was nothing to survive
+/// @param tone `good`, `bad`, or empty if there was no objective to meet
 /// @param headline such as `Objective missed`
 /// @param summary in a sentence
 public record ResultView(String tone, String headline, String summary, RunChart chart, Canvas canvas, List<Row> rows) {

@@ -8,13 +8,13 @@ import onsite.design.DeepDive;
 import onsite.design.Interviewing;
 import onsite.design.Step;
 
-/// An interview that goes on.
+/// The view model of a design interview in progress.
 ///
-/// @param address of the interview, where its forms are sent
-/// @param confirmed what the candidate knows by now
-/// @param dive the question that's being discussed; empty if there is none
+/// @param address the interview's URL, which its forms post to
+/// @param confirmed the facts that the candidate has discovered
+/// @param dive the current deep dive; empty if there is none
 /// @param more whether the round has another question after this interview
-/// @param remarks of the candidate's language model, each after as many lines as its turn says
+/// @param remarks of the candidate's language model, each placed after `turn` lines
 public record RoomView(
         String address,
         Interviewing now,
@@ -48,7 +48,7 @@ public record RoomView(
         remarks = List.copyOf(remarks);
     }
 
-    /// What's folded beside the drawing: everything before the latest exchange.
+    /// The collapsed chat history beside the diagram: everything before the latest exchange.
     public List<Interviewing.Line> earlier() {
         List<Interviewing.Line> lines = now.lines();
         return now.step() == Step.DESIGN

@@ -26,13 +26,13 @@ import onsite.exercise.Identified;
 import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.RoundType;
 
-/// Prepares what the page of an interview shows.
+/// Builds the [RoomView] of a design interview.
 final class Rooms {
     private static final int STEP_MINUTES = 5;
 
     private Rooms() {}
 
-    /// @param at the part that's being edited
+    /// @param at the selected component
     /// @param more whether the round has another question
     static RoomView view(Held held, House house, String at, boolean more) {
         Interviewing now = held.now();
@@ -59,7 +59,7 @@ final class Rooms {
                 model.awaited());
     }
 
-    /// The usual time for each step, as far as the frame of the round has it.
+    /// Each step's time budget, from the round outline where it has one.
     private static List<RoomView.Stage> stages(Interviewing now, House house) {
         Iterator<Frame.Stage> frame = Optional.ofNullable(
                         house.interview().frames().get(RoundType.DESIGN))
@@ -111,7 +111,7 @@ final class Rooms {
         return new ResultView(
                 dive.isGrowth() ? "" : failed ? "bad" : "good",
                 dive.isGrowth()
-                        ? Measured.label(outcome.bottleneck()) + " maxes out first"
+                        ? "Bottleneck: " + Measured.label(outcome.bottleneck())
                         : !run.unmet().isEmpty() ? "Something is missing" : failed ? "Objective missed" : "It held",
                 summary,
                 RunChart.of(outcome),
@@ -121,14 +121,14 @@ final class Rooms {
                         .toList());
     }
 
-    /// What was measured, beside what the candidate predicted and what users expect.
+    /// One measurement, beside the candidate's prediction and the objective.
     private static Optional<ResultView.Row> row(
             DeepDive.Measure measure, DeepDive dive, DiveRun run, Interviewing now) {
         Goals goals = now.interview().objectives();
         Optional<DeepDive.Prediction> prediction = dive.predict().stream()
                 .filter(each -> each.measure() == measure)
                 .findFirst();
-        // A part that hangs leaves no delay to measure.
+        // A hung component leaves no delay to measure.
         Optional<Goal.Measure> goal = Identified.of(Goal.Measure.class, measure.id())
                 .filter(each -> !dive.isGrowth() && goals.of(each).isPresent())
                 .filter(each -> each != Goal.Measure.FRESHNESS || run.outcome().freshness() > 0);

@@ -15,7 +15,7 @@ import onsite.simulation.run.Miss;
 import onsite.simulation.run.Run;
 import onsite.simulation.run.Visits;
 
-/// Why a run went as it did, in a sentence or two. Only a part that is full is a bottleneck.
+/// Explains a simulation's outcome in a sentence or two. Only a saturated component counts as a bottleneck.
 final class RunCause {
     private RunCause() {}
 

@@ -5,9 +5,9 @@ import onsite.app.web.Plot;
 import onsite.design.Outcome;
 import onsite.design.Quantity;
 
-/// Successful requests per second during a run, as a curve.
+/// A line chart of successful requests per second during a simulation.
 ///
-/// @param event where the event happened; empty on a normal evening
+/// @param event the x coordinate of the injected event; empty if there is none
 public record RunChart(
         int width, int height, String served, String event, List<Plot.Tick> ticks, List<Plot.Tick> times) {
     private static final int WIDTH = 320;
@@ -28,7 +28,7 @@ public record RunChart(
         double time = 0;
         for (int i = 0; i < outcome.served().size(); i++) {
             double y = zero - high * outcome.served().get(i);
-            // The sliver between a regular part of the run and its event has too few requests.
+            // Skip the sliver between a regular interval and the event, which has too few requests.
             if (i > 0 && outcome.seconds().get(i) < total / 200) {
                 continue;
             }

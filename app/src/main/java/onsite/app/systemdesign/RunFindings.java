@@ -19,13 +19,13 @@ import onsite.simulation.run.Miss;
 import onsite.simulation.run.Report;
 import onsite.simulation.run.Run;
 
-/// What a simulation showed, in sentences.
+/// Describes a simulation's results in sentences.
 final class RunFindings {
     private static final int MISSES_SHOWN = 3;
 
     private RunFindings() {}
 
-    /// Whether the file says what users expect. Otherwise, we only look at whether it keeps up.
+    /// Whether the design states an objective or a budget. Otherwise, it only has to keep up with the load.
     static boolean hasObjective(Architecture architecture) {
         return architecture.budget().isPresent()
                 || architecture.requests().stream()
@@ -40,7 +40,7 @@ final class RunFindings {
         return met ? "Keeps up with the load" : "Can't keep up with the load";
     }
 
-    /// What went wrong, and where.
+    /// Describes the missed objectives, and their cause.
     static List<String> of(Run run, Bottleneck bottleneck) {
         List<String> sentences = new ArrayList<>();
         List<Report> phases = run.phases();
@@ -70,7 +70,7 @@ final class RunFindings {
         return Words.count(seconds, "second", "seconds") + " into the warm-up";
     }
 
-    /// If most requests failed, nobody needs to hear that few were finished.
+    /// If most requests failed, reporting a backlog is redundant.
     private static boolean repeatsFailures(Miss miss) {
         double failed = miss.phase().request(miss.request().name()).errorRate();
         return miss.measure() == Miss.Measure.BACKLOG
@@ -103,12 +103,12 @@ final class RunFindings {
                 : "From %s to %s".formatted(clock(phase.from()), clock(phase.to()));
     }
 
-    /// Without a decimal point if there's nothing behind it.
+    /// Omits the decimal point for a whole number.
     static String number(double percentile) {
         return percentile == Math.rint(percentile) ? String.valueOf((int) percentile) : String.valueOf(percentile);
     }
 
-    /// What would help: a heading, then each change, indented, and then what it costs.
+    /// Describes the suggested fix: a heading, each change indented, and the cost.
     static List<String> advice(Architecture old, Optional<Remedy> found) {
         if (found.isEmpty()) {
             return List.of("We found no change to servers, retries, timeouts or queues that meets the objective"

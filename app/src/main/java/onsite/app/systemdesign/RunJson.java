@@ -15,9 +15,9 @@ import onsite.simulation.theory.Expected;
 import onsite.simulation.theory.Theory;
 import org.jspecify.annotations.Nullable;
 
-/// What `design simulate --json` prints. Scripts rely on the first keys of each object.
+/// The output of `design simulate --json`. Scripts rely on the first keys of each object.
 ///
-/// @param changes what would help, if somebody asked and we found something
+/// @param changes the suggested fix, if one was requested and found
 record RunJson(
         double throughput,
         double errorRate,
@@ -30,8 +30,7 @@ record RunJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, RequestJson> requests,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> changes) {
 
-    /// @param confidence the interval around each number that contains the true one in 99 of 100
-    ///   runs
+    /// @param confidence the 99% confidence interval of each number
     record LatencyJson(double mean, double p50, double p95, double p99, Map<String, List<Double>> confidence) {}
 
     /// One kind of request, if there are several.
@@ -89,7 +88,7 @@ record RunJson(
         return new LatencyJson(mean.value(), values[0], values[1], values[2], confidence);
     }
 
-    /// Nothing for a run that ended too early.
+    /// Empty for a run that ended too early.
     private static List<Double> interval(Estimate measured) {
         return Double.isInfinite(measured.high()) ? List.of() : List.of(Math.max(0, measured.low()), measured.high());
     }

@@ -27,7 +27,7 @@ import onsite.simulation.run.Run;
 import onsite.simulation.theory.Expected;
 import onsite.simulation.theory.Theory;
 
-/// The result of a simulation in the terminal: the verdict, the bottleneck, and then the numbers.
+/// Formats a simulation's result for the terminal: the verdict, the bottleneck, and then the numbers.
 final class RunText {
     private static final int PHASES_SHOWN = 3;
     private static final int NAME_WIDTH = 20;
@@ -144,7 +144,7 @@ final class RunText {
         return Text.right(text, COLUMN);
     }
 
-    /// What would help.
+    /// Formats the suggested fix.
     static List<String> of(Architecture old, Optional<Remedy> found) {
         return RunFindings.advice(old, found).stream()
                 .flatMap(line -> line.startsWith(" ")

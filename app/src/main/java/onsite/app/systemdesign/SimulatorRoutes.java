@@ -27,10 +27,10 @@ final class SimulatorRoutes implements Routes {
     private static final String EXAMPLES = "failures";
     private static final String YAML = ".yaml";
 
-    /// Requests to components in a run that somebody waits for: a few seconds.
+    /// The limit on component visits in an interactive run, which then takes a few seconds.
     private static final double VISITS_MAX = 3e7;
 
-    /// Where nothing changes, this many are enough.
+    /// Enough visits for a steady-state run.
     private static final double VISITS_ENOUGH = 2e6;
 
     private static final String FIRST = """

@@ -14,11 +14,11 @@ import onsite.simulation.design.Architecture;
 import onsite.simulation.run.Answers;
 import onsite.simulation.run.Run;
 
-/// The simulator's page.
+/// The view model of the simulator page.
 ///
-/// @param design empty if the text has mistakes
+/// @param design empty if the text has errors
 /// @param result empty before a run
-/// @param changed whether the text is no longer the one that the page starts with
+/// @param changed whether the text differs from the default
 /// @param examples typical failures
 public record SimulatorView(
         String text,
@@ -31,10 +31,10 @@ public record SimulatorView(
     /// @param about the first line of its file
     public record Example(String name, String about) {}
 
-    /// @param summary what explains the headline
+    /// @param summary explains the headline
     /// @param measurements the other findings
-    /// @param busy the share of busy servers in the worst part of the run, by component
-    /// @param advice empty unless somebody asked for it
+    /// @param busy each component's utilization in the worst phase of the run
+    /// @param advice empty unless it was requested
     public record Result(
             boolean met,
             String headline,

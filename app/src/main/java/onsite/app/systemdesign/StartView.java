@@ -7,10 +7,10 @@ import onsite.app.web.Sketch;
 import onsite.design.DesignInterview;
 import onsite.exercise.interview.Level;
 
-/// The page where an interview begins.
+/// The view model of a design interview's start page.
 ///
-/// @param level that the blue button starts
-/// @param past the newest first
+/// @param level that the primary button starts
+/// @param past newest first
 public record StartView(DesignInterview interview, Sketch sketch, Level level, List<Past> past) {
 
     /// @param score such as `14 of 20`; empty while it's open
@@ -28,7 +28,7 @@ public record StartView(DesignInterview interview, Sketch sketch, Level level, L
         return past.stream().filter(each -> !each.open()).toList();
     }
 
-    /// How large the system is at a level. Its numbers are new each time.
+    /// Describes the system's scale at a level. The exact numbers are drawn anew each time.
     public String size(Level level) {
         return switch (level) {
             case JUNIOR -> "An early-stage product, where a few machines are enough";

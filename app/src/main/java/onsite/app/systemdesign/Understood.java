@@ -20,27 +20,26 @@ import onsite.listening.questions.Quotes;
 import onsite.listening.questions.TypedQuestion;
 import onsite.listening.questions.Understanding;
 
-/// What a candidate's own words mean to the interviewer.
+/// Matches a candidate's free-text message to the interview's facts and scripted replies.
 public final class Understood {
-    /// Between two things that are said at once.
+    /// Splits a message into clauses.
     private static final String CLAUSES = "[.;]|,? and |,? or (?=do|is|are|can|should)|, (?=how|what|do|is|are|can)";
 
-    /// The model reads a whole question better than its pieces, so this only finds where another
-    /// question begins.
+    /// Splits only where another question begins, because the model matches a whole question better than its clauses.
     private static final String QUESTIONS =
             "(?i)[.;] |(?:,? and|,) (?=(?:how|what|what's|where|do|does|is|are|can|should)\\b)";
 
     private Understood() {}
 
-    /// @param sure the numbers of the things it means
-    /// @param maybe the things it may mean, if it means nothing for sure
+    /// @param sure the indices of the confident matches
+    /// @param maybe the possible matches, if there's no confident one
     private record Meant(Set<Integer> sure, Set<Integer> maybe) {}
 
     /// The fields of [onsite.design.Act.Kind#SAY].
     public static Map<String, String> fields(Understanding understanding, String text, Interviewing interviewing) {
         boolean isQuestion = text.contains("?");
         String reply = isQuestion ? "" : reply(text, interviewing);
-        // Once there's a drawing, a statement is about the drawing.
+        // From the design step on, a statement is about the design rather than a question.
         boolean asks = isQuestion || reply.isEmpty() && interviewing.step().compareTo(Step.DESIGN) < 0;
         if (!asks) {
             return Map.of("text", text, "facts", "", "maybe", "", "reply", reply);
@@ -59,9 +58,9 @@ public final class Understood {
                 "text", text, "facts", ids(meant.sure(), facts), "maybe", ids(meant.maybe(), facts), "reply", quote);
     }
 
-    /// The facts in their order, and the [Quotes] of the problem.
+    /// The facts in order, and the [Quotes] of the problem.
     ///
-    /// @param answers whether to include them, which only helps the model
+    /// @param answers whether to include them, which only helps the embedding model
     public static Map<Integer, Question> questions(Interviewing interviewing, boolean answers) {
         var questions = new TreeMap<Integer, Question>();
         for (Fact fact : interviewing.interview().facts(interviewing.level())) {
@@ -72,7 +71,7 @@ public final class Understood {
         return questions;
     }
 
-    /// Goes by words alone, because the model's weights only fit questions.
+    /// Matches by keywords alone, because the model's weights are tuned for questions.
     private static String reply(String text, Interviewing interviewing) {
         List<DeepDive.Reply> replies = interviewing
                 .current()
@@ -91,7 +90,7 @@ public final class Understood {
         return new Question(ways.getFirst(), answer, ways.subList(1, ways.size()));
     }
 
-    /// One text can mean several things: "How many people use it, and how often?"
+    /// One message can match several questions: "How many people use it, and how often?"
     private static Meant meant(
             String text,
             String between,

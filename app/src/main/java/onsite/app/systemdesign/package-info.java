@@ -1,9 +1,9 @@
-/// System design interviews: a candidate asks, estimates, draws, predicts, and sees the drawing
-/// run. Also the simulator without an interview: [SimulatorRoutes] and `onsite design simulate`.
+/// System design interviews: the candidate asks questions, estimates, draws a design, makes predictions, and sees it
+/// simulated. Also the standalone simulator: [SimulatorRoutes] and `onsite design simulate`.
 ///
-/// [InterviewActions] stores what the candidate does, and [Understood] finds out what their words
-/// mean. Everything that pages show follows from that, through [onsite.design.Interviewing]. Each
-/// interview is the evidence of a mock round: [onsite.app.rounds.OwnRooms] gets its result.
+/// [InterviewActions] stores the candidate's actions, and [Understood] interprets their messages. All page state is
+/// derived from those by [onsite.design.Interviewing]. Each interview counts as a mock round:
+/// [onsite.app.rounds.OwnRooms] gets its result.
 @NullMarked
 package onsite.app.systemdesign;
 

@@ -26,13 +26,13 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 
-/// The form with which a teacher assigns something, and what it means.
+/// The form with which a teacher creates an assignment, and its validation.
 public final class AssignForm extends Form {
     public static final int TITLE_MAX = 80;
     private static final int DAYS_MAX = 366;
     private static final List<String> FIELDS = List.of("title", "due", "company", "level", "hours", "list", "seed");
 
-    /// What can be assigned. Its `word` is in the form's address.
+    /// The assignment type. Its `word` is part of the form's URL.
     public enum Type {
         LIST("list", "Assign exercises"),
         PLAN("plan", "Assign a plan"),
@@ -47,7 +47,7 @@ public final class AssignForm extends Form {
         }
     }
 
-    /// What the form lets a teacher choose from.
+    /// The form's options.
     record Offer(Exercises exercises, List<Company> companies, List<KnownList> lists) {}
 
     /// @param chapters with their exercises, in learning order
@@ -84,7 +84,7 @@ public final class AssignForm extends Form {
         return checked.contains(exercise.id().text());
     }
 
-    /// Cards come back on their own, and what people added themselves is private.
+    /// Excludes cards, which have their own schedule, and users' own exercises, which are private.
     private List<Exercise> assignable() {
         return offer.exercises()
                 .ours()
@@ -116,7 +116,7 @@ public final class AssignForm extends Form {
                 all.stream().filter(this::isChecked).count());
     }
 
-    /// Reads the field `due`. Empty after a complaint.
+    /// Parses the field `due`. Empty if validation fails.
     static Optional<LocalDate> due(Form form, LocalDate today, boolean ofPlan) {
         form.require("due", "Enter a due date, such as Friday or Mar 12.");
         Optional<LocalDate> due = form.read("due", text -> Typed.date(text, today));
@@ -130,7 +130,7 @@ public final class AssignForm extends Form {
         return due.filter(_ -> form.complaint("due").isEmpty());
     }
 
-    /// What was typed, or else a name that fits.
+    /// The typed title, or else a default.
     String title() {
         if (value("title").length() > TITLE_MAX) {
             complain("title", "A title can have up to " + TITLE_MAX + " characters.");
@@ -149,7 +149,7 @@ public final class AssignForm extends Form {
                 };
     }
 
-    /// Only counts if there are no complaints afterward.
+    /// Parses the task. The result is only valid if the form has no errors afterward.
     Optional<Assignment.Task> task() {
         return switch (type) {
             case LIST -> Optional.of(exercises());

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A member's assignments, with everything that teachers see of them if they agree.
+/// A member's assignments, with everything that teachers see of them if they consent.
 ///
 /// @param consent empty if they haven't answered
 /// @param teachers their names
@@ -15,7 +15,7 @@ public record AssignedView(List<Card> assignments, Optional<Boolean> consent, St
 
     /// @param progress such as `3 of 12 done`
     /// @param action empty if there's nothing left to do
-    /// @param shared what teachers learn about a plan or a loop; may be empty
+    /// @param shared the status that teachers see for a plan or a loop; may be empty
     public record Card(
             long n,
             String title,
@@ -40,12 +40,12 @@ public record AssignedView(List<Card> assignments, Optional<Boolean> consent, St
     /// @param state such as `Stuck: Wrong Answer on “example 1”`
     public record Row(String name, String address, boolean done, String state) {}
 
-    /// Asks before an assigned plan replaces somebody's own.
+    /// The confirmation before an assigned plan replaces a member's own.
     ///
     /// @param seen the version of their plan that they're looking at
     public record Replacing(long n, String own, String assigned, String seen) {}
 
-    /// Those that still need something done.
+    /// The assignments with work remaining.
     public List<Card> open() {
         return assignments.stream().filter(card -> card.action().isPresent()).toList();
     }

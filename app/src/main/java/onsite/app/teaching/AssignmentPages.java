@@ -27,7 +27,7 @@ import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.Target;
 import onsite.coach.plan.TargetCheck;
 
-/// What members see of assignments: a part of Today, and a page with what teachers see of them.
+/// Routes for members' assignments: a section of Today, and a page that shows what teachers see of them.
 public final class AssignmentPages implements Routes {
     static final String PATH = "/assignments";
 
@@ -47,7 +47,7 @@ public final class AssignmentPages implements Routes {
         routes.post(PATH + "/{n}/plan", context -> adopt(context, true));
     }
 
-    /// For Today; empty for teachers, and while nothing is assigned.
+    /// Renders the section of Today; empty for teachers, and while nothing is assigned.
     public Html today(Context context) {
         List<Assignment> current = Visitor.of(context).is(Role.TEACHER) ? List.of() : course.current();
         return current.isEmpty()
@@ -86,8 +86,8 @@ public final class AssignmentPages implements Routes {
         context.redirect(fromToday ? "/today" : PATH, HttpStatus.SEE_OTHER);
     }
 
-    /// Replaces a plan that is still running only if the request names its version, which only the
-    /// page that shows both plans does.
+    /// Adopts an assigned plan. Only replaces an active plan if the request has its version, which comes from the
+    /// confirmation page.
     private void adopt(Context context, boolean sent) {
         Assignment assignment = course.find(context.pathParam("n"))
                 .filter(each -> each.due().isAfter(course.today()))
@@ -118,7 +118,7 @@ public final class AssignmentPages implements Routes {
         return new Refusal(404, "No such plan", "This plan was withdrawn, or its date has passed.");
     }
 
-    /// Keeps what people said about themselves: their time, languages and known topics.
+    /// Keeps the member's own settings: their time, languages and known topics.
     private StoredTarget target(Assignment assignment, Assignment.Plan plan, Optional<StoredTarget> before) {
         LocalDate due = assignment.due();
         return new StoredTarget(

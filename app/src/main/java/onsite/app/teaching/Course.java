@@ -21,9 +21,9 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 
-/// The group's current assignments, and the words that teachers and members read about them.
+/// Loads the group's current assignments, and formats them for teachers and members.
 final class Course {
-    /// After that, an assignment is gone for everybody, and teachers see no more of it.
+    /// After this many days, an assignment disappears for everybody, including teachers.
     static final int DAYS_AFTER_DUE = 14;
 
     private final House house;
@@ -48,12 +48,12 @@ final class Course {
         return LocalDate.ofInstant(house.now(), house.zone());
     }
 
-    /// The one that is due first comes first.
+    /// Sorted by due date.
     List<Assignment> current() {
         return assignments.dueSince(today().minusDays(DAYS_AFTER_DUE));
     }
 
-    /// @param n as an address has it
+    /// @param n the assignment number from the URL
     Optional<Assignment> find(String n) {
         return current().stream()
                 .filter(each -> String.valueOf(each.n()).equals(n))
@@ -84,7 +84,7 @@ final class Course {
         return String.join(", ", words);
     }
 
-    /// In the notation of the problem's page, such as `nums = [1,2]`.
+    /// Formats a failed test in the problem page's notation, such as `nums = [1,2]`.
     FailedTest shown(ExerciseId exercise, FailedTest test) {
         Optional<Signature> signature = house.catalog().problem(exercise).map(Problem::signature);
         if (signature.isEmpty() || test.input().isEmpty()) {
@@ -101,7 +101,7 @@ final class Course {
         return lists.stream().filter(list -> list.id().equals(id)).findFirst();
     }
 
-    /// In alphabetical order, which says nothing about who is ahead: `Ana, Ben and Cy`.
+    /// Joins names alphabetically, so that the order implies no ranking: `Ana, Ben and Cy`.
     static String names(List<String> names) {
         List<String> sorted =
                 names.stream().sorted(Collator.getInstance(Locale.US)).toList();

@@ -19,10 +19,11 @@ import onsite.exercise.ExerciseId;
 
 /// The assigned exercises that are up next for a member.
 public record DueWork(Store store, LocalDate today) {
-    /// Until then, somebody's plan comes first. Otherwise a long list would replace it for months.
+    /// Until an assignment is due within this many days, a member's plan comes first. Otherwise a long list would
+    /// displace it for months.
     private static final int DAYS_BEFORE_PLAN = 7;
 
-    /// Those that are due first come first. Empty for teachers.
+    /// Sorted by due date. Empty for teachers.
     public List<Assigned> of(Person person, Exercises exercises) {
         var assignments = new Assignments(store);
         List<Assignment> lists = assignments.dueSince(today.minusDays(Course.DAYS_AFTER_DUE)).stream()

@@ -20,7 +20,7 @@ import onsite.app.teaching.Standing.State;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// Where one member is with the assignments, and what they can do next.
+/// Builds one member's assignment cards: their progress, and their next action.
 final class Homework {
     private final Course course;
     private final Person person;
@@ -36,7 +36,7 @@ final class Homework {
         this.exercises = visit.practice().exercises().finder();
     }
 
-    /// The parts of a card that depend on what was assigned.
+    /// The parts of a card that depend on the assignment type.
     private record Next(String progress, Optional<Action> action, String shared) {}
 
     Card card(Assignment assignment) {

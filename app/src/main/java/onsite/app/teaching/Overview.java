@@ -26,8 +26,8 @@ import onsite.app.text.Words;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// Sums up the people who agreed, for one visit to the teacher's page. It names only those who are
-/// stuck, and adds nothing up for a person, so there's nothing to rank them by.
+/// Aggregates the consenting members' progress for one request of the teacher's page. It names only those who are
+/// stuck, and has no per-person totals, so nobody can be ranked.
 final class Overview {
     private static final int ROWS_UNFOLDED = 12;
 
@@ -46,7 +46,7 @@ final class Overview {
         this.assignments = course.current();
         this.exercises = exercises.finder();
         this.students = students;
-        // Whoever changes their answer meanwhile is left out, not shown with half of their work.
+        // A member who changes their consent meanwhile is left out, rather than shown with half of their work.
         Set<Person> agreed = new HashSet<>(work.people());
         this.standings = new Standings(work, assignments, exercises);
         agreed.retainAll(new HashSet<>(work.people()));
@@ -184,7 +184,7 @@ final class Overview {
                         .map(failed -> course.shown(tally.exercise().id(), failed)));
     }
 
-    /// Empty if several people have nothing in common.
+    /// The start of the sentence about a shared verdict. Empty if every stuck member has a different one.
     private static Optional<String> who(int same, int stuck) {
         if (stuck == 1) {
             return Optional.of("The verdict is");

@@ -6,14 +6,14 @@ import java.util.Optional;
 import onsite.app.store.AssignedWork.Run;
 import onsite.exercise.Verdict;
 
-/// Where one person is with one assigned exercise, or with a mock loop.
+/// One member's status on an assigned exercise or mock loop.
 ///
-/// @param mistake the run that shows what they're stuck on; empty unless they are
+/// @param mistake the run that shows what they're stuck on; empty unless they're stuck
 record Standing(State state, Optional<Run> mistake) {
     static final int FAILURES = 3;
     static final Duration STRUGGLE = Duration.ofMinutes(30);
 
-    /// A longer time between two runs is a break, not work.
+    /// A longer gap between two runs counts as a break, not work.
     static final Duration PAUSE_MAX = Duration.ofMinutes(15);
 
     static final Standing DONE = new Standing(State.DONE, Optional.empty());
@@ -59,7 +59,7 @@ record Standing(State state, Optional<Run> mistake) {
         return failed.size() < FAILURES ? Optional.empty() : Optional.of(failed.getLast());
     }
 
-    /// Finds people who never submit, because they can't get past the samples.
+    /// Detects members who never submit, because they can't get past the samples.
     private static Optional<Run> failedLong(List<Run> judged) {
         List<Run> streak = judged.reversed().stream()
                 .takeWhile(run -> !is(run, Verdict.ACCEPTED))

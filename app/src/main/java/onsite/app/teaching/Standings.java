@@ -25,12 +25,11 @@ import onsite.app.store.SessionLog;
 import onsite.app.store.StoredTarget;
 import onsite.exercise.ExerciseId;
 
-/// Where people are with some assignments. Reads everything when it's made, in at most five
-/// queries.
+/// The members' statuses on a set of assignments. Loads everything in the constructor, in at most five queries.
 final class Standings {
     private final Set<Work> done = new HashSet<>();
 
-    /// When a person last passed a stage that they hadn't passed before.
+    /// The time at which a member last passed a new stage.
     private final Map<Work, Instant> advanced = new HashMap<>();
 
     private final Map<Work, List<Run>> runs = new HashMap<>();
@@ -44,7 +43,7 @@ final class Standings {
         Set<ExerciseId> submitted = judged.getOrDefault(true, Set.of()).stream()
                 .flatMap(id -> Stage.ids(id).stream())
                 .collect(Collectors.toSet());
-        // Runs first: if a submission is accepted in between, the second query says "done".
+        // Query the runs first: if a submission is accepted in between, the second query says "done".
         earliest(assignments, task -> !task.exercises().isEmpty())
                 .map(since -> work.unsolved(submitted, since))
                 .orElse(List.of())
@@ -67,7 +66,7 @@ final class Standings {
                 .orElse(Map.of());
     }
 
-    /// Then only an accepted submission finishes it, and no grade or rating does.
+    /// Whether only an accepted submission finishes the exercise, rather than a grade or a rating.
     private static boolean isJudged(ExerciseId id, Exercises exercises) {
         return id.is(ExerciseId.PROBLEM)
                 || exercises.shelf(id.kind()).filter(Shelf::showsSubmissions).isPresent();
@@ -81,7 +80,7 @@ final class Standings {
     }
 
     private static Work whole(Work work) {
-        return Stage.divides(work.exercise()) ? new Work(work.person(), Stage.whole(work.exercise())) : work;
+        return new Work(work.person(), Stage.whole(work.exercise()));
     }
 
     Standing of(Person person, Assignment assignment, ExerciseId exercise) {
@@ -102,7 +101,7 @@ final class Standings {
         return target != null && isAssigned(target, assignment, plan);
     }
 
-    /// Whether somebody's plan is the assigned one. Their hours and days off are their own.
+    /// Whether a member's plan is the assigned one. Ignores their hours and days off.
     static boolean isAssigned(StoredTarget target, Assignment assignment, Assignment.Plan plan) {
         return target.date().equals(assignment.due())
                 && target.company().equals(plan.company())

@@ -20,7 +20,7 @@ import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 import org.jspecify.annotations.Nullable;
 
-/// The teacher's page, and the forms to assign, postpone and withdraw.
+/// Routes for the teacher's page, and for creating, postponing and withdrawing assignments.
 public final class TeacherPages implements Routes {
     static final String PATH = "/teaching";
 
@@ -56,7 +56,7 @@ public final class TeacherPages implements Routes {
         TeacherView view = overview.view(
                 Visitor.of(context).group().map(Group::name).orElseThrow(), number(context.queryParam("withdrawn")));
         house.show(context, "teaching/overview", "Teaching", Chrome.Section.TEACHING, view);
-        // The Back button mustn't show what somebody has taken back since.
+        // The Back button mustn't show work that a member has since stopped sharing.
         context.header("Cache-Control", "no-store");
     }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import onsite.app.store.AssignedWork.FailedTest;
 import onsite.app.text.Words;
 
-/// The teacher's page. Every number but `members` counts only people who agreed.
+/// The view model of the teacher's page. Every number but `members` counts only members who consented.
 ///
 /// @param topic empty if nobody is stuck
 /// @param withdrawn the number of an assignment that was just withdrawn
@@ -21,13 +21,13 @@ public record TeacherView(
         assignments = List.copyOf(assignments);
     }
 
-    /// What to talk about in class: the exercise that most people are stuck on.
+    /// The suggested topic for class: the exercise that most members are stuck on.
     ///
     /// @param test that most of them fail in the same way
     public record Topic(String title, String text, String address, Optional<FailedTest> test) {}
 
     /// @param summary for a plan or a loop; may be empty
-    /// @param folded of a long list, the exercises that nobody is stuck on
+    /// @param folded in a long list, the collapsed exercises that nobody is stuck on
     public record Block(
             long n, String title, String about, String due, String summary, List<Row> rows, List<Row> folded) {
         public Block {
@@ -42,7 +42,7 @@ public record TeacherView(
         }
     }
 
-    /// People who make the same kind of mistake.
+    /// The members who are stuck with the same verdict.
     public record Stuck(String verdict, String names) {}
 
     public record Counts(int done, int working, int stuck, int nothing) {

@@ -21,7 +21,7 @@
       @template.web.select(form = view, name = "level", label = "Level", options = @`@for(var level : Level.values())<option value="${level.id()}" selected="${level.id().equals(view.value("level"))}">${level.label()}</option>@endfor`)
       @endif
       @if(view.type() == Type.PLAN)
-      @template.web.field(form = view, name = "hours", label = "Hours per day", hint = "People who set their own keep them.")
+      @template.web.field(form = view, name = "hours", label = "Hours per day", hint = "People who have set their own hours keep them.")
       @endif
       @if(view.type() != Type.LOOP)
       @template.web.select(form = view, name = "list", label = "List", options = @`<option value="">No list</option>@for(var list : view.lists())<option value="${list.id()}" selected="${list.id().equals(view.value("list"))}">${list.name()}</option>@endfor`)

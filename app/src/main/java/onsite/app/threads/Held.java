@@ -6,14 +6,14 @@ import java.util.Optional;
 import onsite.explorer.Interleaving.Step;
 import onsite.explorer.Interleaving.Stuck;
 
-/// What stays the same about a thread while others run: it has an old value that it will write
-/// back, holds a lock, or waits.
+/// A thread's state that persists while others run: it has a stale value that it will write back, holds a lock, or
+/// waits.
 ///
-/// @param from the turn in which that begins, from 0
+/// @param from the 0-based turn in which that begins
 /// @param to the turn in which it ends
 /// @param words such as `still has 0`
-/// @param why it's the reason of the bug, as a sentence; may be empty
-/// @param harmless whether it's no part of the bug
+/// @param why it causes the bug, as a sentence; may be empty
+/// @param harmless whether it's unrelated to the bug
 record Held(String thread, int from, int to, String words, String why, boolean harmless) {
     private static final String THIS = "this";
 
@@ -42,7 +42,7 @@ record Held(String thread, int from, int to, String words, String why, boolean h
         return placed;
     }
 
-    /// Values that were overwritten although another thread had just changed them.
+    /// Finds lost updates: values that were overwritten after another thread had changed them.
     static List<Held> values(List<List<Step>> turns) {
         List<Placed> steps = placed(turns);
         var held = new ArrayList<Held>();
@@ -77,7 +77,7 @@ record Held(String thread, int from, int to, String words, String why, boolean h
         return Optional.empty();
     }
 
-    /// Locks that others wait for until the end.
+    /// Finds the locks that other threads are still waiting for at the end.
     static List<Held> locks(List<List<Step>> turns, List<Stuck> stuck) {
         var held = new ArrayList<Held>();
         for (Stuck waiting : stuck) {
@@ -95,7 +95,7 @@ record Held(String thread, int from, int to, String words, String why, boolean h
         return held;
     }
 
-    /// Threads that wait for a signal, some of them until the end.
+    /// Finds the threads that wait for a signal, some of them until the end.
     static List<Held> waits(List<List<Step>> turns) {
         List<Placed> steps = placed(turns);
         var held = new ArrayList<Held>();

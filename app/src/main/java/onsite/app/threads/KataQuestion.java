@@ -14,13 +14,13 @@ import onsite.listening.questions.Quotes;
 import onsite.listening.questions.TypedQuestion.Meant;
 import onsite.listening.questions.Understanding;
 
-/// A question about a kata, and what its statement says about it. Katas have no prepared answers.
+/// A candidate's question about a kata, answered with a quote from its statement. Katas have no prepared answers.
 ///
-/// @param address where the form is sent
-/// @param typed empty until somebody asks
+/// @param address the form's URL
+/// @param typed empty until the candidate asks
 public record KataQuestion(String address, String typed, Html answer) {
     static KataQuestion of(Understanding understanding, Kata kata, String typed) {
-        String address = Exercises.address(new ExerciseId(KataExercises.KIND, kata.slug()))
+        String address = Exercises.address(new ExerciseId(Exercises.KATA, kata.slug()))
                 + "/ask?language="
                 + kata.language().id();
         if (typed.isEmpty()) {
@@ -37,7 +37,7 @@ public record KataQuestion(String address, String typed, Html answer) {
                         ? found.getFirst().answer()
                         : found.stream()
                                 .map(quote -> "\n- " + quote.question())
-                                .collect(Collectors.joining("", "This comes closest:\n", ""));
+                                .collect(Collectors.joining("", "The closest matches:\n", ""));
         return new KataQuestion(address, typed, Markdown.render(answer));
     }
 }

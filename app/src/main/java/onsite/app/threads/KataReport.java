@@ -13,15 +13,15 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
 
-/// What became of a submission: the verdict, then the order of threads that explains it.
+/// The view model of a kata submission: the verdict, then the interleaving that explains it.
 ///
-/// @param address of the kata
+/// @param address the kata's URL
 /// @param language of the submission, such as `java`
 /// @param verdict such as `Lost update`; empty if there is none
-/// @param pending whether the verdict will appear without further action
-/// @param tried how many orders of threads; empty unless all of them passed
+/// @param pending whether the verdict is still being computed
+/// @param tried the number of interleavings; empty unless all of them passed
 /// @param message what happened, as a sentence; may be empty
-/// @param next what to do after a success
+/// @param next the recommendation after a success
 public record KataReport(
         String id,
         String address,
@@ -38,7 +38,7 @@ public record KataReport(
         messages = List.copyOf(messages);
     }
 
-    /// @param next asked only after a success
+    /// @param next only called after a success
     static KataReport of(StoredSubmission stored, String address, boolean awaited, Supplier<Optional<NextStep>> next) {
         Optional<Judgement> judged = stored.judgement();
         Verdict verdict = judged.map(Judgement::verdict).orElse(Verdict.JUDGE_ERROR);

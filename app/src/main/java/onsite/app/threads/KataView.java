@@ -5,7 +5,7 @@ import java.util.Optional;
 import onsite.app.web.Passage;
 import onsite.explorer.Kata;
 
-/// What the editor shows of a kata, in one language.
+/// The view model of a kata in the editor, in one language.
 public record KataView(Kata kata, List<Passage> statement, Optional<KataQuestion> question) {
     public String language() {
         return kata.language().id();

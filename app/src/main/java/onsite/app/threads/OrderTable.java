@@ -19,13 +19,13 @@ import onsite.explorer.Interleaving.Step;
 import onsite.explorer.Interleaving.Stuck;
 import onsite.explorer.Kata;
 
-/// An order of threads as a table: a column for each thread, and a row for each turn in which one
-/// of them runs. The last row is what went wrong.
+/// A thread interleaving as a table: a column for each thread, and a row for each turn in which one of them runs. The
+/// last row is the failure.
 ///
-/// @param about what the threads do
+/// @param about describes the test
 /// @param why it went wrong, as a sentence; may be empty
-/// @param promise of the statement that is broken; may be empty
-/// @param variable whose value has a column of its own; may be empty
+/// @param promise the violated guarantee from the statement; may be empty
+/// @param variable whose value has its own column; may be empty
 public record OrderTable(
         String about, String why, String promise, List<Column> columns, String variable, List<Turn> turns) {
     /// How many characters fit above the last column.
@@ -35,7 +35,7 @@ public record OrderTable(
 
     private static final Pattern GOT = Pattern.compile("(gets .*) from (?:.*\\.)?(\\w+)\\(.*\\)");
 
-    /// What nobody needs to see of a line that opens a block.
+    /// The noise at the end of a line that opens a block: the `throws` clause and the brace.
     private static final Pattern OPENING = Pattern.compile("( throws [\\w., ]+)? ?\\{$");
 
     public record Column(String thread, List<String> calls) {}
@@ -45,14 +45,14 @@ public record OrderTable(
     /// @param wrong whether it ends with the wrong value
     public record Turn(List<Cell> cells, String value, boolean wrong) {}
 
-    /// @param note what the thread still has while others run; may be empty
+    /// @param note what the thread still holds while others run; may be empty
     /// @param mark `from`, `through` or `to` if the thread holds something or waits; may be empty
     public record Cell(List<Line> lines, String note, String mark) {}
 
-    /// @param number from 1; 0 if it's no line of the submission
+    /// @param number 1-based; 0 if it isn't a line of the submission
     public record Line(int number, String code, String words) {}
 
-    /// The order that a kata's failure names; empty if it names none.
+    /// The table for a kata's failure; empty if the failure has no interleaving.
     public static Optional<OrderTable> of(Failure failure) {
         return Interleaving.read(failure)
                 .map(found -> of(
@@ -113,8 +113,8 @@ public record OrderTable(
                     .toList();
         }
 
-        /// The calls that come afterwards matter only if others still run, such as the workers of a
-        /// pool that closes too early.
+        /// Drops the test's final calls, unless other threads still run then, such as the workers of a pool that closes
+        /// too early.
         private static List<Step> untilAfterwards(List<Step> steps) {
             List<Step> before = steps.stream()
                     .filter(step -> !step.thread().equals(Kata.Program.AFTERWARDS))
@@ -184,7 +184,7 @@ public record OrderTable(
             return held.harmless() ? part + " harmless" : part;
         }
 
-        /// A line that does several things in a row is shown once.
+        /// Merges consecutive steps on the same source line.
         private List<Line> lines(List<Step> turn) {
             var lines = new ArrayList<Line>();
             for (Step step : turn) {
@@ -199,7 +199,7 @@ public record OrderTable(
             return lines;
         }
 
-        /// Without what the code and the last column say already.
+        /// A step's description, without what the code and the last column already show.
         private String what(Step step) {
             Matcher got = GOT.matcher(step.what());
             return got.matches() && step.code().contains(got.group(2) + "(")
@@ -249,8 +249,8 @@ public record OrderTable(
         }
     }
 
-    /// The lines to blame, each with what it did: those at both ends of a red line, and where the
-    /// order ends.
+    /// The source lines to blame, each with what it did: those at both ends of a harmful span, and the interleaving's
+    /// last line.
     public List<Line> culprits() {
         List<Line> all = turns.stream()
                 .flatMap(turn -> turn.cells().stream())

@@ -29,7 +29,7 @@ public final class Statement {
                         .collect(Collectors.joining());
     }
 
-    /// What an interviewer would say.
+    /// The interviewer's prompt: the statement's introduction, as plain text.
     static String asked(Kata kata) {
         String beginning = ("\n" + kata.statement()).split("\n## ", 2)[0];
         return STORY.matcher(beginning).replaceAll("").replace("`", "").strip();

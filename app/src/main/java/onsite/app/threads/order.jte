@@ -4,7 +4,7 @@
 <section class="tall">
   @if(!table.promise().isEmpty())<p class="say"><strong>Broken promise.</strong> ${table.promise()}</p>@endif
   <table class="threads">
-    <caption>Shortest order that fails <small>${table.about()}</small></caption>
+    <caption>Shortest failing interleaving <small>${table.about()}</small></caption>
     <thead><tr>
       @for(var column : table.columns())
       <th scope="col">${column.thread()}@for(var call : column.calls())<code>${call}</code>@endfor</th>

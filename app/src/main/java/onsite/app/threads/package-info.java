@@ -1,8 +1,7 @@
-/// Threading katas: people write a class that several threads use at once.
+/// Threading katas: the candidate writes a class that several threads use at once.
 ///
-/// In: katas from `content/threads`, and the class that somebody submits. Out: what the editor
-/// shows of a kata, and the shortest order of threads that breaks the class, as a table
-/// ([OrderTable]) that shows who holds what ([Held]).
+/// In: katas from `content/threads`, and the submitted class. Out: a kata in the editor ([KataTask]), and the shortest
+/// interleaving that breaks the class, as a table ([OrderTable]) that shows what each thread holds ([Held]).
 @NullMarked
 package onsite.app.threads;
 

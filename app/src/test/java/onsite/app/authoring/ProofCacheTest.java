@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import onsite.app.lab.LabExercises;
+import onsite.app.lab.LabType;
 import onsite.app.practice.ExerciseCheck.Inputs;
-import onsite.app.systemdesign.SystemDesigns;
+import onsite.app.systemdesign.SystemDesignType;
 import onsite.exercise.Language;
 import onsite.workshop.Environment;
 import onsite.workshop.language.Toolchain;
@@ -36,16 +36,16 @@ class ProofCacheTest {
     void theKeyChangesWithEverythingThatAProofDependsOn() throws IOException {
         Path file = Files.writeString(exercise.resolve("a.txt"), "one");
         ProofCache proofs = on("bubblewrap", "1.26");
-        String first = key(proofs, SystemDesigns.class);
-        assertThat(key(on("bubblewrap", "1.26"), SystemDesigns.class)).isEqualTo(first);
+        String first = key(proofs, SystemDesignType.class);
+        assertThat(key(on("bubblewrap", "1.26"), SystemDesignType.class)).isEqualTo(first);
 
         String otherCode = key(proofs, ProblemChecks.class);
-        String otherSandbox = key(on("none", "1.26"), SystemDesigns.class);
-        String otherGo = key(on("bubblewrap", "1.27"), SystemDesigns.class);
+        String otherSandbox = key(on("none", "1.26"), SystemDesignType.class);
+        String otherGo = key(on("bubblewrap", "1.27"), SystemDesignType.class);
         Files.writeString(file, "two");
-        String edited = key(proofs, SystemDesigns.class);
+        String edited = key(proofs, SystemDesignType.class);
         Files.move(file, exercise.resolve("b.txt"));
-        String renamed = key(proofs, SystemDesigns.class);
+        String renamed = key(proofs, SystemDesignType.class);
 
         assertThat(List.of(first, otherCode, otherSandbox, otherGo, edited, renamed))
                 .doesNotHaveDuplicates();
@@ -53,7 +53,7 @@ class ProofCacheTest {
 
     @Test
     void aProofDependsOnTheModulesThatItReachesAndOnNoOthers() throws IOException {
-        assertThat(new ProverCode().modules(LabExercises.class).toString())
+        assertThat(new ProverCode().modules(LabType.class).toString())
                 .contains("engine/labs/", "engine/linearizability/", "engine/harness/")
                 .doesNotContain("engine/career/", "engine/judge/");
     }

@@ -91,7 +91,7 @@ class NarrativeTest {
                         Fault.of(Kind.PAUSE, 30, 50, 0, "n3"))))
                 .startsWith(
                         "11 Client 1 sends like to n1. n1 replies. n1 sends add(1) to n2 and n3. The one to n2 gets lost.",
-                        "12 The network cuts off n2 from the others. That also stops messages on their way.",
+                        "12 The network cuts off n2 from the others. That also drops messages in flight.",
                         "30 n3 pauses.",
                         "50 The network works again.",
                         "50 n3 resumes.");

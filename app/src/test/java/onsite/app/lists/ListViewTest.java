@@ -1,5 +1,6 @@
 package onsite.app.lists;
 
+import onsite.app.practice.Listing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -63,7 +64,7 @@ class ListViewTest {
                 Optional.empty(),
                 false);
         return ListView.of(
-                new Area(List.of(new Shelf("toy", "Toys", () -> toys))),
+                new Area(List.of(new Shelf("toy", "Toys", () -> toys, Listing.of("Toys", 60, "/practice/toy", "Play with toys.")))),
                 new Standings(remembered, Progress.of(List.of()), Optional.empty(), Instant.EPOCH, ZoneOffset.UTC),
                 Optional.of(next),
                 Optional.empty(),

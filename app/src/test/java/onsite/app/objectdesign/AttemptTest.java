@@ -1,5 +1,6 @@
 package onsite.app.objectdesign;
 
+import onsite.app.submissions.EditorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -57,6 +58,10 @@ class AttemptTest {
                 store.journal(), task.exercise(), task.design().stages().size(), since, now);
     }
 
+    private static EditorCode code(Task task, Attempt attempt) {
+        return attempt.code(new ObjectDesignTask(), task.design(), task.number(), Language.JAVA, true);
+    }
+
     private void pass(Task task, Instant at) {
         SubmissionId id = SubmissionId.next(at, new Random(task.number()));
         store.submissions()
@@ -73,7 +78,7 @@ class AttemptTest {
     void aStageStartsWithTheCodeThatPassedTheOneBefore() {
         var attempt = attempt(TASKS.getFirst(), Instant.EPOCH, NOON);
         assertThat(attempt.next()).isEqualTo(1);
-        assertThat(TASKS.getFirst().code(attempt).starter())
+        assertThat(code(TASKS.getFirst(), attempt).starter())
                 .contains("class ParkingLot implements Garage", "ParkingLot(List<Size> spots) {}")
                 .contains("//// Ticket.java\nclass Ticket {}")
                 .doesNotContain("Spots");
@@ -82,7 +87,7 @@ class AttemptTest {
 
         assertThat(attempt.next()).isEqualTo(2);
         assertThat(attempt.isOpen(3)).isFalse();
-        assertThat(TASKS.get(1).code(attempt).starter()).contains("final class Spots");
+        assertThat(code(TASKS.get(1), attempt).starter()).contains("final class Spots");
     }
 
     @Test
@@ -90,7 +95,7 @@ class AttemptTest {
         ObjectDesign rates = Objects.requireNonNull(ALL.get(new Slug("parcel-rates")));
         Task first = Task.tasks(rates).getFirst();
 
-        assertThat(first.code(attempt(first, Instant.EPOCH, NOON)).starter())
+        assertThat(code(first, attempt(first, Instant.EPOCH, NOON)).starter())
                 .contains("class PostOffice implements Counter", "if (service == Service.LOCKER)");
     }
 
@@ -104,7 +109,7 @@ class AttemptTest {
         var again = attempt(TASKS.getFirst(), NOON, NOON.plus(Duration.ofDays(8)));
 
         assertThat(again.next()).isEqualTo(1);
-        assertThat(TASKS.getFirst().code(again).draft().orElseThrow().text().source())
+        assertThat(code(TASKS.getFirst(), again).draft().orElseThrow().text().source())
                 .contains("class ParkingLot implements Garage");
         assertThat(store.journal().drafts().earlier(editor))
                 .extracting(earlier -> earlier.text().source())

@@ -64,7 +64,7 @@ final class CheckerField {
             case Checker.Unordered unordered ->
                 isList(signature)
                         ? ""
-                        : "unordered needs a function that answers an array or a list: write exact or any-valid";
+                        : "unordered needs a function that returns an array or a list: write exact or any-valid";
             case Checker.Tolerance tolerance ->
                 hasDouble(signature) ? "" : "a tolerance needs an answer with double in it: write exact";
         };

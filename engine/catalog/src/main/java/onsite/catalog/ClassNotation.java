@@ -116,7 +116,7 @@ final class ClassNotation {
             throw new NotationException(
                     call.line(),
                     call.name()
-                            + " answers nothing: leave out = "
+                            + " returns nothing: remove = "
                             + Wording.shortened(call.result().get().text()));
         }
     }

@@ -33,7 +33,7 @@ final class NotationValue {
 
     private static String hint(String text) {
         if (text.contains("'")) {
-            return ": put texts in double quotes";
+            return ": put strings in double quotes";
         }
         return switch (text) {
             case "True", "False" -> ": write " + text.toLowerCase(java.util.Locale.ROOT);

@@ -13,7 +13,7 @@ final class Sample {
                     case INT, LONG -> "a whole number like 42";
                     case DOUBLE -> "a number like 0.5";
                     case BOOLEAN -> "true or false";
-                    case STRING -> "a text in double quotes like \"abc\"";
+                    case STRING -> "a string in double quotes like \"abc\"";
                 };
             case Type.Linked linked ->
                 switch (linked) {

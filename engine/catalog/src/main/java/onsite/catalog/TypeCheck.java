@@ -24,7 +24,7 @@ final class TypeCheck {
             case Type.ArrayOf(Type element) -> elements(type, element, value);
             case Type.ListOf(Type element) -> elements(type, element, value);
             case Type.Nothing nothing ->
-                value.isNull() ? null : sentence(value, " where nothing is answered: write null");
+                value.isNull() ? null : sentence(value, " where nothing is returned: write null");
         };
     }
 
@@ -53,7 +53,7 @@ final class TypeCheck {
                 if (!value.isNumber()) {
                     yield isNot(value, type);
                 }
-                yield Double.isFinite(value.doubleValue()) ? null : sentence(value, " is beyond what a double holds");
+                yield Double.isFinite(value.doubleValue()) ? null : sentence(value, " doesn't fit in a double");
             }
             case BOOLEAN -> value.isBoolean() ? null : isNot(value, type);
             case STRING -> {

@@ -252,7 +252,7 @@ class NotationTest {
         assertThatThrownBy(() -> Notation.parseExample(CACHE, "LRUCache(2)\nget(1)"))
                 .hasMessageContaining("get has no result: write = 1 after the call");
         assertThatThrownBy(() -> Notation.parseExample(CACHE, "LRUCache(2)\nput(1, 1) = 1"))
-                .hasMessageContaining("put answers nothing: leave out = 1");
+                .hasMessageContaining("put returns nothing: remove = 1");
         assertThatThrownBy(() -> Notation.parseExample(CACHE, "LRUCache(2) = 2"))
                 .hasMessageContaining("LRUCache answers nothing");
     }

@@ -78,7 +78,7 @@ class ValuesTest {
                 "int      | null                | null is not of type int",
                 "long     | 9223372036854775808 | is beyond a long",
                 "long     | 1e3                 | is not of type long",
-                "double   | 1e400               | is beyond what a double holds",
+                "double   | 1e400               | doesn't fit in a double",
                 "double   | \"NaN\"             | is not of type double",
                 "boolean  | 1                   | 1 is not of type boolean: write true or false",
                 "string   | 7                   | 7 is not of type string",

@@ -77,7 +77,7 @@ public record TextTest(String name, String input, Optional<String> expected) {
             }
             long times = Long.parseLong(found.group(1));
             if (times > (CHARACTERS_MAX - expanded.length()) / found.group(2).length()) {
-                throw new IllegalArgumentException("This test has more than 16 million characters. Repeat less.");
+                throw new IllegalArgumentException("This test has more than 16 million characters. Use a smaller repeat count.");
             }
             expanded.repeat(found.group(2), (int) times);
         }

@@ -231,7 +231,7 @@ final class Interviewer {
 
     void comment(DeepDive dive, DiveRun run, boolean failed) {
         String text = dive.isGrowth()
-                ? "{bottleneck} maxes out first, at {capacity} requests a second."
+                ? "The bottleneck is {bottleneck}, at {capacity} requests a second."
                 : !run.unmet().isEmpty()
                         ? "That run doesn't count, because something is missing. " + run.unmet()
                         : failed ? dive.missed().orElse("It didn't hold. What would you change?") : "It held.";

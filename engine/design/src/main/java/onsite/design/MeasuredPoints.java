@@ -163,7 +163,7 @@ final class MeasuredPoints {
                 .formatted(Measured.dollars(drawing.cost()), Measured.dollars(over.budget()), Measured.dollars(ours));
         List<String> idle = drawing.idle().stream().map(Measured::label).toList();
         if (!idle.isEmpty()) {
-            String useless = measured + " No request makes use of %s.".formatted(String.join(" or ", idle));
+            String useless = measured + " No request uses %s.".formatted(String.join(" or ", idle));
             Flaw flaw = new Flaw(
                     "You drew a part that does nothing.",
                     useless,

@@ -62,7 +62,7 @@ final class PredictionPoints {
                 one.measure() == DeepDive.Measure.LATENCY && run.outcome().errors() > Predictions.FAILING;
         String measured = dive.isGrowth()
                 ? over.scale()
-                        .fill("As traffic grows, {bottleneck} maxes out first, at {capacity} requests a second.", words)
+                        .fill("As traffic grows, the bottleneck is {bottleneck}, at {capacity} requests a second.", words)
                 : Predictions.typed(one, run).isBlank()
                         ? "You didn't predict what happened when " + dive.happened() + "."
                         : "When %s, you expected %s %s. It was %s%s."
@@ -75,7 +75,7 @@ final class PredictionPoints {
         String next = dive.isGrowth()
                 ? drawing.limit(run.outcome()).orElse(dive.strong())
                 : one.measure() == DeepDive.Measure.LATENCY ? LATENCY : advice;
-        return Optional.of(new Flaw("A run surprised you.", measured, next, run.at()));
+        return Optional.of(new Flaw("One of your predictions was off.", measured, next, run.at()));
     }
 
     private Flaw unpredicted(DeepDive dive, String advice) {

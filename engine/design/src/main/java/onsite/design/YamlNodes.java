@@ -56,7 +56,7 @@ final class YamlNodes {
     }
 
     static IllegalArgumentException unreadable() {
-        return new IllegalArgumentException("Fix the text first. Then you can go on drawing.");
+        return new IllegalArgumentException("Fix the YAML before you continue drawing.");
     }
 
     static String written(MappingNode root) {

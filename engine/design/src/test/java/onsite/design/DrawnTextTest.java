@@ -83,8 +83,8 @@ class DrawnTextTest {
     @Test
     void brokenTextIsNotLost() {
         assertThatThrownBy(() -> DrawnText.remove("components: [", "db"))
-                .hasMessage("Fix the text first. Then you can go on drawing.");
+                .hasMessage("Fix the YAML before you continue drawing.");
         assertThatThrownBy(() -> DrawnText.remove("- a", "db"))
-                .hasMessage("Fix the text first. Then you can go on drawing.");
+                .hasMessage("Fix the YAML before you continue drawing.");
     }
 }

@@ -1,5 +1,6 @@
 package onsite.exercise;
 
+import java.util.Collection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import onsite.exercise.interview.RoundType;
 /// @param expected the time that a well-prepared candidate needs
 /// @param link its URL, if it's on another site
 /// @param text Markdown to index for search
+/// @param languages that it can be solved in, the default first; empty if it takes no code
 public record Exercise(
         ExerciseId id,
         String name,
@@ -25,13 +27,15 @@ public record Exercise(
         Duration expected,
         Optional<String> link,
         String text,
-        Teaser teaser) {
+        Teaser teaser,
+        List<Language> languages) {
     private static final Duration BRIEF_MAX = Duration.ofMinutes(5);
 
     public Exercise {
         aliases = List.copyOf(aliases);
         topics = List.copyOf(topics);
         rounds = List.copyOf(rounds);
+        languages = List.copyOf(languages);
         if (expected.toMinutes() < 1) {
             throw new IllegalArgumentException(id + " takes " + expected);
         }
@@ -49,11 +53,21 @@ public record Exercise(
             Duration expected,
             Optional<String> link,
             String text) {
-        this(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, Teaser.NONE);
+        this(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, Teaser.NONE, List.of());
     }
 
     public Exercise with(Teaser other) {
-        return new Exercise(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other);
+        return new Exercise(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other, languages);
+    }
+
+    /// This exercise, solvable in these languages.
+    public Exercise in(List<Language> others) {
+        return new Exercise(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, teaser, others);
+    }
+
+    /// Whether somebody who knows these languages can do it.
+    public boolean suits(Collection<Language> known) {
+        return languages.isEmpty() || languages.stream().anyMatch(known::contains);
     }
 
     /// The teaser question that lists show under its name; may be empty.

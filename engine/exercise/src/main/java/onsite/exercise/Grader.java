@@ -16,4 +16,9 @@ public interface Grader {
     ///
     /// @param owner as in [Progress#owner]
     default void prepare(Submission draft, String owner) {}
+
+    /// Whether a custom input is free text for the program's standard input.
+    default boolean takesStandardInput() {
+        return false;
+    }
 }

@@ -26,7 +26,7 @@ public record Submission(
         }
         if (files.size() > FILES_MAX) {
             throw new IllegalArgumentException(
-                    "the submission has " + files.size() + " files; at most " + FILES_MAX + " are taken");
+                    "the submission has " + files.size() + " files; the limit is " + FILES_MAX);
         }
         long bytes = 0;
         for (var file : files.entrySet()) {
@@ -42,7 +42,7 @@ public record Submission(
         }
         if (bytes > SOURCE_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "the submission has " + bytes + " bytes; at most " + SOURCE_BYTES_MAX + " are taken");
+                    "the submission has " + bytes + " bytes; the limit is " + SOURCE_BYTES_MAX);
         }
     }
 

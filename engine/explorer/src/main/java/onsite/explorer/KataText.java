@@ -15,7 +15,7 @@ final class KataText {
 
     static String of(KataResult result) {
         return switch (result) {
-            case Passed(int orders) -> "Passed. We tried " + orders + " orders of threads.";
+            case Passed(int orders) -> "Passed. We tried " + orders + " thread interleavings.";
             case Undecided(String reason) -> "Undecided. " + reason;
             case Rejected(var messages) ->
                 messages.stream()

@@ -98,7 +98,7 @@ public final class AcceptedSolutions {
         }
         Path file = referenceFile(problem);
         if (!Files.isRegularFile(file)) {
-            throw new PackageFault(problem.directory().relativize(file) + " is missing: it answers the tests");
+            throw new PackageFault(problem.directory().relativize(file) + " is missing: it provides the expected answers");
         }
         Submission submission = read(problem, new PackagedSubmission(file, Language.JAVA, Verdict.ACCEPTED));
         LanguageSupport support = languages.get(Language.JAVA);
@@ -134,7 +134,7 @@ public final class AcceptedSolutions {
     public Program bruteForce(Problem problem) throws IOException, InterruptedException, PackageFault {
         Path file = bruteForceFile(problem);
         if (!Files.isRegularFile(file)) {
-            throw new PackageFault(problem.directory().relativize(file) + " is missing: it answers the tests");
+            throw new PackageFault(problem.directory().relativize(file) + " is missing: it provides the expected answers");
         }
         return compiled(problem, new PackagedSubmission(file, Language.JAVA, Verdict.ACCEPTED));
     }

@@ -243,7 +243,7 @@ final class Conclusion {
         boolean go = language == Language.GO;
         String message = (go ? GoCrash.reason(printed) : Optional.<String>empty())
                 .orElseGet(() -> log.exit().signalled()
-                        ? "the process was ended by signal " + log.exit().signal()
+                        ? "the process was killed by signal " + log.exit().signal()
                         : "the process ended itself with status "
                                 + log.exit().status()
                                 + (test == LOADING ? " while it was loaded" : " before the test was answered"));

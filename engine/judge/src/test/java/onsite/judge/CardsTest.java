@@ -115,6 +115,6 @@ class CardsTest {
                 .asString()
                 .contains("standard error");
         assertThat(fault(Language.PYTHON, "while True: print('x' * 999)", "x"))
-                .contains("its code was ended for its use of output");
+                .contains("its code was killed for using too much output");
     }
 }

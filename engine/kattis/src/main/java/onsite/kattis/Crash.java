@@ -61,7 +61,7 @@ record Crash(Verdict verdict, String message, Optional<Integer> line) {
     private static Crash tooLarge(Allowance allowance) {
         return new Crash(
                 Verdict.MEMORY_LIMIT_EXCEEDED,
-                "it held more than " + (allowance.memoryBytes() >> 20) + " MiB",
+                "it used more than " + (allowance.memoryBytes() >> 20) + " MiB",
                 Optional.empty());
     }
 

@@ -41,7 +41,7 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
         boolean both = seen.contains("float_tolerance")
                 && (seen.contains("float_absolute_tolerance") || seen.contains("float_relative_tolerance"));
         if (both && !format.isLegacy()) {
-            throw new Unusable("float_tolerance stands beside another tolerance of the default validator");
+            throw new Unusable("float_tolerance can't be combined with another tolerance of the default validator");
         }
         return new DefaultValidator(caseSensitive, spaceSensitive, absolute, relative);
     }

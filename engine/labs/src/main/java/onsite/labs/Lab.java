@@ -41,4 +41,9 @@ public record Lab(
     public Source source(Language language, String text) {
         return new Source(language, type, text);
     }
+
+    /// The languages that it has starting code and solutions in.
+    public List<Language> languages() {
+        return starters.keySet().stream().sorted().toList();
+    }
 }

@@ -45,7 +45,7 @@ public record LabCheck(Workplace place, Lab lab) {
                     "A lab needs at least %d broken versions, and this one has %d.".formatted(BROKEN_MIN, broken()));
         }
         Stage first = lab.stages().getFirst();
-        for (Language language : Language.values()) {
+        for (Language language : lab.languages()) {
             Source starter =
                     lab.source(language, Objects.requireNonNull(lab.starters().get(language)));
             LabResult result = judged(first, starter, LabJudge.plan(first), false);
@@ -55,7 +55,7 @@ public record LabCheck(Workplace place, Lab lab) {
         }
         for (Stage stage : lab.stages()) {
             var found = new ArrayList<String>();
-            for (Language language : Language.values()) {
+            for (Language language : lab.languages()) {
                 solution(stage, language).ifPresent(found::add);
             }
             if (depth == CheckDepth.PROOF) {

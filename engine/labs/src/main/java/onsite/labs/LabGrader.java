@@ -37,6 +37,10 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
     @Override
     public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         long start = System.nanoTime();
+        if (!lab.languages().contains(submission.language())) {
+            String why = lab.name() + " isn't available in " + submission.language().label() + ".";
+            return judgement(submission, new LabResult.Undecided(why), start);
+        }
         String text = submission
                 .files()
                 .getOrDefault(

@@ -76,7 +76,7 @@ public final class LabJudge implements AutoCloseable {
             }
             if (search.wasTooSlow()) {
                 return new LabResult.Undecided(
-                        "Your servers do so much that only %d of %d stories fit into the time. None of those went wrong. Send fewer or smaller messages."
+                        "Only %d of %d stories finished within the time limit, and all of those passed. Send fewer or smaller messages."
                                 .formatted(search.passed(), plan.total(rules)));
             }
             if (search.undecided() * UNDECIDED_SHARE > search.passed()) {

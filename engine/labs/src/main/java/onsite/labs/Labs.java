@@ -1,5 +1,6 @@
 package onsite.labs;
 
+import java.util.Set;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,11 +96,15 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
         private Lab lab(About about) throws UnreadableException {
             var starters = new EnumMap<Language, String>(Language.class);
             for (Language language : Language.values()) {
-                starters.put(language, text("starter/" + Source.file(about.type(), language)));
+                // A lab's languages are those of its starters. Broken versions are patches of the Python solution.
+                String starter = "starter/" + Source.file(about.type(), language);
+                if (language == Language.PYTHON || has(starter)) {
+                    starters.put(language, text(starter));
+                }
             }
-            var stages = new ArrayList<>(List.of(stage(1, about.type())));
+            var stages = new ArrayList<>(List.of(stage(1, about.type(), starters.keySet())));
             while (has("stage-" + (stages.size() + 1))) {
-                stages.add(stage(stages.size() + 1, about.type()));
+                stages.add(stage(stages.size() + 1, about.type(), starters.keySet()));
             }
             return new Lab(
                     slug,
@@ -115,7 +120,7 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
                     text("editorial.md"));
         }
 
-        private Stage stage(int number, String type) throws UnreadableException {
+        private Stage stage(int number, String type, Set<Language> languages) throws UnreadableException {
             String folder = "stage-" + number + "/";
             String statement = text(folder + "statement.md");
             if (!statement.startsWith("# ") || !statement.contains("\n")) {
@@ -129,8 +134,8 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
                     .filter(hint -> !hint.isEmpty())
                     .toList();
             var solutions = new EnumMap<Language, Source>(Language.class);
-            for (Language language : Language.values()) {
-                solutions.put(
+            for (Language language : languages) {
+ solutions.put(
                         language, new Source(language, type, text(folder + "solution/" + Source.file(type, language))));
             }
             var broken = new ArrayList<Stage.Broken>();

@@ -123,7 +123,7 @@ class RaftTest {
 
         assertThat(replayed(sleeps.replace("%d", "9000"), story)).isEqualTo("It passes.");
         assertThat(replayed(sleeps.replace("%d", "11000"), story))
-                .isEqualTo("Ten seconds after the trouble, n1 names no leader.");
+                .isEqualTo("Ten seconds after the last fault, n1 names no leader.");
     }
 
     @Test

@@ -200,10 +200,11 @@ public final class Readiness {
     ///
     /// @param rounds not empty
     /// @param selfRated rounds whose estimate rests mostly on the candidate's own ratings
-    public static List<String> summary(List<RoundReadiness> rounds, Set<Discipline> selfRated) {
+    /// @param tried rounds for which the candidate has done an exercise, even if nothing graded it
+    public static List<String> summary(List<RoundReadiness> rounds, Set<Discipline> selfRated, Set<Discipline> tried) {
         RoundReadiness weakest = weakest(rounds);
         if (rounds.stream().noneMatch(RoundReadiness::isKnown)) {
-            return List.of("Finish an exercise to see where you stand.");
+            return tried.isEmpty() ? List.of("Finish an exercise to see where you stand.") : List.of("Your practice has no grades yet.", "Solve an exercise, or ask a friend to grade a mock round.");
         }
         if (weakest.isOnTrack()) {
             return rounds.stream().anyMatch(round -> selfRated.contains(round.discipline()))
@@ -212,7 +213,7 @@ public final class Readiness {
         }
         String gap = weakest.isKnown()
                 ? weakest.discipline().label() + " needs the most work."
-                : "You haven't tried " + practiceOf(weakest.discipline()) + " yet.";
+                : tried.contains(weakest.discipline()) ? "You've tried " + practiceOf(weakest.discipline()) + ", but have no grade yet." : "You haven't tried " + practiceOf(weakest.discipline()) + " yet.";
         return rounds.stream()
                 .filter(round -> round.isOnTrack() && !selfRated.contains(round.discipline()))
                 .max(Comparator.comparingDouble(RoundReadiness::chance))

@@ -132,13 +132,13 @@ class ReadinessTest {
         RoundReadiness design = round(Discipline.DESIGN, 0.4, 2);
         RoundReadiness behavioral = round(Discipline.BEHAVIORAL, 0.3, 0);
 
-        assertThat(Readiness.summary(List.of(design, coding), Set.of()))
+        assertThat(Readiness.summary(List.of(design, coding), Set.of(), Set.of()))
                 .containsExactly("Coding is on track.", "System design needs the most work.");
-        assertThat(Readiness.summary(List.of(behavioral, design, coding), Set.of()))
+        assertThat(Readiness.summary(List.of(behavioral, design, coding), Set.of(), Set.of()))
                 .containsExactly("Coding is on track.", "You haven't tried behavioral questions yet.");
-        assertThat(Readiness.summary(List.of(design), Set.of())).containsExactly("System design needs the most work.");
-        assertThat(Readiness.summary(List.of(coding), Set.of())).containsExactly("You're on track.", "Keep it up.");
-        assertThat(Readiness.summary(List.of(behavioral), Set.of()))
+        assertThat(Readiness.summary(List.of(design), Set.of(), Set.of())).containsExactly("System design needs the most work.");
+        assertThat(Readiness.summary(List.of(coding), Set.of(), Set.of())).containsExactly("You're on track.", "Keep it up.");
+        assertThat(Readiness.summary(List.of(behavioral), Set.of(), Set.of()))
                 .containsExactly("Finish an exercise to see where you stand.");
     }
 
@@ -148,9 +148,9 @@ class ReadinessTest {
         RoundReadiness design = round(Discipline.DESIGN, 0.4, 2);
         Set<Discipline> selfRated = Set.of(Discipline.BEHAVIORAL);
 
-        assertThat(Readiness.summary(List.of(behavioral, design), selfRated))
+        assertThat(Readiness.summary(List.of(behavioral, design), selfRated, Set.of()))
                 .containsExactly("System design needs the most work.");
-        assertThat(Readiness.summary(List.of(behavioral), selfRated))
+        assertThat(Readiness.summary(List.of(behavioral), selfRated, Set.of()))
                 .containsExactly("It's going well.", "Ask a friend to grade a mock round.");
     }
 

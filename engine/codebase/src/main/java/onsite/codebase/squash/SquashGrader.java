@@ -37,6 +37,11 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
     private static final int OWN_TESTS_MAX = 50;
 
     @Override
+    public boolean takesStandardInput() {
+        return true;
+    }
+
+    @Override
     public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         var judging = new Judging(submission, progress);
         Language language = squash.about().language();
@@ -197,4 +202,6 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
                     workshop.get().sandbox());
         }
     }
+
+
 }

@@ -211,7 +211,7 @@ public final class StaticStandIns {
     /// Fails if the holder still references the value.
     public static void mustForget(Object holder, Object value) {
         if (new Reachable(value).from(holder)) {
-            throw new AssertionError(value + " still takes up memory, although nobody can get it any more.");
+            throw new AssertionError(value + " still takes up memory, although it can't be retrieved anymore.");
         }
     }
 

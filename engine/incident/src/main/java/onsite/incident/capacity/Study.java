@@ -24,7 +24,7 @@ public enum Study implements Identified {
     THIRD_SERVER(
             "Does a third server help?",
             "What do more servers buy you?",
-            "Each orders server has 3 threads, and payments has one server with 4. A thread of orders waits for payments, and a thread of payments waits for the bank, which takes 200 ms. Everything else takes a few milliseconds. Predict how many checkouts a second the shop can complete."),
+            "Each orders server has 3 threads, and payments has one server with 4. An orders thread waits for payments, and a payments thread waits for the bank, which takes 200 ms. Everything else takes a few milliseconds. Predict how many checkouts a second the shop can complete."),
     SMALLEST_POOL(
             "How small can the pool be?",
             "Is your pool still large enough when a server dies?",

@@ -25,7 +25,7 @@ public record Cause(List<Where> where, List<What> what, List<String> since, Stri
         MONITOR("the monitor"),
         CLIENT("a client"),
         BANK("the bank"),
-        PARTNER("the partner for suggestions");
+        PARTNER("the suggestions provider");
 
         private final String label;
 
@@ -40,7 +40,7 @@ public record Cause(List<Where> where, List<What> what, List<String> since, Stri
 
     /// The kind of failure. Some are distractors that no drill uses.
     public enum What {
-        CONNECTION_LEAK("Connections aren't given back"),
+        CONNECTION_LEAK("Connections leak"),
         SMALL_POOL("A pool is too small for normal traffic"),
         MEMORY_LEAK("Memory is never freed"),
         SMALL_HEAP("The heap is too small for normal traffic"),

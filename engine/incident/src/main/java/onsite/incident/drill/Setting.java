@@ -8,7 +8,7 @@ public enum Setting {
     THREADS(1, 64, "How many requests a server handles at once."),
     CONNECTIONS(1, 32, "The size of a server's pool of database connections."),
     TIMEOUT(50, 30_000, "How many milliseconds a server waits for a service that it calls."),
-    RETRIES(0, 5, "How often a server repeats a call that failed."),
+    RETRIES(0, 5, "How many times a server retries a failed call."),
     MEMORY(24, 256, "The size of a server's heap in MB. Changing it restarts the servers."),
     CACHE(0, 3_600, "How many seconds catalog keeps a finished page; 0 for not at all."),
     KEY(1, 99, "The version of the API key that orders sends to payments."),

@@ -20,7 +20,7 @@ public enum Verb {
     SET_ASIDE(
             "set aside the oldest message",
             Target.NONE,
-            "Moves the first confirmation in the queue to the dead letters."),
+            "Moves the first confirmation in the queue to the dead-letter queue."),
     EMPTY_QUEUE("empty the queue", Target.NONE, "Deletes every confirmation that hasn't been sent."),
     INSTALL_CERTIFICATE(
             "install the newest certificate",

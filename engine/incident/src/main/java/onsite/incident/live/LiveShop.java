@@ -194,7 +194,7 @@ public final class LiveShop implements AutoCloseable {
     public void awaitSecond(int second) throws InterruptedException {
         while (!results.await(second, Duration.ofSeconds(1))) {
             if (!isRunning()) {
-                throw ShopException.broken("The shop has ended.");
+                throw ShopException.broken("The shop has stopped.");
             }
         }
     }

@@ -103,7 +103,7 @@ final class Supervisor implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw ShopException.broken("The shop is closing.");
         } catch (IOException | ExecutionException _) {
-            throw ShopException.broken("The shop has ended.");
+            throw ShopException.broken("The shop has stopped.");
         } finally {
             waiting.remove(id);
         }

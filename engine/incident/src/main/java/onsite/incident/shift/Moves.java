@@ -121,7 +121,7 @@ final class Moves {
                     index, Move.Outcome.RETURNED, "It only helped for a few seconds." + says(known, Effect.RETURNS));
         }
         if (Move.undoes(action, actions.subList(0, index))) {
-            return measured(index, Move.Outcome.TIDIED, "That revised an earlier action.");
+            return measured(index, Move.Outcome.TIDIED, "That replaced one of your earlier changes.");
         }
         if (recommended || completes || isBetweenOutAndBack(index)) {
             return measured(

@@ -71,7 +71,7 @@ public final class Timeline {
         return "That points to the cause."
                 + first.or(() -> pin.number("visible"))
                         .filter(at -> at > Shift.WINDOW && at + Shift.WINDOW < Math.min(paged, pin.second()))
-                        .map(at -> (first.isPresent() ? " It first showed at " : " It was plain to see by ")
+                        .map(at -> (first.isPresent() ? " It first showed at " : " It was clearly visible by ")
                                 + shift.clock(at)
                                 + ", "
                                 + Phrases.duration(paged - at)

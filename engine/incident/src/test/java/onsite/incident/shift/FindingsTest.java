@@ -29,7 +29,7 @@ class FindingsTest {
         assertThat(findings.impact()).isEqualTo("From 14:58:30 to 15:00:29, 714 of 714 checkouts failed.");
         assertThat(findings.recovered()).contains(149);
         assertThat(notes(findings))
-                .contains("That points to the cause. It was plain to see by 14:58:15, 25 seconds before the page.");
+                .contains("That points to the cause. It was clearly visible by 14:58:15, 25 seconds before the page.");
     }
 
     @Test

@@ -80,7 +80,7 @@ public final class CardCheck {
     private static Optional<String> fault(Code code, StandardRun run) {
         String said = run.errors().text().strip();
         if (!run.endedByItself()) {
-            return Optional.of("its code was ended for its use of "
+            return Optional.of("its code was killed for using too much "
                     + switch (run.ending()) {
                         case CPU, WALL, FAILED -> "time";
                         case OUTPUT, ANSWERS -> "output";

@@ -37,6 +37,9 @@ import onsite.workshop.run.Runner;
 
 /// Verifies a problem package by running everything in it.
 public final class PackageCheck {
+    /// Every problem has a solution in these. Further languages are optional.
+    private static final List<Language> REQUIRED_LANGUAGES = List.of(Language.JAVA, Language.PYTHON, Language.GO);
+
     private static final int WRONG_ANSWERS_MIN = 4;
 
     private final Judge judge;
@@ -306,7 +309,7 @@ public final class PackageCheck {
             wrong += submission.expected() == Verdict.WRONG_ANSWER ? 1 : 0;
             slow += submission.expected() == Verdict.TIME_LIMIT_EXCEEDED ? 1 : 0;
         }
-        for (Language language : Language.values()) {
+        for (Language language : REQUIRED_LANGUAGES) {
             if (!accepted.contains(language)) {
                 faults.add("submissions/accepted has no solution in " + language.label());
             }

@@ -62,7 +62,7 @@ final class CounterWorkload implements Workload {
             long value = read.integer(read.field("value"));
             if (value < lowest || value >= lowest + possible.bitLength() || !possible.testBit((int) (value - lowest))) {
                 String others =
-                        open.isEmpty() ? "" : ", and the adds with an open outcome can't explain the difference";
+                        open.isEmpty() ? "" : ", and the adds with an unknown outcome can't explain the difference";
                 return Conclusion.invalid(
                         "%s's final read returned %d, but the acknowledged deltas add up to %d%s."
                                 .formatted(read.node(), value, sum, others),

@@ -181,7 +181,7 @@ public final class Program implements AutoCloseable {
                         : new Rejected(
                                 source,
                                 0,
-                                "Your code writes to standard output directly. Use the ordinary way to print.");
+                                "Your code writes to standard output directly. Use your language's normal print function.");
             }
         }
         return actions;

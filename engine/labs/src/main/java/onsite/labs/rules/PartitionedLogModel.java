@@ -143,7 +143,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         String consumer = Replies.argument(answer, 1);
         int offset = state.group(answer).offset(entry.partition());
         if (entry.offset() != offset) {
-            return Optional.of("%s gets partition %d from offset %d on, although %s is at offset %d."
+            return Optional.of("%s gets partition %d starting at offset %d, although %s is at offset %d."
                     .formatted(consumer, entry.partition(), entry.offset(), Replies.argument(answer, 0), offset));
         }
         List<String> next = state.partitions.get(entry.partition()).stream()

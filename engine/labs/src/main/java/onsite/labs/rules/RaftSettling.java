@@ -186,7 +186,7 @@ record RaftSettling(Run run) {
     }
 
     private String sentence(String what) {
-        return (isSmooth() ? "Nothing goes wrong, but after 2 seconds, " : "Ten seconds after the trouble, ")
+        return (isSmooth() ? "Nothing goes wrong, but after 2 seconds, " : "Ten seconds after the last fault, ")
                 + what
                 + ".";
     }

@@ -67,7 +67,7 @@ final class Disks {
 
     void write(Server server, Action action) {
         if (!OFFSET.matcher(action.method()).matches()) {
-            throw new Misuse(Values.text(action.method()) + " isn't a place in a file");
+            throw new Misuse(Values.text(action.method()) + " isn't a valid file offset");
         }
         String text = ascii(action);
         server.disk.write(action.target(), Integer.parseInt(action.method()), text);

@@ -39,7 +39,7 @@ final class ConcreteTypes implements Rule {
                 user,
                 field,
                 Principle.DEPENDENCY_INVERSION,
-                "%s calls only what %s promises, but depends on %s. Declare %s as %s."
+                "%s only calls methods of %s, but depends on %s. Declare %s as %s."
                         .formatted(user.name(), wanted.name(), field.getType(), field.getName(), wanted.name()));
     }
 

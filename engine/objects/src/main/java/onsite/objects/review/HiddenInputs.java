@@ -112,7 +112,7 @@ final class HiddenInputs implements Rule {
             add(
                     tree,
                     call
-                            + " gives another result in every run, so no test can expect one. Pass the"
+                            + " returns a different result on every run, so tests can't predict it. Pass the"
                             + " random source to the constructor.");
         }
 

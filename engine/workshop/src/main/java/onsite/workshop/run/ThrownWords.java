@@ -17,7 +17,7 @@ public final class ThrownWords {
         return switch (name) {
             case "StackOverflowError", "RecursionError" -> "the recursion is too deep: stack overflow";
             case "OutOfMemoryError", "MemoryError" ->
-                isAboutThreads(threw) ? "it started more threads than it may" : outOfMemory(limits);
+                isAboutThreads(threw) ? "it started too many threads" : outOfMemory(limits);
             default ->
                 threw.message().isEmpty() || threw.message().equals("null") ? name : name + ": " + threw.message();
         };

@@ -1,0 +1,128 @@
+package onsite.app.coding;
+
+import onsite.catalog.Catalog;
+import onsite.app.editor.Guidance;
+import onsite.app.editor.EditorRequest;
+import onsite.app.editor.CodeTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.editor.EditorView;
+import onsite.app.editor.InterviewView;
+import onsite.app.submissions.ResultView;
+import onsite.app.submissions.Statement;
+import onsite.app.text.Words;
+import onsite.app.web.Html;
+import onsite.app.web.Markdown;
+import onsite.catalog.guide.CompanyTags;
+import onsite.exercise.Interview;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.exercise.Problem;
+import onsite.workshop.language.Starters;
+
+/// Adapts coding problems to the shared editor.
+final class ProblemTask implements CodeTask<Problem> {
+    private static Html part(EditorRequest<Problem> request, String name) {
+        return request.part("coding/" + name, request.shared(ProblemView.class, () -> view(request)));
+    }
+
+    private static ProblemView view(EditorRequest<Problem> request) {
+        Problem problem = request.exercise();
+        Catalog catalog = request.house().catalog();
+        return new ProblemView(
+                problem,
+                Statement.of(problem),
+                limits(problem.limits()),
+                companies(catalog, problem),
+                problem.followUpTo().flatMap(catalog::problem),
+                request.solved() ? catalog.followUps(problem.slug()) : List.of(),
+                request.language().id());
+    }
+
+    @Override
+    public Html statement(EditorRequest<Problem> request) {
+        return part(request, "statement");
+    }
+
+    @Override
+    public Html solution(EditorRequest<Problem> request) {
+        return part(request, "editorial");
+    }
+
+    @Override
+    public Optional<String> starter(Problem problem, int stage, Language language) {
+        return Optional.of(Starters.of(problem.signature(), language));
+    }
+
+    @Override
+    public Optional<Guidance> guidance(Problem problem, int stage) {
+        Interview interview = problem.interview();
+        List<Guidance.Question> questions = new ArrayList<>();
+        for (Interview.Question each : interview.clarifications()) {
+            questions.add(new Guidance.Question(questions.size(), each.question(), each.answer()));
+        }
+        return Optional.of(new Guidance(
+                questions,
+                Guidance.numbered(0, interview.hints()),
+                interview.followUps().stream()
+                        .map(each -> new InterviewView.FollowUp(each.question(), Markdown.render(each.answer())))
+                        .toList(),
+                Optional.of("/interview/" + problem.slug())));
+    }
+
+    @Override
+    public Html controls(EditorRequest<Problem> request) {
+        return part(request, "stating");
+    }
+
+    @Override
+    public List<EditorView.Tab> tabs(EditorRequest<Problem> request) {
+        return List.of(new EditorView.Tab("input", "Your input", part(request, "input"), false));
+    }
+
+    /// False, because the editor offers to start over instead.
+    @Override
+    public boolean restartsWhenDue() {
+        return false;
+    }
+
+    @Override
+    public String revealPath() {
+        return "editorial";
+    }
+
+    private static List<ProblemView.Company> companies(Catalog catalog, Problem problem) {
+        List<ProblemView.Company> companies = new ArrayList<>();
+        for (CompanyTags company : catalog.guide().companies()) {
+            if (company.names(problem.slug())) {
+                companies.add(new ProblemView.Company(
+                        company.name(),
+                        "/problems?company=" + company.id(),
+                        company.indications().stream()
+                                .filter(i -> i.problems().contains(problem.slug()))
+                                .map(i -> i.about() + " (" + i.chapter() + ")")
+                                .collect(Collectors.joining("; "))));
+            }
+        }
+        return companies;
+    }
+
+    private static List<ResultView.Fact> limits(Limits limits) {
+        return List.of(
+                new ResultView.Fact(
+                        "CPU time",
+                        String.format(
+                                Locale.ROOT,
+                                "%s times the slowest accepted solution on this computer, from %s to %s per test",
+                                limits.factor() == Math.rint(limits.factor())
+                                        ? String.valueOf((long) limits.factor())
+                                        : String.valueOf(limits.factor()),
+                                Words.seconds(limits.cpuMin()),
+                                Words.seconds(limits.cpuMax()))),
+                new ResultView.Fact("Memory", Words.bytes(limits.memoryBytes())),
+                new ResultView.Fact("Printed output", Words.bytes(limits.outputBytes())));
+    }
+}

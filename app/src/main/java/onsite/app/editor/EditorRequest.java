@@ -1,0 +1,63 @@
+package onsite.app.editor;
+
+import java.util.function.Supplier;
+import io.javalin.http.Context;
+import java.util.Optional;
+import onsite.app.desk.House;
+import onsite.app.desk.Visit;
+import onsite.app.practice.NextStep;
+import onsite.app.store.InterviewLog;
+import onsite.app.store.StoredSubmission;
+import onsite.app.submissions.EditorCode;
+import onsite.app.web.Html;
+import onsite.exercise.Language;
+
+/// One candidate's request for one stage of an exercise, in one language.
+///
+/// @param stage 1-based
+/// @param solved whether a submission has ever passed the last stage
+public record EditorRequest<E>(
+        House house,
+        Visit visit,
+        Context context,
+        CodeTask<E> task,
+        E exercise,
+        Attempt attempt,
+        int stage,
+        Language language,
+        boolean solved) {
+
+    /// Renders a template.
+    public Html part(String template, Object view) {
+        return house.templates().part(template, view);
+    }
+
+    /// Memoizes, per request, a view that several parts of the page share.
+    public <T> T shared(Class<T> type, Supplier<T> build) {
+        return type.cast(context.attributeOrCompute(type.getName(), _ -> build.get()));
+    }
+
+    /// The code in the editor.
+    public EditorCode code() {
+        return code(language);
+    }
+
+    EditorCode code(Language other) {
+        return attempt.code(task, exercise, stage, other, house.installed().test(other));
+    }
+
+    /// The questions, hints and solution that the candidate has opened.
+    public InterviewLog.Revealed revealed() {
+        return visit.journal().interviews().of(InterviewLog.name(attempt.exercise()));
+    }
+
+    /// Whether the verdict or its explanation is still pending, and will arrive on its own.
+    public boolean isAwaited(StoredSubmission stored) {
+        return house.submissions().awaited(stored.id());
+    }
+
+    /// The recommendation after this exercise. It ranks every exercise, so ask only after a success.
+    public Optional<NextStep> next() {
+        return visit.next(attempt.exercise());
+    }
+}

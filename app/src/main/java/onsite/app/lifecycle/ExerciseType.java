@@ -1,0 +1,89 @@
+package onsite.app.lifecycle;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+import onsite.app.desk.House;
+import onsite.app.desk.InTerminal;
+import onsite.app.editor.CodeTask;
+import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.Listing;
+import onsite.app.submissions.SharedWorkshop;
+import onsite.app.web.Routes;
+import onsite.catalog.Diagnostic;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.CheckDepth;
+import onsite.exercise.Exercise;
+import onsite.exercise.Grader;
+import onsite.exercise.Slug;
+
+/// Describes an exercise type that has one content folder per exercise. [TypeFeature] turns it into a feature.
+///
+/// @param <E> the engine's model of one exercise
+public interface ExerciseType<E> {
+    /// The type's identifiers and display names.
+    ///
+    /// @param kind the prefix of its exercises' ids and URLs, such as `lab`
+    /// @param folder in the content, such as `labs`
+    /// @param plural such as `Labs`
+    /// @param singular such as `Lab`; the plan shows it beside an exercise's name
+    record Names(String kind, String folder, String plural, String singular) {}
+
+    /// @param exercises in learning order
+    /// @param diagnostics authoring errors; an exercise that has one is left out
+    record Loaded<E>(Collection<E> exercises, List<Diagnostic> diagnostics) {}
+
+    /// Verifies exercises during one run of `content check`. A cached pass expires when the class that declares the
+    /// verifier changes, or an engine module that it uses.
+    @FunctionalInterface
+    interface Verifier<E> {
+        Found verify(E exercise, CheckDepth depth) throws IOException, InterruptedException;
+
+        /// Announces an exercise before the first [#verify], so that checks that mostly wait can run concurrently.
+        default void select(E exercise) {}
+    }
+
+    Names names();
+
+    Listing listing();
+
+    /// @param content the root of the content folder
+    Loaded<E> read(Path content);
+
+    Slug slug(E exercise);
+
+    /// The metadata that lists, search, the plan and mock interviews need. [TypeFeature] adds the teaser question and
+    /// picture.
+    Exercise describe(E exercise, Content content);
+
+    Verifier<E> verifier(Path content, SharedWorkshop shared);
+
+    /// The editor adapter; empty unless the type is solved in the shared editor.
+    default Optional<CodeTask<E>> code() {
+        return Optional.empty();
+    }
+
+    /// Empty unless the type takes code submissions.
+    ///
+    /// @param stage 1-based
+    /// @param shared only use it when a submission arrives, because it may still be starting
+    default Optional<Grader> grader(E exercise, int stage, SharedWorkshop shared) {
+        return Optional.empty();
+    }
+
+    /// Empty unless the exercise exists and can be started in a terminal. Should read as few files as possible.
+    default Optional<InTerminal> inTerminal(Slug slug, Path content) {
+        return Optional.empty();
+    }
+
+    /// Routes besides those of the editor.
+    ///
+    /// @param exercises in learning order; loads them on first use
+    default Routes pages(House house, Supplier<SequencedMap<Slug, E>> exercises) {
+        return _ -> {};
+    }
+}

@@ -1,0 +1,131 @@
+package onsite.app.lifecycle;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import onsite.app.desk.Feature;
+import onsite.app.desk.House;
+import onsite.app.desk.InTerminal;
+import onsite.app.editor.CodePages;
+import onsite.app.practice.ExerciseCheck;
+import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.LazyContent;
+import onsite.app.practice.Shelf;
+import onsite.app.practice.Stage;
+import onsite.app.store.Journal;
+import onsite.app.submissions.SharedWorkshop;
+import onsite.app.web.Routes;
+import onsite.catalog.TeaserFiles;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Slug;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Loads, lists, checks and serves the exercises of one [ExerciseType]. Reads their folders on first use.
+public final class TypeFeature<E> implements Feature {
+    private static final Logger log = LoggerFactory.getLogger(TypeFeature.class);
+
+    private final ExerciseType<E> type;
+    private final ExerciseType.Names names;
+    private final LazyContent<SequencedMap<Slug, E>> loaded = new LazyContent<>(this::load);
+    private final LazyContent<List<Exercise>> listed;
+
+    public TypeFeature(ExerciseType<E> type) {
+        this.type = type;
+        names = type.names();
+        listed = LazyContent.listing(names.kind(), this::describe);
+    }
+
+    private SequencedMap<Slug, E> load(Content content) {
+        ExerciseType.Loaded<E> read = type.read(content.root());
+        read.diagnostics().forEach(diagnostic -> log.warn("left out: {}", diagnostic));
+        var exercises = new LinkedHashMap<Slug, E>();
+        read.exercises().forEach(exercise -> exercises.put(type.slug(exercise), exercise));
+        return Collections.unmodifiableSequencedMap(exercises);
+    }
+
+    private List<Exercise> describe(Content content) {
+        return loaded.of(content).values().stream()
+                .map(exercise -> type.describe(exercise, content)
+                        .with(TeaserFiles.read(content.root(), names.folder(), type.slug(exercise))
+                                .teaser()))
+                .toList();
+    }
+
+    @Override
+    public Shelf shelf(Content content, Journal journal) {
+        return new Shelf(
+                names.kind(),
+                names.plural(),
+                names.singular(),
+                type.code().isPresent(),
+                () -> listed.of(content),
+                type.listing());
+    }
+
+    @Override
+    public Routes pages(House house) {
+        return routes -> {
+            type.code().ifPresent(task -> {
+                var pages = new CodePages<>(
+                        house,
+                        names.kind(),
+                        task,
+                        slug -> Objects.requireNonNull(loaded.of(house.content()).get(slug)));
+                pages.addTo(routes);
+                pages.addSubmissionPage(routes);
+            });
+            type.pages(house, () -> loaded.of(house.content())).addTo(routes);
+        };
+    }
+
+    @Override
+    public Optional<Grader> grader(ExerciseId id, Content content, SharedWorkshop shared) {
+        if (!id.is(names.kind())) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(loaded.of(content).get(Stage.whole(id).slug()))
+                .flatMap(exercise -> Stage.number(id, stages(exercise))
+                        .flatMap(stage -> type.grader(exercise, stage, shared)));
+    }
+
+    private int stages(E exercise) {
+        return type.code().map(task -> task.stages(exercise)).orElse(1);
+    }
+
+    @Override
+    public Optional<InTerminal> inTerminal(Slug slug, Path content) {
+        return type.inTerminal(slug, content);
+    }
+
+    @Override
+    public List<ExerciseCheck> checks(Content content, SharedWorkshop shared) {
+        ExerciseType.Loaded<E> read = type.read(content.root());
+        ExerciseType.Verifier<E> verifier = type.verifier(content.root(), shared);
+        var checks = new ArrayList<ExerciseCheck>();
+        for (E exercise : read.exercises()) {
+            ExerciseCheck.Run run = depth -> {
+                try {
+                    return verifier.verify(exercise, depth);
+                } catch (IOException e) {
+                    return new Found(List.of("It can't be run: " + e.getMessage()), List.of());
+                }
+            };
+            var id = new ExerciseId(names.kind(), type.slug(exercise));
+            checks.add(ExerciseCheck.of(
+                            id, content.root(), names.folder(), verifier.getClass().getNestHost(), run)
+                    .whenChosen(() -> verifier.select(exercise)));
+        }
+        ExerciseCheck.unreadable(names.folder(), read.diagnostics()).ifPresent(checks::add);
+        return checks;
+    }
+}

@@ -1,0 +1,18 @@
+/// The lifecycle that exercise types share: load, list, start, hints, submit, score, debrief, plan.
+///
+/// In: an [ExerciseType], which only describes its exercises. Out: a [onsite.app.desk.Feature] that loads, lists,
+/// checks and serves them ([TypeFeature]).
+///
+/// To add an exercise type:
+///
+/// - Put its exercises in `content/FOLDER/SLUG/`, each with a teaser question and a picture
+///   ([onsite.catalog.TeaserFiles]).
+/// - Write one package with a class that implements [ExerciseType]. If it's solved in the editor, return a
+///   [onsite.app.editor.CodeTask] from [ExerciseType#code].
+/// - Add a line to `Features.java`.
+///
+/// Lists, search, the plan, mock interviews, readiness, `content check`, export and import then work unchanged.
+@NullMarked
+package onsite.app.lifecycle;
+
+import org.jspecify.annotations.NullMarked;
