@@ -5,7 +5,7 @@
 
 It needs Linux and RocksDB's library: `apt install librocksdb7.8`, or the version that your Debian
 has. Bytes are those that the process passes to read and write calls, as in the labs, and not the
-blocks that reach a drive. Amplification.java has the same load; a test compares their checksums.
+blocks that reach a drive. AmplificationBenchmark.java has the same load; a test compares their checksums.
 """
 
 import ctypes

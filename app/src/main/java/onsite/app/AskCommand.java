@@ -11,22 +11,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.mock.Clarifications;
-import onsite.app.systemdesign.Understood;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.systemdesign.DesignMessageMatcher;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.catalog.snapshot.Content;
-import onsite.design.Act;
+import onsite.design.CandidateAction;
 import onsite.design.DesignInterview;
-import onsite.design.DesignInterviews;
-import onsite.design.Interviewing;
-import onsite.exercise.Interview.Question;
+import onsite.design.DesignInterviewCatalog;
+import onsite.design.DesignSession;
+import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
-import onsite.listening.questions.TypedQuestion;
-import onsite.listening.questions.TypedQuestion.Meant;
-import onsite.listening.questions.Understanding;
+import onsite.listening.questions.KeywordMatcher;
+import onsite.listening.questions.KeywordMatcher.Match;
+import onsite.listening.questions.QuestionMatcher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -34,21 +34,21 @@ import picocli.CommandLine.Parameters;
 final class AskCommand implements Callable<Integer> {
     private static final String DESIGN = "design:";
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(paramLabel = "FILE", description = "Each line has a problem or design:SLUG, a tab, and a question.")
     private Path file = Path.of("");
 
-    AskCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    AskCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
         List<String> lines = read();
-        Content content = surroundings.everything();
-        DesignInterviews designs = DesignInterviews.read(content.root());
-        var understanding = new Understanding(surroundings.models());
+        Content content = context.loadContent();
+        DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
+        var questionMatcher = new QuestionMatcher(context.models());
         List<String> printed = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).isBlank()) {
@@ -57,67 +57,70 @@ final class AskCommand implements Callable<Integer> {
             String where = "Line " + (i + 1) + " of " + file;
             String[] line = lines.get(i).split("\t", -1);
             if (line.length < 2 || line[1].isBlank()) {
-                throw new BadInput(where + " needs an exercise, a tab, and a question.");
+                throw new BadInputException(where + " needs an exercise, a tab, and a question.");
             }
             String name = line[0].strip();
             String typed = line[1].strip();
             Optional<Slug> slug =
                     Optional.of(name.replace(DESIGN, "")).filter(Slug::isSlug).map(Slug::new);
             Optional<List<String>> reply = name.startsWith(DESIGN)
-                    ? slug.map(it -> designs.interviews().get(it)).map(design -> ask(understanding, design, typed))
-                    : slug.flatMap(content.catalog()::problem).map(problem -> ask(understanding, problem, typed));
+                    ? slug.map(it -> designs.interviews().get(it)).map(design -> ask(questionMatcher, design, typed))
+                    : slug.flatMap(content.catalog()::problem).map(problem -> ask(questionMatcher, problem, typed));
             printed.add(name + "\t" + typed);
-            printed.addAll(reply.orElseThrow(() -> new BadInput(where + " names no problem or design: " + name + ".")));
+            printed.addAll(reply.orElseThrow(
+                    () -> new BadInputException(where + " names no problem or design: " + name + ".")));
         }
-        if (!understanding.knowsMeaning()) {
-            surroundings.terminal().err().println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
+        if (!questionMatcher.hasEmbeddings()) {
+            context.terminal()
+                    .err()
+                    .println("Matching by keywords only. For semantic matching, run ./onsite models fetch.");
         }
-        printed.forEach(surroundings.terminal().out()::println);
-        return Exit.DONE;
+        printed.forEach(context.terminal().out()::println);
+        return ExitCode.DONE;
     }
 
     private List<String> read() {
         try {
             return Files.readAllLines(file);
         } catch (IOException e) {
-            throw new BadInput("Onsite can't read " + file + " as text.", e);
+            throw new BadInputException("Onsite can't read " + file + " as text.", e);
         }
     }
 
-    private static List<String> ask(Understanding understanding, Problem problem, String typed) {
+    private static List<String> ask(QuestionMatcher questionMatcher, Problem problem, String typed) {
         Map<Integer, Question> questions = Clarifications.of(problem);
-        Meant meant = Clarifications.meant(understanding, typed, questions);
+        Match meant = Clarifications.meant(questionMatcher, typed, questions);
         List<Question> found = meant.questions().stream()
                 .map(number -> Objects.requireNonNull(questions.get(number)))
                 .toList();
         return meant.sure()
-                ? says(TypedQuestion.answer(typed, meant.questions().getFirst(), found.getFirst()))
+                ? says(KeywordMatcher.answer(typed, meant.questions().getFirst(), found.getFirst()))
                 : offers(found.stream().map(each -> each.question() + " → " + each.answer()));
     }
 
-    private static List<String> ask(Understanding understanding, DesignInterview design, String typed) {
-        Interviewing.Line reply = reply(understanding, design, typed);
-        Map<String, String> fields = Understood.fields(understanding, typed, after(design, List.of()));
+    private static List<String> ask(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
+        DesignSession.Line reply = reply(questionMatcher, design, typed);
+        Map<String, String> fields = DesignMessageMatcher.fields(questionMatcher, typed, after(design, List.of()));
         boolean answered = Stream.of("facts", "reply")
                 .anyMatch(it -> !fields.getOrDefault(it, "").isEmpty());
         return answered
                 ? says(reply.text())
                 : offers(reply.choices().stream()
                         .map(each -> each + " → "
-                                + reply(understanding, design, each).text()));
+                                + reply(questionMatcher, design, each).text()));
     }
 
-    private static Interviewing.Line reply(Understanding understanding, DesignInterview design, String typed) {
-        Map<String, String> fields = Understood.fields(understanding, typed, after(design, List.of()));
-        return after(design, List.of(new Act(Act.Kind.SAY, fields, Instant.EPOCH)))
+    private static DesignSession.Line reply(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
+        Map<String, String> fields = DesignMessageMatcher.fields(questionMatcher, typed, after(design, List.of()));
+        return after(design, List.of(new CandidateAction(CandidateAction.Kind.SAY, fields, Instant.EPOCH)))
                 .lines()
                 .getLast();
     }
 
     /// Replays these actions in a senior-level interview that runs no simulations.
-    static Interviewing after(DesignInterview design, List<Act> acts) {
-        var begin = new Act(Act.Kind.BEGIN, Map.of("level", "senior"), Instant.EPOCH);
-        return new Interviewing(
+    static DesignSession after(DesignInterview design, List<CandidateAction> acts) {
+        var begin = new CandidateAction(CandidateAction.Kind.BEGIN, Map.of("level", "senior"), Instant.EPOCH);
+        return new DesignSession(
                 design, Stream.concat(Stream.of(begin), acts.stream()).toList(), outcome -> {
                     throw new IllegalStateException("Nothing ran, but there is " + outcome);
                 });

@@ -6,8 +6,8 @@ import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.people.Provider;
-import onsite.app.terminal.BadInput;
+import onsite.app.people.OidcProvider;
+import onsite.app.terminal.BadInputException;
 import onsite.app.web.Group;
 
 /// The configuration of a group's server. Each setting is an environment variable, and most are also options of
@@ -16,7 +16,7 @@ import onsite.app.web.Group;
 /// @param database the database URL
 /// @param listen the network interface
 /// @param judging whether the server also acts as a judge worker
-record GroupSettings(String database, Group group, Optional<Provider> provider, String listen, boolean judging) {
+record GroupSettings(String database, Group group, Optional<OidcProvider> provider, String listen, boolean judging) {
     static final String DATABASE = "ONSITE_DATABASE";
     static final String ADDRESS = "ONSITE_ADDRESS";
     static final String LISTEN = "ONSITE_LISTEN";
@@ -32,19 +32,19 @@ record GroupSettings(String database, Group group, Optional<Provider> provider, 
         Optional<URI> address = setting(settings, ADDRESS).map(GroupSettings::address);
         String listen = setting(settings, LISTEN).orElse("127.0.0.1");
         if (!literal(listen).isLoopbackAddress() && address.isEmpty()) {
-            throw new BadInput("To listen on "
+            throw new BadInputException("To listen on "
                     + listen
                     + ", Onsite needs the address that people will open, such as --address"
                     + " https://onsite.example.org.");
         }
         String judging = setting(settings, JUDGING).orElse("yes");
         if (!judging.matches("yes|no")) {
-            throw new BadInput(JUDGING + " is yes or no, not '" + judging + "'.");
+            throw new BadInputException(JUDGING + " is yes or no, not '" + judging + "'.");
         }
         return new GroupSettings(
                 url,
                 new Group(setting(settings, NAME).orElse("Onsite"), address),
-                Provider.of(settings),
+                OidcProvider.of(settings),
                 listen,
                 judging.equals("yes"));
     }
@@ -57,7 +57,7 @@ record GroupSettings(String database, Group group, Optional<Provider> provider, 
         try {
             return InetAddress.ofLiteral(listen);
         } catch (IllegalArgumentException e) {
-            throw new BadInput("--listen takes an IP address such as 0.0.0.0, not '" + listen + "'.", e);
+            throw new BadInputException("--listen takes an IP address such as 0.0.0.0, not '" + listen + "'.", e);
         }
     }
 
@@ -67,11 +67,11 @@ record GroupSettings(String database, Group group, Optional<Provider> provider, 
         try {
             var address = new URI(text.toLowerCase(Locale.ROOT).replaceFirst("/$", ""));
             if (!address.toString().matches("https?://[^/?#@]+") || address.getHost() == null) {
-                throw new BadInput(mistake);
+                throw new BadInputException(mistake);
             }
             return address;
         } catch (URISyntaxException e) {
-            throw new BadInput(mistake, e);
+            throw new BadInputException(mistake, e);
         }
     }
 

@@ -3,12 +3,12 @@ package onsite.app;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.people.Invitations;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /// Lets the operator of a group's server create invitations, for example when the only administrator is locked out.
 @Command(name = "invite", description = "Prints invitations to a group's server.")
 final class InviteCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--database", paramLabel = "URL", description = "default: ONSITE_DATABASE")
     private @Nullable String database;
@@ -30,29 +30,32 @@ final class InviteCommand implements Callable<Integer> {
     @Option(names = "--count", paramLabel = "N", description = "default: 1")
     private int count = 1;
 
-    InviteCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    InviteCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
         Role chosen = Role.of(role)
-                .orElseThrow(() -> new BadInput("--role is member, teacher or administrator, not '" + role + "'."));
+                .orElseThrow(
+                        () -> new BadInputException("--role is member, teacher or administrator, not '" + role + "'."));
         if (count < 1 || count > Invitations.AT_ONCE_MAX) {
-            throw new BadInput("--count takes 1 to " + Invitations.AT_ONCE_MAX + ", not " + count + ".");
+            throw new BadInputException("--count takes 1 to " + Invitations.AT_ONCE_MAX + ", not " + count + ".");
         }
-        Map<String, String> variables = new HashMap<>(surroundings.environment());
+        Map<String, String> variables = new HashMap<>(context.environment());
         variables.compute(GroupSettings.DATABASE, (_, set) -> database == null ? set : database);
         variables.compute(GroupSettings.ADDRESS, (_, set) -> address == null ? set : address);
         GroupSettings settings = GroupSettings.of(variables)
-                .orElseThrow(() -> new BadInput("Name the group's database with --database or ONSITE_DATABASE."));
-        String server = settings.group().address().map(Object::toString).orElse("http://127.0.0.1:" + QuickStart.PORT);
+                .orElseThrow(
+                        () -> new BadInputException("Name the group's database with --database or ONSITE_DATABASE."));
+        String server =
+                settings.group().address().map(Object::toString).orElse("http://127.0.0.1:" + FastPathLauncher.PORT);
         try (Store store = Store.open(settings.database())) {
-            var invitations = new Invitations(store, surroundings.clock());
+            var invitations = new Invitations(store, context.clock());
             for (int i = 0; i < count; i++) {
-                surroundings.terminal().out().println(server + invitations.fromCommandLine(chosen));
+                context.terminal().out().println(server + invitations.fromCommandLine(chosen));
             }
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 }

@@ -48,7 +48,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     private static Encoder<ILoggingEvent> json(LoggerContext context) {
         var encoder = new LayoutWrappingEncoder<ILoggingEvent>();
         encoder.setContext(context);
-        encoder.setLayout(new JsonLines());
+        encoder.setLayout(new JsonLogLayout());
         encoder.start();
         return encoder;
     }

@@ -9,9 +9,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.command.CommandContext;
 import onsite.app.command.ServerClient;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 
 /// The entry point. Delegates `onsite judge` to the running server if it can, and otherwise runs the command itself.
@@ -34,7 +34,7 @@ public final class Main {
             run(words);
         } catch (NoClassDefFoundError | OutOfMemoryError e) { // the JVM's exit code 1 would mean a wrong answer
             System.err.println("Onsite ran out of memory or file handles, or one of its files is damaged: " + e);
-            System.exit(Exit.JUDGE_ERROR);
+            System.exit(ExitCode.JUDGE_ERROR);
         }
     }
 
@@ -59,7 +59,7 @@ public final class Main {
             }
             terminal = terminal.skipping(reply.lines());
         }
-        var surroundings = new Surroundings(
+        var context = new CommandContext(
                 terminal,
                 environment,
                 userHome,
@@ -67,7 +67,8 @@ public final class Main {
                 Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
                 Clock.systemUTC(),
                 Features.ALL);
-        System.exit(QuickStart.run(surroundings, port -> Serving.untilStopped(surroundings, environment, port), words));
+        System.exit(
+                FastPathLauncher.run(context, port -> ServerLauncher.untilStopped(context, environment, port), words));
     }
 
     private static PrintStream utf8(FileDescriptor stream) {

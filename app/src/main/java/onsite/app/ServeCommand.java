@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.BadInput;
+import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /// Starts the web app. Also the default command.
 @Command(name = "serve", description = "Runs the web app until you press Ctrl+C.")
 final class ServeCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
     private final IntFunction<Integer> server;
 
     @Mixin
@@ -51,14 +51,14 @@ final class ServeCommand implements Callable<Integer> {
         @Option(
                 names = "--port",
                 paramLabel = "PORT",
-                defaultValue = QuickStart.PORT + "",
+                defaultValue = FastPathLauncher.PORT + "",
                 description = "default: ${DEFAULT-VALUE}; 0 picks a free port")
         int number;
     }
 
     /// @param server serves on a port until shutdown
-    ServeCommand(Surroundings surroundings, IntFunction<Integer> server) {
-        this.surroundings = surroundings;
+    ServeCommand(CommandContext context, IntFunction<Integer> server) {
+        this.context = context;
         this.server = server;
     }
 
@@ -74,17 +74,19 @@ final class ServeCommand implements Callable<Integer> {
         if (options.isEmpty()) {
             return serve(server, port);
         }
-        Map<String, String> settings = new HashMap<>(surroundings.environment());
+        Map<String, String> settings = new HashMap<>(context.environment());
         settings.putAll(options);
         if (GroupSettings.of(settings).isEmpty()) {
-            throw new BadInput("A group's server needs a database: add --database postgresql://USER@HOST/NAME.");
+            throw new BadInputException(
+                    "A group's server needs a database: add --database postgresql://USER@HOST/NAME.");
         }
-        return serve(number -> Serving.untilStopped(surroundings, settings, number), port);
+        return serve(number -> ServerLauncher.untilStopped(context, settings, number), port);
     }
 
     static Integer serve(IntFunction<Integer> server, Port port) {
-        if (port.number < 0 || port.number > QuickStart.PORT_MAX) {
-            throw new BadInput("--port takes 0 to " + QuickStart.PORT_MAX + ", not " + port.number + ".");
+        if (port.number < 0 || port.number > FastPathLauncher.PORT_MAX) {
+            throw new BadInputException(
+                    "--port takes 0 to " + FastPathLauncher.PORT_MAX + ", not " + port.number + ".");
         }
         return server.apply(port.number);
     }

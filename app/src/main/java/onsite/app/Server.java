@@ -19,17 +19,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import onsite.app.command.Surroundings;
-import onsite.app.desk.PerPerson;
+import onsite.app.command.CommandContext;
+import onsite.app.context.PerPersonCache;
 import onsite.app.mock.LiveRooms;
-import onsite.app.mock.LocalNetwork;
+import onsite.app.mock.LocalNetworkSharing;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.speaking.Recordings;
-import onsite.app.store.Home;
+import onsite.app.store.DataFolder;
 import onsite.app.store.Store;
 import onsite.app.submissions.JudgingMetrics;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.submissions.Submissions;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.SubmissionService;
 import onsite.app.system.LiveSystems;
 import onsite.app.web.AccessToken;
 import onsite.app.web.Assets;
@@ -37,7 +37,7 @@ import onsite.app.web.Site;
 import onsite.app.web.Templates;
 import onsite.app.web.WebServer;
 import onsite.catalog.snapshot.Content;
-import onsite.catalog.snapshot.Latest;
+import onsite.catalog.snapshot.ReloadingCache;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,41 +51,41 @@ final class Server implements AutoCloseable {
     /// journal has been loaded.
     private static final Duration HEAD_START = Duration.ofMillis(400);
 
-    /// Without an AOT cache, the first page takes longer. The program runner probably also has to build its own caches
-    /// and Go's library, which keeps every core busy.
+    /// Without an AOT cache, the first page takes longer. The program runner probably also has to build its own
+    /// caches and Go's library, which keeps every core busy.
     private static final Duration UNTRAINED_HEAD_START = Duration.ofSeconds(3);
 
-    private final Hosting hosting;
+    private final Deployment deployment;
     private final Store store;
     private final WebServer web;
 
     /// Shutdown actions, in order.
     private final List<Runnable> stops;
 
-    private Server(Hosting hosting, Store store, WebServer web, List<Runnable> stops) {
-        this.hosting = hosting;
+    private Server(Deployment deployment, Store store, WebServer web, List<Runnable> stops) {
+        this.deployment = deployment;
         this.store = store;
         this.web = web;
         this.stops = stops;
     }
 
-    static Server start(Surroundings surroundings, int port) {
-        return start(surroundings, port, Optional.empty());
+    static Server start(CommandContext context, int port) {
+        return start(context, port, Optional.empty());
     }
 
-    static Server start(Surroundings surroundings, int port, Optional<Path> templates) {
-        return start(surroundings, new AtHome(surroundings, surroundings.home(), port), templates);
+    static Server start(CommandContext context, int port, Optional<Path> templates) {
+        return start(context, new LocalDeployment(context, context.home(), port), templates);
     }
 
     /// Opens the store, binds the port, then resumes judging pending submissions.
     ///
-    /// @param templates the template source folder, in development: enables hot reloading of templates, scripts, styles
-    ///     and content
-    static Server start(Surroundings surroundings, Hosting hosting, Optional<Path> templates) {
-        Home home = surroundings.home();
-        Future<Store> opening = begun("opening-store", () -> openStore(hosting));
+    /// @param templates the template source folder, in development: enables hot reloading of templates, scripts,
+    ///     styles and content
+    static Server start(CommandContext context, Deployment deployment, Optional<Path> templates) {
+        DataFolder home = context.home();
+        Future<Store> opening = begun("opening-store", () -> openStore(deployment));
         Future<Assets> preparing = begun("preparing-web", WebServer::prepare);
-        var content = new AtomicReference<>(read(surroundings, opening));
+        var content = new AtomicReference<>(read(context, opening));
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         var garbage = new JvmGcMetrics();
         garbage.bindTo(registry);
@@ -101,21 +101,21 @@ final class Server implements AutoCloseable {
         Store store = awaited(opening);
         registry.more().counter("onsite.store.queries", List.of(), store, Store::queries);
         registry.more().counter("onsite.store.writing.seconds", List.of(), store, Store::writingSeconds);
-        SharedWorkshop shared = hosting.workshop();
-        Hosting.Judging judging = hosting.judging(
-                store, id -> surroundings.grader(id, content.get(), shared), shared, new JudgingMetrics(registry));
-        Submissions submissions = judging.submissions();
+        SharedProgramRunner shared = deployment.programRunner();
+        Deployment.Judging judging = deployment.judging(
+                store, id -> context.grader(id, content.get(), shared), shared, new JudgingMetrics(registry));
+        SubmissionService submissions = judging.submissions();
         var systems = new LiveSystems(home.directory().resolve("systems/watched"));
-        var recordings = new Recordings(home.directory(), surroundings.clock());
-        var shops = hosting.shops(shared, home.directory().resolve("shops"));
+        var recordings = new Recordings(home.directory(), context.clock());
+        var shops = deployment.shops(shared, home.directory().resolve("shops"));
         var live = new LiveRooms(store.signals());
-        var network = new LocalNetwork(surroundings.environment());
-        var wiring = new Wiring(
-                surroundings,
+        var network = new LocalNetworkSharing(context.environment());
+        var siteFactory = new SiteFactory(
+                context,
                 home,
                 store,
-                surroundings.models(),
-                hosting,
+                context.models(),
+                deployment,
                 shared,
                 submissions,
                 live,
@@ -129,18 +129,18 @@ final class Server implements AutoCloseable {
                         .orElseGet(() -> Templates.precompiled(assets, shared::protection)),
                 registry,
                 random);
-        PerPerson<PracticeHistory> practice = wiring.practice(content.get());
-        var reading = hosting.readAhead(practice);
-        Site site = wiring.site(content.get(), practice);
-        Optional<Supplier<Site>> latest = templates.map(_ -> new Latest<>(surroundings.content(), () -> {
-            Content now = read(surroundings);
+        PerPersonCache<PracticeHistory> practice = siteFactory.practice(content.get());
+        var reading = deployment.preload(practice);
+        Site site = siteFactory.site(content.get(), practice);
+        Optional<Supplier<Site>> latest = templates.map(_ -> new ReloadingCache<>(context.content(), () -> {
+            Content now = read(context);
             content.set(now);
-            return wiring.site(now, wiring.practice(now));
+            return siteFactory.site(now, siteFactory.practice(now));
         }));
         try {
-            WebServer web = hosting.listen(site, latest, registry);
+            WebServer web = deployment.listen(site, latest, registry);
             List<Runnable> stops = List.of(
-                    hosting.accompany(store, web),
+                    deployment.startBackgroundTasks(store, web),
                     systems::close,
                     shops::close,
                     judging.stop(),
@@ -157,7 +157,7 @@ final class Server implements AutoCloseable {
             // Any earlier, the program runner could block on a cache that the training builds slowly.
             training.ifPresent(due -> shared.whenOpen(due::start));
             submissions.recoverEvery(RECOVERY_PAUSE);
-            return new Server(hosting, store, web, stops);
+            return new Server(deployment, store, web, stops);
         } catch (WebServer.PortInUse e) {
             recordings.close();
             judging.stop().run();
@@ -167,23 +167,23 @@ final class Server implements AutoCloseable {
         }
     }
 
-    private static Store openStore(Hosting hosting) {
+    private static Store openStore(Deployment deployment) {
         SqliteLibrary.unpack();
-        return hosting.openStore();
+        return deployment.openStore();
     }
 
     /// Loads the content while the store is opening. Closes the store if loading fails.
-    private static Content read(Surroundings surroundings, Future<Store> opening) {
+    private static Content read(CommandContext context, Future<Store> opening) {
         try {
-            return read(surroundings);
+            return read(context);
         } catch (RuntimeException e) {
             awaited(opening).close();
             throw e;
         }
     }
 
-    private static Content read(Surroundings surroundings) {
-        Content content = surroundings.everything();
+    private static Content read(CommandContext context) {
+        Content content = context.loadContent();
         content.diagnostics().forEach(diagnostic -> log.warn("left out: {}", diagnostic));
         return content;
     }
@@ -222,8 +222,8 @@ final class Server implements AutoCloseable {
     }
 
     /// The lines to print once the server is ready.
-    List<String> greeting() {
-        return hosting.greeting(store, web);
+    List<String> startupMessage() {
+        return deployment.startupMessage(store, web);
     }
 
     /// Stored submissions that haven't been judged yet resume on the next start.

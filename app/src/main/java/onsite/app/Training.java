@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
 
 /// The training run for the JVM's ahead-of-time (AOT) cache: loads the classes that startup needs.
@@ -47,7 +47,7 @@ public final class Training {
 
     public static void main(String[] words) throws IOException, InterruptedException {
         var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        var surroundings = new Surroundings(
+        var context = new CommandContext(
                 Terminal.of(nowhere, nowhere, false, false, Map.of()),
                 System.getenv(),
                 Path.of(System.getProperty("user.home")),
@@ -56,11 +56,11 @@ public final class Training {
                 Clock.systemUTC(),
                 Features.ALL);
         SqliteLibrary.unpack();
-        Program.run(surroundings, port -> 0, "problems");
-        List<String> java = judge(surroundings, "Solution.java");
-        try (Server server = Server.start(surroundings, 0)) {
+        RootCommand.run(context, port -> 0, "problems");
+        List<String> java = judge(context, "Solution.java");
+        try (Server server = Server.start(context, 0)) {
             // Pages come last, because Today starts to generate tests that nobody needs here.
-            var _ = surroundings.server().run(java);
+            var _ = context.server().run(java);
             train("client.aot", java);
             for (String path : PATHS) {
                 visit(server, path, "");
@@ -75,17 +75,16 @@ public final class Training {
             visit(server, "/today", "");
             visit(server, "/plan", "");
         }
-        for (List<String> line : List.of(judge(surroundings, "solution.py"), java)) {
-            QuickStart.run(surroundings, port -> 0, line.toArray(String[]::new));
+        for (List<String> line : List.of(judge(context, "solution.py"), java)) {
+            FastPathLauncher.run(context, port -> 0, line.toArray(String[]::new));
         }
         train("judge.aot", java);
         System.exit(0);
     }
 
     /// @return the command-line arguments
-    private static List<String> judge(Surroundings surroundings, String solution) {
-        Path file = surroundings
-                .content()
+    private static List<String> judge(CommandContext context, String solution) {
+        Path file = context.content()
                 .resolve("problems/two-sum/submissions/accepted")
                 .resolve(solution);
         return List.of("judge", "--problem", "two-sum", file.toString());

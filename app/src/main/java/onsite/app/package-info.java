@@ -1,7 +1,7 @@
 /// The entry point, and the manual dependency wiring. Only its own tests import this package.
 ///
-/// [Program] lists the commands, [Server] starts the web app, [Pages] and [Api] list the routes, and [Features] lists
-/// the exercise types.
+/// [RootCommand] lists the commands, [Server] starts the web app, [PageRoutes] and [ApiRoutes] list the routes, and
+/// [Features] lists the exercise types.
 @NullMarked
 package onsite.app;
 

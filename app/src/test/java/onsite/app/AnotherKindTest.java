@@ -1,21 +1,14 @@
 package onsite.app;
 
-import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.Listing;
-import onsite.app.editor.EditorRequest;
-import onsite.app.editor.CodeTask;
-import onsite.app.lifecycle.TypeFeature;
-import onsite.app.lifecycle.ExerciseType;
 import static onsite.app.ApiClient.body;
 import static onsite.app.ApiClient.json;
+import static onsite.app.toy.ToyType.GREETING;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,41 +26,29 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
-import onsite.app.mock.Sessions;
+import onsite.app.command.CommandContext;
+import onsite.app.lifecycle.TypeFeature;
+import onsite.app.mock.MockSessionService;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.RoundScores;
-import onsite.app.store.Done;
+import onsite.app.rounds.RoundScorer;
 import onsite.app.store.Person;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.SharedWorkshop;
 import onsite.app.terminal.Terminal;
-import onsite.app.web.Html;
-import onsite.app.web.Markdown;
+import onsite.app.toy.ToyType;
 import onsite.catalog.snapshot.Content;
-import onsite.catalog.yaml.Binder;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.StudyDay;
-import onsite.coach.mock.LoopDraw;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.MockLoop.RoundExercise;
-import onsite.exercise.Difficulty;
-import onsite.exercise.Exercise;
-import onsite.exercise.ExerciseId;
-import onsite.exercise.Grader;
-import onsite.exercise.Judgement;
-import onsite.exercise.Judgement.Failure;
-import onsite.exercise.Judgement.Timings;
+import onsite.coach.mock.MockLoopGenerator;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
-import onsite.exercise.Slug;
 import onsite.exercise.Submission;
-import onsite.exercise.Verdict;
+import onsite.exercise.TestScope;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.AfterAll;
@@ -77,102 +58,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A kind of exercise that Onsite doesn't have: people solve `toy:greeting` with code that says
-/// hello. It consists of a content folder, this class, and a line in the list of features.
+/// A kind of exercise that Onsite doesn't have: people solve `toy:greeting` with code that says hello.
+/// It consists of a content folder, the package [onsite.app.toy], and a line in the list of features.
 @Tag("slow")
 @Timeout(120)
 class AnotherKindTest {
-    private static final ExerciseId GREETING = new ExerciseId("toy", new Slug("greeting"));
     private static final String HELLO = "print('hello')";
-
-    private record Toy(String name, List<String> aliases, String statement) {}
-
-    private static final class ToyType implements ExerciseType<Toy> {
-        @Override
-        public Names names() {
-            return new Names("toy", "toys", "Toys", "Toy");
-        }
-
-        @Override
-        public Listing listing() {
-            return Listing.of("Toys", 60, "/practice/toy", "Practice your manners.");
-        }
-
-        @Override
-        public Loaded<Toy> read(Path content) {
-            try {
-                String yaml = Files.readString(content.resolve("toys/greeting/toy.yaml"));
-                Toy toy = new Binder((_, mistake) -> fail(mistake)).read(yaml, Toy.class).orElseThrow();
-                return new Loaded<>(List.of(toy), List.of());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        @Override
-        public Slug slug(Toy toy) {
-            return GREETING.slug();
-        }
-
-        @Override
-        public Exercise describe(Toy toy, Content content) {
-            return new Exercise(GREETING, toy.name(), toy.aliases(), Difficulty.MEDIUM, "Manners", List.of("politeness"), List.of(RoundType.CODING), Duration.ofMinutes(20), Optional.empty(), toy.statement()).in(List.of(Language.PYTHON));
-        }
-
-        @Override
-        public Verifier<Toy> verifier(Path content, SharedWorkshop shared) {
-            return (_, _) -> new Found(List.of(), List.of());
-        }
-
-        @Override
-        public Optional<CodeTask<Toy>> code() {
-            return Optional.of(new CodeTask<>() {
-                @Override
-                public Html statement(EditorRequest<Toy> request) {
-                    return Markdown.render(request.exercise().statement());
-                }
-
-                @Override
-                public Html solution(EditorRequest<Toy> request) {
-                    return Html.escaped(HELLO);
-                }
-
-                @Override
-                public Optional<String> starter(Toy toy, int stage, Language language) {
-                    return Optional.of("# Be polite.");
-                }
-            });
-        }
-
-        @Override
-        public Optional<Grader> grader(Toy toy, int stage, SharedWorkshop shared) {
-            return Optional.of(ToyType::grade);
-        }
-
-        private static Judgement grade(Submission submission, Scope scope, Progress progress) {
-            progress.running(1);
-            boolean polite = submission.files().toString().contains("hello");
-            return new Judgement(
-                    polite ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER,
-                    submission.exercise(),
-                    submission.language(),
-                    polite ? 1 : 0,
-                    1,
-                    polite ? Optional.empty() : Optional.of(Failure.of("nobody said hello", Optional.of(1))),
-                    List.of(),
-                    List.of(),
-                    Optional.empty(),
-                    Timings.NONE,
-                    0,
-                    "");
-        }
-    }
 
     @TempDir
     private static Path home;
 
     private static SubmissionId interrupted;
-    private static Surroundings surroundings;
+    private static CommandContext context;
     private static Server server;
     private static ApiClient api;
 
@@ -184,10 +81,7 @@ class AnotherKindTest {
                 Files.copy(file, content.resolve(RecordedPractice.CONTENT.relativize(file)));
             }
         }
-        Files.createDirectories(content.resolve("toys/greeting"));
-        Files.writeString(
-                content.resolve("toys/greeting/toy.yaml"),
-                "name: Say hello\naliases: [good manners]\nstatement: Greet the interviewer.\n");
+        ToyType.writeGreeting(content);
         interrupted = SubmissionId.next(Instant.now(), new Random(1));
         try (Store store = store()) {
             var submission = new Submission(
@@ -196,18 +90,19 @@ class AnotherKindTest {
                     Submission.of(GREETING.slug(), Language.PYTHON, "print('hey')")
                             .files(),
                     Optional.empty());
-            store.submissions().accept(Person.LOCAL, interrupted, submission, new Scope.All(), Instant.now());
+            store.submissions().accept(Person.LOCAL, interrupted, submission, new TestScope.All(), Instant.now());
         }
-        Surroundings usual = ServerTest.surroundings(home, System.err);
-        surroundings = new Surroundings(
+        CommandContext usual = ServerTest.surroundings(home, System.err);
+        context = new CommandContext(
                 usual.terminal(),
                 usual.environment(),
                 usual.userHome(),
                 content,
                 Optional.empty(),
                 usual.clock(),
-                Stream.concat(Features.ALL.stream(), Stream.of(new TypeFeature<>(new ToyType()))).toList());
-        server = Server.start(surroundings, 0);
+                Stream.concat(Features.ALL.stream(), Stream.of(new TypeFeature<>(new ToyType())))
+                        .toList());
+        server = Server.start(context, 0);
         api = new ApiClient(server.address());
     }
 
@@ -221,9 +116,9 @@ class AnotherKindTest {
     }
 
     /// What was done about the greeting.
-    private static Collection<Done> greetings(Store store) {
-        surroundings.practice(surroundings.everything(), store.journal()).now();
-        Map<String, Done> done = new TreeMap<>();
+    private static Collection<PracticeEntry> greetings(Store store) {
+        context.practice(context.loadContent(), store.journal()).now();
+        Map<String, PracticeEntry> done = new TreeMap<>();
         store.journal()
                 .done()
                 .after(
@@ -253,11 +148,12 @@ class AnotherKindTest {
         assertThat(verdict.get("problem").textValue()).isEqualTo("toy:greeting");
         String id = verdict.get("id").textValue();
         assertThat(api.get("/submissions").body()).contains("Say hello", "/submissions/" + id);
-        assertThat(api.get("/toy/greeting/submissions/" + id).body()).contains("Say hello", "Accepted", "/toy/greeting");
+        assertThat(api.get("/toy/greeting/submissions/" + id).body())
+                .contains("Say hello", "Accepted", "/toy/greeting");
         try (Store store = store()) {
-            Collection<Done> done = greetings(store);
-            assertThat(done).extracting(Done::cause).contains(id);
-            assertThat(done).extracting(Done::rating).contains(Optional.of(Rating.GOOD));
+            Collection<PracticeEntry> done = greetings(store);
+            assertThat(done).extracting(PracticeEntry::cause).contains(id);
+            assertThat(done).extracting(PracticeEntry::rating).contains(Optional.of(Rating.GOOD));
         }
     }
 
@@ -285,11 +181,11 @@ class AnotherKindTest {
 
     @Test
     void aMockRoundAsksIt() throws Exception {
-        Content content = surroundings.everything();
+        Content content = context.loadContent();
         try (Store store = store()) {
-            PracticeHistory practice = surroundings.practice(content, store.journal());
+            PracticeHistory practice = context.practice(content, store.journal());
             var company = content.interview().companies().values().iterator().next();
-            MockLoop loop = LoopDraw.draw(
+            MockLoop loop = MockLoopGenerator.draw(
                     new LoopRequest(company, Level.SENIOR, true, 1),
                     List.of(practice.exercises().find(GREETING).orElseThrow()),
                     List.of(),
@@ -298,10 +194,10 @@ class AnotherKindTest {
                     .flatExtracting(LoopRound::exercises)
                     .extracting(RoundExercise::exercise)
                     .containsExactly(GREETING);
-            var sessions = new Sessions(
+            var sessions = new MockSessionService(
                     store.journal(),
-                    new RoundScores(store.journal(), content.catalog(), List::of, surroundings.clock()),
-                    Clock.offset(surroundings.clock(), Duration.ofMinutes(-45)),
+                    new RoundScorer(store.journal(), content.catalog(), List::of, context.clock()),
+                    Clock.offset(context.clock(), Duration.ofMinutes(-45)),
                     new Random(2),
                     _ -> OptionalDouble.empty(),
                     _ -> {});
@@ -320,7 +216,7 @@ class AnotherKindTest {
 
             assertThat(greetings(store))
                     .filteredOn(done -> !done.isSubmission())
-                    .extracting(Done::rating)
+                    .extracting(PracticeEntry::rating)
                     .containsExactly(Optional.of(Rating.GOOD));
         }
     }
@@ -335,7 +231,7 @@ class AnotherKindTest {
         run(home, "export", export.toString());
         run(other, "import", export.toString());
         try (Store store = Store.open(other.resolve("onsite.db"))) {
-            var practice = surroundings.practice(surroundings.everything(), store.journal());
+            var practice = context.practice(context.loadContent(), store.journal());
             assertThat(practice.now().isDone(GREETING)).isTrue();
         }
     }
@@ -343,15 +239,15 @@ class AnotherKindTest {
     private static String run(Path folder, String... words) {
         var out = new ByteArrayOutputStream();
         var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-        int exit = Program.run(
-                new Surroundings(
+        int exit = RootCommand.run(
+                new CommandContext(
                         Terminal.of(stream, System.err, false, false, Map.of()),
                         Map.of("ONSITE_HOME", folder.toString()),
                         folder,
-                        surroundings.content(),
+                        context.content(),
                         Optional.empty(),
-                        surroundings.clock(),
-                        surroundings.features()),
+                        context.clock(),
+                        context.features()),
                 port -> 1,
                 words);
         assertThat(exit).isZero();

@@ -6,11 +6,15 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -18,6 +22,8 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -25,11 +31,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
-import onsite.workshop.Workshop;
-import onsite.workshop.WorkshopSettings;
-import onsite.workshop.sandbox.Confinement;
+import onsite.app.command.CommandContext;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
 import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SandboxSpec;
 import onsite.workshop.sandbox.Sandboxes;
 import org.junit.jupiter.api.Test;
 
@@ -59,9 +65,10 @@ class ArrowsTest {
     private static final Set<String> SHARED = Set.of(
             "anki",
             "command",
-            "desk",
+            "context",
             "drawing",
             "editor",
+            "lifecycle",
             "models",
             "practice",
             "rounds",
@@ -288,6 +295,25 @@ class ArrowsTest {
         slices().matching("onsite.app.(*)..").should().beFreeOfCycles().check(ALL);
     }
 
+    @Test
+    void publicTypesOfAModuleHaveDistinctNames() {
+        Map<String, List<String>> namesakes = ALL.stream()
+                .filter(type -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+                .collect(groupingBy(
+                        type -> type.getSimpleName() + " in " + module(type), mapping(JavaClass::getName, toList())));
+
+        assertThat(namesakes.values())
+                .as("Public types of one module that share a name. Rename all but one")
+                .filteredOn(types -> types.size() > 1)
+                .isEmpty();
+    }
+
+    /// The folder or JAR file that a top-level class was loaded from.
+    private static String module(JavaClass type) {
+        String file = type.getSource().orElseThrow().getUri().toString();
+        return file.substring(0, file.lastIndexOf(type.getName().replace('.', '/')));
+    }
+
     /// The workshop runs programs, whoever asks.
     @Test
     void workshopKnowsNoGrader() {
@@ -347,18 +373,18 @@ class ArrowsTest {
                 .that()
                 .resideOutsideOfPackage("onsite.workshop..")
                 .should()
-                .callMethod(Sandbox.class, "start", Confinement.class)
+                .callMethod(Sandbox.class, "start", SandboxSpec.class)
                 .orShould()
-                .callMethod(Sandbox.class, "start", Confinement.class, Optional.class)
+                .callMethod(Sandbox.class, "start", SandboxSpec.class, Optional.class)
                 .orShould()
                 .dependOnClassesThat()
                 .haveFullyQualifiedName(Sandboxes.class.getName())
                 .check(ALL);
         noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName(Surroundings.class.getName())
+                .doNotHaveFullyQualifiedName(CommandContext.class.getName())
                 .should()
-                .callMethod(Workshop.class, "open", WorkshopSettings.class)
+                .callMethod(ProgramRunner.class, "open", ProgramRunnerSettings.class)
                 .because("everybody shares one workshop")
                 .check(ALL);
     }
@@ -375,11 +401,11 @@ class ArrowsTest {
                 .that()
                 .resideOutsideOfPackages("onsite.app.store..", "onsite.systems..")
                 .and()
-                .doNotHaveSimpleName("AnkiPackage") // these two write a database of Anki's
+                .doNotHaveSimpleName("AnkiPackageWriter") // these two write a database of Anki's
                 .and()
-                .doNotHaveSimpleName("AnkiHistory")
+                .doNotHaveSimpleName("AnkiHistoryExport")
                 .and()
-                .haveNameNotMatching(".*\\.anki\\.PackageFile.*") // and this reads one
+                .haveNameNotMatching(".*\\.anki\\.AnkiPackageReader.*") // and this reads one
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "javax.sql..", "org.jdbi..", "org.flywaydb..")

@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.mock.Clarifications;
-import onsite.app.systemdesign.Understood;
+import onsite.app.systemdesign.DesignMessageMatcher;
 import onsite.catalog.Catalog;
 import onsite.catalog.snapshot.Content;
-import onsite.design.DesignInterviews;
-import onsite.design.Fact;
-import onsite.exercise.Interview.Question;
+import onsite.design.DesignInterviewCatalog;
+import onsite.design.HiddenFact;
+import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Slug;
-import onsite.listening.questions.Quotes;
-import onsite.listening.questions.TypedQuestion;
+import onsite.listening.questions.KeywordMatcher;
+import onsite.listening.questions.StatementQuotes;
 
 /// A question in somebody's own words, and what answers it.
 ///
@@ -40,7 +40,7 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
 
     /// Those that are about an exercise in this content.
     static List<Asked> read(Content content, List<String> files) {
-        DesignInterviews designs = DesignInterviews.read(content.root());
+        DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
         return files.stream()
                 .flatMap(Asked::lines)
                 .map(line -> line.split("\t", -1))
@@ -56,7 +56,7 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
         }
     }
 
-    private static Optional<Asked> of(String[] line, Catalog catalog, DesignInterviews designs) {
+    private static Optional<Asked> of(String[] line, Catalog catalog, DesignInterviewCatalog designs) {
         var slug = new Slug(line[0].replace("design:", ""));
         if (!line[0].startsWith("design:")) {
             return catalog.problem(slug).map(it -> of(line, Clarifications.of(it), List.of()));
@@ -65,9 +65,9 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
                 .map(design -> AskCommand.after(design, List.of()))
                 .map(now -> of(
                         line,
-                        Understood.questions(now, true),
+                        DesignMessageMatcher.questions(now, true),
                         now.interview().facts(now.level()).stream()
-                                .map(Fact::id)
+                                .map(HiddenFact::id)
                                 .toList()));
     }
 
@@ -89,11 +89,11 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
                     .filter(each ->
                             each.getValue().answer().replaceAll("[`*]", "").contains(words.replace("*", "")))
                     .map(Map.Entry::getKey)
-                    .filter(Quotes::isQuote);
+                    .filter(StatementQuotes::isQuote);
         }
         return Stream.of(
                 answer.equals("constraints")
-                        ? TypedQuestion.CONSTRAINTS
+                        ? KeywordMatcher.CONSTRAINTS
                         : facts.contains(answer) ? facts.indexOf(answer) : Integer.parseInt(answer));
     }
 }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class BareCatalogTest {
     private Server start() throws IOException {
         Files.createDirectories(folder.resolve("content/problems"));
         return Server.start(
-                new Surroundings(
+                new CommandContext(
                         Terminal.of(System.err, System.err, false, false, Map.of()),
                         Map.of("ONSITE_HOME", folder.resolve("home").toString()),
                         folder,

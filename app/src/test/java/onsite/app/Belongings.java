@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.app.store.Kind;
+import onsite.app.store.AuthToken;
+import onsite.app.store.ConversationLog;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.SubmissionId;
-import onsite.app.store.TalkLog;
-import onsite.app.store.Ticket;
 import onsite.app.store.Transcript;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 
 /// One of everything that a member can have, and a real address for every route.
 final class Belongings {
@@ -155,7 +155,7 @@ final class Belongings {
             SubmissionId next = nextId();
             var files = new TreeMap<>(Map.of("Solution.java", source));
             var submission = new Submission(ExerciseId.of(exercise), Language.JAVA, files, Optional.empty());
-            group.store().submissions().accept(member.person(), next, submission, new Scope.All(), Instant.now());
+            group.store().submissions().accept(member.person(), next, submission, new TestScope.All(), Instant.now());
             group.store().submissions().judged(next, mistake, Instant.now());
             own(
                     "/" + exercise.replaceFirst(":.*", "/{slug}/submissions/{id}"),
@@ -187,8 +187,10 @@ final class Belongings {
         var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
         var ended = Map.of("type", "end", "second", "0", "why", "broken", "text", PRIVATE);
         var journal = group.store().journal(member.person());
-        journal.talks(Kind.SHIFT).begin(new TalkLog.Talk(shift, List.of(new TalkLog.Said(begun, Instant.now()))));
-        journal.talks(Kind.SHIFT).say(shift, 1, new TalkLog.Said(ended, Instant.now()));
+        journal.conversations(EntryKind.SHIFT)
+                .begin(new ConversationLog.StoredConversation(
+                        shift, List.of(new ConversationLog.SessionEvent(begun, Instant.now()))));
+        journal.conversations(EntryKind.SHIFT).say(shift, 1, new ConversationLog.SessionEvent(ended, Instant.now()));
         own("/capacity/{slug}/{id}", "/capacity/third-server/" + shift);
     }
 
@@ -240,11 +242,12 @@ final class Belongings {
 
     /// The owner even lets teachers see how the assignments go.
     private void account() throws Exception {
-        var tickets = group.store().tickets();
+        var tickets = group.store().authTokens();
         Instant now = Instant.now();
-        tickets.issue(Ticket.Kind.TOKEN, member.person(), PRIVATE, now);
-        long token =
-                tickets.of(member.person(), Ticket.Kind.TOKEN, now).getFirst().n();
+        tickets.issue(AuthToken.Kind.TOKEN, member.person(), PRIVATE, now);
+        long token = tickets.of(member.person(), AuthToken.Kind.TOKEN, now)
+                .getFirst()
+                .n();
         own("/account/tokens/{n}", "/account/tokens/" + token);
         group.store().members().setPassword(member.person(), "owner@example.org", "");
         common("/people/{n}", String.valueOf(member.person().n()));

@@ -39,8 +39,8 @@ final class CodeNames {
             "assisted-python",
             "assisted-go");
 
-    private static final String TESTS = "Calls GraphValue Input InvalidInput ListValue Rand RandomListValue"
-            + " Shapes Suite TestSuite TreeValue Values";
+    private static final String TESTS =
+            "Calls GraphValue Input InvalidInput ListValue Rand RandomListValue Shapes Suite TestSuite TreeValue Values";
 
     /// Lists the members of a module's replacement, such as `threading.Lock.acquire(timeout)`.
     private static final String PYTHON = """

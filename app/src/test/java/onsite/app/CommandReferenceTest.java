@@ -31,7 +31,7 @@ class CommandReferenceTest {
 
     @Test
     void theManualListsEveryCommand(@TempDir Path temp) throws IOException {
-        CommandLine root = Program.commandsFor(RecordedVersion.surroundings(temp, temp), port -> port, "--help");
+        CommandLine root = RootCommand.commandsFor(RecordedVersion.surroundings(temp, temp), port -> port, "--help");
         String page = INTRODUCTION
                 + commandsBelow(root).map(CommandReferenceTest::entry).collect(Collectors.joining());
         if (Boolean.getBoolean(REWRITE)) {

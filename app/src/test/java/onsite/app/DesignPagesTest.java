@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
-import onsite.design.DesignInterviews;
+import onsite.design.DesignInterviewCatalog;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +35,7 @@ class DesignPagesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        var surroundings = new Surroundings(
+        var context = new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
@@ -43,7 +43,7 @@ class DesignPagesTest {
                 Optional.empty(),
                 Clock.systemUTC(),
                 Features.ALL);
-        server = Server.start(surroundings, 0);
+        server = Server.start(context, 0);
         api = new ApiClient(server);
     }
 
@@ -92,8 +92,9 @@ class DesignPagesTest {
         assertThat(page(room)).contains("$2,150").doesNotContain("Not yet:");
         post(room + "/go", Map.of("step", "deep-dive"));
         assertThat(page(room)).contains("Question 1 of 6").doesNotContain("Run it");
-        for (var question : Objects.requireNonNull(
-                        DesignInterviews.read(TestContent.FEW).interviews().get(new Slug("url-shortener")))
+        for (var question : Objects.requireNonNull(DesignInterviewCatalog.read(TestContent.FEW)
+                        .interviews()
+                        .get(new Slug("url-shortener")))
                 .walkthrough()) {
             post(room + "/choose", Map.of("id", question.id(), "text", question.right()));
         }

@@ -120,7 +120,7 @@ class DocumentationTest {
                         .map(file -> ROOT.relativize(file.getParent()).toString())
                         .filter(module -> module.matches("engine/[a-z]+"))
                         .toList())
-                .contains("store", "web", "practice", "submissions", "desk");
+                .contains("store", "web", "practice", "submissions", "context");
     }
 
     private static boolean isMarkdown(Path file) {

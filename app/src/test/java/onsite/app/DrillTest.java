@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Kind;
+import onsite.app.command.CommandContext;
+import onsite.app.store.ConversationLog;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.app.store.TalkLog;
 import onsite.app.terminal.Terminal;
-import onsite.incident.drill.Drills;
+import onsite.incident.drill.DrillCatalog;
 import onsite.incident.drill.Signal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,8 +39,8 @@ class DrillTest {
     private Server server;
     private ApiClient api;
 
-    private Surroundings surroundings() {
-        return new Surroundings(
+    private CommandContext surroundings() {
+        return new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
@@ -96,11 +96,11 @@ class DrillTest {
                 Map.of("type", "seconds", "second", "60", "text", "buy=6/0/0;".repeat(20)));
         try (Store store = Store.open(surroundings().home().database())) {
             store.journal(Person.LOCAL)
-                    .talks(Kind.SHIFT)
-                    .begin(new TalkLog.Talk(
+                    .conversations(EntryKind.SHIFT)
+                    .begin(new ConversationLog.StoredConversation(
                             id,
                             entries.stream()
-                                    .map(fields -> new TalkLog.Said(fields, Instant.now()))
+                                    .map(fields -> new ConversationLog.SessionEvent(fields, Instant.now()))
                                     .toList()));
         }
         return DRILL + "/" + id.text();
@@ -149,7 +149,7 @@ class DrillTest {
     @Test
     void aConversationIsAMockRoundWhoseResultWaitsForAGuess() throws Exception {
         String room = post(post("/mocks/single", Map.of("type", "incident")), Map.of());
-        Signal decisive = Drills.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
+        Signal decisive = DrillCatalog.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
                 .filter(Signal::decides)
                 .findFirst()
                 .orElseThrow();

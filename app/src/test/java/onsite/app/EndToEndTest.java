@@ -16,19 +16,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.SharedWorkshop;
+import onsite.app.command.CommandContext;
+import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.Terminal;
-import onsite.codebase.assisted.Assisted;
-import onsite.codebase.assisted.AssistedFiles;
-import onsite.codebase.squash.Squash;
-import onsite.codebase.squash.Squashes;
+import onsite.codebase.assisted.AssistedCatalog;
+import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.squash.BugSquash;
+import onsite.codebase.squash.SquashCatalog;
 import onsite.design.DesignInterview;
-import onsite.design.DesignInterviews;
+import onsite.design.DesignInterviewCatalog;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
-import onsite.objects.ObjectDesigns;
+import onsite.objects.ObjectDesignCatalog;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -51,11 +51,11 @@ class EndToEndTest {
 
     private static Server server;
     private static ApiClient api;
-    private static SharedWorkshop workshop;
+    private static SharedProgramRunner workshop;
 
     @BeforeAll
     static void start() {
-        var surroundings = new Surroundings(
+        var context = new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
                 // Only our own code runs, so this also works where there's no sandbox.
                 Map.of("ONSITE_HOME", home.toString(), "ONSITE_WITHOUT_SANDBOX", "yes"),
@@ -64,9 +64,9 @@ class EndToEndTest {
                 Optional.of(TestContent.snapshot()),
                 Clock.systemUTC(),
                 Features.ALL);
-        server = Server.start(surroundings, 0);
+        server = Server.start(context, 0);
         api = new ApiClient(server);
-        workshop = surroundings.workshopForOneIn(Language.PYTHON);
+        workshop = context.runnerForOneSubmission(Language.PYTHON);
     }
 
     @AfterAll
@@ -136,7 +136,7 @@ class EndToEndTest {
     @EnumSource
     void anObjectDesignIsJudged(Language language) throws Exception {
         DesignStage stage = Objects.requireNonNull(
-                        ObjectDesigns.read(CONTENT).designs().get(new Slug("parking-lot")))
+                        ObjectDesignCatalog.read(CONTENT).designs().get(new Slug("parking-lot")))
                 .in(language)
                 .orElseThrow()
                 .stages()
@@ -163,12 +163,12 @@ class EndToEndTest {
     @ParameterizedTest
     @EnumSource
     void aBugSquashIsJudged(Language language) throws Exception {
-        Squash squash = Squashes.read(CONTENT).all().stream()
+        BugSquash squash = SquashCatalog.read(CONTENT).all().stream()
                 .filter(each -> each.about().language() == language)
                 .findFirst()
                 .orElseThrow();
-        Squash.Repair repair = squash.repairs().stream()
-                .filter(Squash.Repair::right)
+        BugSquash.Repair repair = squash.repairs().stream()
+                .filter(BugSquash.Repair::right)
                 .findFirst()
                 .orElseThrow();
 
@@ -185,7 +185,7 @@ class EndToEndTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JAVA")
     void anAssistedRoundIsJudged(Language language) throws Exception {
-        Assisted round = AssistedFiles.read(CONTENT).all().stream()
+        AssistedExercise round = AssistedCatalog.read(CONTENT).all().stream()
                 .filter(each -> each.about().language() == language)
                 .findFirst()
                 .orElseThrow();
@@ -215,7 +215,7 @@ class EndToEndTest {
         form(room + "/draw", Map.of("text", drawing));
         form(room + "/go", Map.of("step", "deep-dive"));
         DesignInterview interview = Objects.requireNonNull(
-                DesignInterviews.read(CONTENT).interviews().get(new Slug("url-shortener")));
+                DesignInterviewCatalog.read(CONTENT).interviews().get(new Slug("url-shortener")));
         for (var question : interview.walkthrough()) {
             form(room + "/choose", Map.of("id", question.id(), "text", question.right()));
         }

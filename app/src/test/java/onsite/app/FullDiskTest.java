@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import onsite.app.store.DiskFull;
+import onsite.app.store.DiskFullException;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,8 +79,8 @@ class FullDiskTest {
     void aFullDiskIsCalledOneAndWorkGoesOnWhenThereIsSpace() throws Exception {
         Path home = disk.folder().resolve("home");
         String full = "The disk is full";
-        var surroundings = ServerTest.surroundings(home, System.err);
-        try (Server server = Server.start(surroundings, 0)) {
+        var context = ServerTest.surroundings(home, System.err);
+        try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
             String right = body("two-sum", "python", SOLUTION);
             assertThat(json(api.post("/api/v1/submissions", right))
@@ -116,7 +116,7 @@ class FullDiskTest {
         }
         disk.fill();
         assertThatThrownBy(() -> Store.open(disk.folder().resolve("home/onsite.db")))
-                .isInstanceOf(DiskFull.class)
+                .isInstanceOf(DiskFullException.class)
                 .hasMessageContaining(full);
     }
 
@@ -127,7 +127,7 @@ class FullDiskTest {
             assertThat(judgedInGo(home)).contains("Accepted");
             var said = new ByteArrayOutputStream();
             var out = new PrintStream(said, true, StandardCharsets.UTF_8);
-            Program.run(ServerTest.surroundings(home, out), port -> 0, "doctor");
+            RootCommand.run(ServerTest.surroundings(home, out), port -> 0, "doctor");
             assertThat(said.toString(StandardCharsets.UTF_8)).containsIgnoringWhitespaces("MB are free for");
 
             Path filler = small.fill();
@@ -150,8 +150,8 @@ class FullDiskTest {
     void aCompiledProgramThatIsGoneIsNoRuntimeError(@TempDir Path home) throws Exception {
         Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");
         String right = body("two-sum", "go", Files.readString(file));
-        var surroundings = ServerTest.surroundings(home, System.err);
-        try (Server server = Server.start(surroundings, 0)) {
+        var context = ServerTest.surroundings(home, System.err);
+        try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
             assertThat(json(api.post("/api/v1/submissions", right))
                             .get("verdict")
@@ -172,7 +172,7 @@ class FullDiskTest {
         var said = new ByteArrayOutputStream();
         var out = new PrintStream(said, true, StandardCharsets.UTF_8);
         Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");
-        int exit = Program.run(
+        int exit = RootCommand.run(
                 ServerTest.surroundings(home, out),
                 port -> 0,
                 "judge",
@@ -187,7 +187,7 @@ class FullDiskTest {
     private static String exported(Path home, Path file) {
         var said = new ByteArrayOutputStream();
         var out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        Program.run(ServerTest.surroundings(home, out), port -> 0, "export", file.toString());
+        RootCommand.run(ServerTest.surroundings(home, out), port -> 0, "export", file.toString());
         return said.toString(StandardCharsets.UTF_8);
     }
 }

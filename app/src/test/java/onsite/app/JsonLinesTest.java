@@ -21,7 +21,7 @@ class JsonLinesTest {
                 new Object[] {"ü"});
         event.setThreadName("main");
         event.setInstant(Instant.parse("2026-11-03T10:15:30.1234Z"));
-        return new JsonLines().doLayout(event);
+        return new JsonLogLayout().doLayout(event);
     }
 
     @Test

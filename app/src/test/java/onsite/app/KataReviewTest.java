@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import onsite.app.store.Kind;
+import onsite.app.store.ConversationLog.SessionEvent;
+import onsite.app.store.ConversationLog.StoredConversation;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.app.store.TalkLog.Said;
-import onsite.app.store.TalkLog.Talk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,10 +36,10 @@ final class KataReviewTest {
 
     private void begin(String... programs) {
         Instant now = Instant.now();
-        var said = new ArrayList<>(List.of(new Said(Map.of("do", "begin", "slug", "threads"), now)));
+        var said = new ArrayList<>(List.of(new SessionEvent(Map.of("do", "begin", "slug", "threads"), now)));
         for (String source : programs) {
             String flaw = source.equals(RIGHT) ? "none" : "wrong";
-            said.add(new Said(
+            said.add(new SessionEvent(
                     Map.of(
                             "do",
                             "program",
@@ -54,7 +54,7 @@ final class KataReviewTest {
                     now));
         }
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().talks(Kind.CODE_REVIEW).begin(new Talk(ID, said));
+            store.journal().conversations(EntryKind.CODE_REVIEW).begin(new StoredConversation(ID, said));
         }
     }
 
@@ -67,8 +67,8 @@ final class KataReviewTest {
     @Test
     void aGuessIsNoCatchButAFixIs() throws Exception {
         begin(BROKEN, BROKEN, RIGHT);
-        var surroundings = ServerTest.surroundings(home, System.err);
-        try (Server server = Server.start(surroundings, 0)) {
+        var context = ServerTest.surroundings(home, System.err);
+        try (Server server = Server.start(context, 0)) {
             var api = new ApiClient(server.address());
 
             assertThat(send(api, 0, "answer", "claim", "wrong"))

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.workshop.sandbox.Programs;
+import onsite.workshop.sandbox.HostPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -216,7 +216,7 @@ class LauncherTest {
 
     @Test
     void aSecondLauncherLeavesTheTrainingToTheFirst() throws Exception {
-        assumeTrue(Programs.find("flock").isPresent(), "needs flock");
+        assumeTrue(HostPrograms.find("flock").isPresent(), "needs flock");
         packWithSlowTraining();
         Trainer trainer = trainInBackground();
 

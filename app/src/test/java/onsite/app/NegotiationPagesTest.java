@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import onsite.app.RecordedCandidate.MovedClock;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Archive;
-import onsite.app.store.Kind;
+import onsite.app.command.CommandContext;
+import onsite.app.store.ConversationLog;
+import onsite.app.store.EntryKind;
+import onsite.app.store.ExportArchive;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.app.store.TalkLog;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class NegotiationPagesTest {
     @TempDir
     private static Path home;
 
-    private static Surroundings surroundings;
+    private static CommandContext context;
     private static Server server;
     private static ApiClient api;
 
@@ -37,8 +37,8 @@ class NegotiationPagesTest {
     static void start() throws Exception {
         var clock = new MovedClock();
         clock.set("2026-11-09T12:00:00Z");
-        surroundings = RecordedPractice.surroundings(home, clock, System.out);
-        server = Server.start(surroundings, 0);
+        context = RecordedPractice.surroundings(home, clock, System.out);
+        server = Server.start(context, 0);
         api = new ApiClient(server);
     }
 
@@ -178,16 +178,17 @@ class NegotiationPagesTest {
         String address = begin();
         say(address, 1, "range", "");
         Path other = home.resolve("other.db");
-        try (Store from = Store.open(surroundings.home().database());
+        try (Store from = Store.open(context.home().database());
                 Store to = Store.open(other)) {
             var out = new ByteArrayOutputStream();
-            new Archive(from, from.journal(), _ -> Optional.empty()).write(out, Instant.EPOCH);
-            new Archive(to, to.journal(), _ -> Optional.empty())
+            new ExportArchive(from, from.journal(), _ -> Optional.empty()).write(out, Instant.EPOCH);
+            new ExportArchive(to, to.journal(), _ -> Optional.empty())
                     .read(new ByteArrayInputStream(out.toByteArray()), "export.json");
 
-            assertThat(to.journal().talks(Kind.NEGOTIATION).latest(5))
+            assertThat(to.journal().conversations(EntryKind.NEGOTIATION).latest(5))
                     .isNotEmpty()
-                    .isEqualTo(from.journal().talks(Kind.NEGOTIATION).latest(5));
+                    .isEqualTo(
+                            from.journal().conversations(EntryKind.NEGOTIATION).latest(5));
         }
     }
 
@@ -281,13 +282,15 @@ class NegotiationPagesTest {
     @Test
     void aCallThatAnOlderVersionSavedKeepsItsNumbers() throws Exception {
         var id = SubmissionId.next(Instant.EPOCH, new Random(1));
-        List<TalkLog.Said> said = Stream.of(
+        List<ConversationLog.SessionEvent> said = Stream.of(
                         Map.of("company", "Old", "base", "85.000", "bonus", "0.5", "seed", "1"),
                         Map.of("say", "base", "amount", "86.000"))
-                .map(fields -> new TalkLog.Said(fields, Instant.EPOCH))
+                .map(fields -> new ConversationLog.SessionEvent(fields, Instant.EPOCH))
                 .toList();
-        try (Store store = Store.open(surroundings.home().database())) {
-            store.journal().talks(Kind.NEGOTIATION).begin(new TalkLog.Talk(id, said));
+        try (Store store = Store.open(context.home().database())) {
+            store.journal()
+                    .conversations(EntryKind.NEGOTIATION)
+                    .begin(new ConversationLog.StoredConversation(id, said));
         }
 
         assertThat(api.get("/negotiation/" + id.text()).body())

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
-import onsite.objects.ObjectDesigns;
+import onsite.objects.ObjectDesignCatalog;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ObjectDesignTest {
     private static final String PAGE = "/object/parking-lot";
-    private static final ObjectDesign LOT =
-            Objects.requireNonNull(ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
+    private static final ObjectDesign LOT = Objects.requireNonNull(
+            ObjectDesignCatalog.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
 
     @TempDir
     private static Path home;
@@ -189,8 +189,8 @@ class ObjectDesignTest {
         assertThat(run(home, "export", file.toString()).err()).startsWith("Wrote");
         assertThat(run(other, "import", file.toString()).toString()).contains("Added");
 
-        Surroundings surroundings = ServerTest.surroundings(other, System.err);
-        try (Server copy = Server.start(surroundings, 0)) {
+        CommandContext context = ServerTest.surroundings(other, System.err);
+        try (Server copy = Server.start(context, 0)) {
             var there = new ApiClient(copy.address());
             assertThat(there.get("/practice/object").body()).contains("Done once");
             assertThat(there.get(PAGE).body()).contains("What a strong candidate says");

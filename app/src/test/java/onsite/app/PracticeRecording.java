@@ -44,8 +44,8 @@ final class PracticeRecording {
         Path home = Files.createDirectory(temp.resolve("practicing"));
         var clock = new RecordedCandidate.MovedClock();
         clock.set("2026-11-02T18:00:00Z");
-        var surroundings = RecordedPractice.surroundings(home, clock, System.out);
-        try (Server server = Server.start(surroundings, 0)) {
+        var context = RecordedPractice.surroundings(home, clock, System.out);
+        try (Server server = Server.start(context, 0)) {
             var recording = new PracticeRecording(clock, server.address());
             recording.firstDays();
             recording.mockInterview();

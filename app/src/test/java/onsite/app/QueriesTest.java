@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Done;
+import onsite.app.command.CommandContext;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
 import onsite.app.store.OwnExercise;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.coach.memory.Rating;
 import onsite.exercise.Difficulty;
@@ -33,12 +33,12 @@ class QueriesTest {
     @Test
     void noPageAsksTheDatabaseOnceForEveryExercise() throws Exception {
         var quiet = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Surroundings surroundings = ServerTest.surroundings(home, quiet);
-        Instant then = surroundings.clock().instant().minus(Duration.ofDays(90));
-        try (Store store = Store.open(surroundings.home().database());
-                Server server = Server.start(surroundings, 0)) {
+        CommandContext context = ServerTest.surroundings(home, quiet);
+        Instant then = context.clock().instant().minus(Duration.ofDays(90));
+        try (Store store = Store.open(context.home().database());
+                Server server = Server.start(context, 0)) {
             Journal journal = store.journal();
-            journal.together(() -> IntStream.range(0, EXERCISES).forEach(i -> practice(journal, "e" + i, then)));
+            journal.inTransaction(() -> IntStream.range(0, EXERCISES).forEach(i -> practice(journal, "e" + i, then)));
             var api = new ApiClient(server.address());
             assertThat(api.get("/today").body()).contains("Elsewhere e");
 
@@ -53,9 +53,9 @@ class QueriesTest {
     }
 
     private static void practice(Journal journal, String id, Instant at) {
-        journal.entries(Kind.OWN_EXERCISE)
+        journal.entries(EntryKind.OWN_EXERCISE)
                 .put(id, new OwnExercise(id, "Elsewhere " + id, "", "", Difficulty.EASY, 20, at), at);
-        journal.done().add(Done.rated(ExerciseId.own(id), Rating.GOOD, Duration.ofMinutes(20), at));
+        journal.done().add(PracticeEntry.rated(ExerciseId.own(id), Rating.GOOD, Duration.ofMinutes(20), at));
     }
 
     private static double queries(ApiClient api) throws Exception {

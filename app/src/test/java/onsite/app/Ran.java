@@ -10,7 +10,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
 
 /// What one command line came to, its streams captured.
@@ -33,8 +33,8 @@ public record Ran(int exit, String out, String err) {
                 false,
                 false,
                 environment);
-        var surroundings = new Surroundings(terminal, environment, home, content, snapshot, clock, Features.ALL);
-        int exit = QuickStart.run(surroundings, port, words);
+        var context = new CommandContext(terminal, environment, home, content, snapshot, clock, Features.ALL);
+        int exit = FastPathLauncher.run(context, port, words);
         return new Ran(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -30,11 +30,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Kind;
+import onsite.app.command.CommandContext;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Store;
 import onsite.app.terminal.Terminal;
-import onsite.coach.memory.Memory;
+import onsite.coach.memory.ReviewState;
 
 /// What a candidate did in nine days, as the version with schema 80 stored it, and what that
 /// version answered afterwards. [PracticeRecording] made it.
@@ -61,8 +61,8 @@ final class RecordedPractice {
 
     private RecordedPractice() {}
 
-    static Surroundings surroundings(Path home, Clock clock, PrintStream out) {
-        return new Surroundings(
+    static CommandContext surroundings(Path home, Clock clock, PrintStream out) {
+        return new CommandContext(
                 Terminal.of(out, System.err, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,
@@ -75,9 +75,8 @@ final class RecordedPractice {
     /// Runs a command at [#MOMENT], and returns what it printed.
     static String run(Path home, String... words) {
         var out = new ByteArrayOutputStream();
-        var surroundings =
-                surroundings(home, Clock.fixed(MOMENT, ZONE), new PrintStream(out, true, StandardCharsets.UTF_8));
-        assertThat(Program.run(surroundings, port -> 1, words))
+        var context = surroundings(home, Clock.fixed(MOMENT, ZONE), new PrintStream(out, true, StandardCharsets.UTF_8));
+        assertThat(RootCommand.run(context, port -> 1, words))
                 .as(String.join(" ", words))
                 .isZero();
         return out.toString(StandardCharsets.UTF_8);
@@ -108,15 +107,18 @@ final class RecordedPractice {
 
     /// Everything that the coach knows of the past.
     private static String history(Path home) {
-        var surroundings = surroundings(home, Clock.fixed(MOMENT, ZONE), System.out);
-        var content = surroundings.everything();
-        try (Store store = Store.open(surroundings.home().database())) {
-            LocalDate started =
-                    store.journal().entries(Kind.TARGET).only().orElseThrow().startedOn();
-            var practice = surroundings.practice(content, store.journal());
+        var context = surroundings(home, Clock.fixed(MOMENT, ZONE), System.out);
+        var content = context.loadContent();
+        try (Store store = Store.open(context.home().database())) {
+            LocalDate started = store.journal()
+                    .entries(EntryKind.TARGET)
+                    .only()
+                    .orElseThrow()
+                    .startedOn();
+            var practice = context.practice(content, store.journal());
             var history = practice.history(started, MOMENT);
             var remembered = practice.now();
-            Map<String, Memory> memories = new HashMap<>();
+            Map<String, ReviewState> memories = new HashMap<>();
             remembered.exercises().forEach((id, known) -> memories.put(id.shortText(), known.memory()));
             return "Started on "
                     + history.startedOn()
@@ -135,7 +137,7 @@ final class RecordedPractice {
                         .collect(Collectors.joining("", "\n" + title + "\n", ""));
     }
 
-    private static String words(Memory memory) {
+    private static String words(ReviewState memory) {
         return "stability %s, difficulty %s, %s, step %d, last review %s, due %s"
                 .formatted(
                         rounded(memory.state().stability()),
@@ -154,9 +156,9 @@ final class RecordedPractice {
     private static String pages(Path home) throws Exception {
         // A file where the judge needs a folder: it can't open, and nothing here needs it.
         Files.createFile(home.resolve("cache"));
-        var surroundings = surroundings(home, Clock.fixed(MOMENT, ZONE), System.out);
+        var context = surroundings(home, Clock.fixed(MOMENT, ZONE), System.out);
         var pages = new StringBuilder();
-        try (Server server = Server.start(surroundings, 0);
+        try (Server server = Server.start(context, 0);
                 HttpClient client = HttpClient.newBuilder()
                         .followRedirects(HttpClient.Redirect.NORMAL)
                         .build()) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
 
 /// What somebody did with an older version of Onsite for ten days, and what that version showed
@@ -132,8 +132,8 @@ record RecordedVersion(int format) {
                 Map.of("ONSITE_HOME", home.toString()), home, content, Optional.empty(), MORNING, port -> port, words);
     }
 
-    static Surroundings surroundings(Path home, Path content) {
-        return new Surroundings(
+    static CommandContext surroundings(Path home, Path content) {
+        return new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,

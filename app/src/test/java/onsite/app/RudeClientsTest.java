@@ -23,9 +23,9 @@ import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -69,7 +69,7 @@ class RudeClientsTest {
             for (int i = 0; i < SUBMISSIONS; i++) {
                 SubmissionId id = SubmissionId.next(now, random);
                 var submission = Submission.of(new Slug("two-sum"), Language.JAVA, source);
-                store.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), now);
+                store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), now);
                 store.submissions().judged(id, Judgements.accepted(), now);
             }
         }

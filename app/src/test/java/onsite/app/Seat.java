@@ -16,7 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
-import onsite.app.store.Change;
+import onsite.app.store.TextChangeSet;
 import org.jspecify.annotations.Nullable;
 
 /// One of the two in a round with a friend, over HTTP.
@@ -151,7 +151,7 @@ record Seat(ApiClient api, String path) {
             JsonNode edits = send("{'text': '" + name + "', 'since': 0}").await("edits");
             String now = "";
             for (JsonNode edit : edits.path("edits")) {
-                now = Change.of(edit.path("changes")).apply(now);
+                now = TextChangeSet.of(edit.path("changes")).apply(now);
             }
             var push = JSON.createObjectNode().put("text", name).put("id", "written");
             var part = push.put("n", edits.path("edits").size())

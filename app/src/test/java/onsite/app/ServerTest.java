@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
 import onsite.app.web.WebServer;
 import org.assertj.core.api.Assertions;
@@ -51,8 +51,8 @@ class ServerTest {
     private static Server server;
     private static ApiClient api;
 
-    static Surroundings surroundings(Path home, PrintStream out) {
-        return new Surroundings(
+    static CommandContext surroundings(Path home, PrintStream out) {
+        return new CommandContext(
                 Terminal.of(out, out, false, false, Map.of()),
                 Map.of("ONSITE_HOME", home.toString()),
                 home,

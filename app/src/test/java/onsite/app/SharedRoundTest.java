@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
-import onsite.app.drawing.Canvas;
-import onsite.app.mock.LocalNetwork;
-import onsite.app.store.Change;
+import onsite.app.command.CommandContext;
+import onsite.app.drawing.DesignCanvas;
+import onsite.app.mock.LocalNetworkSharing;
+import onsite.app.store.TextChangeSet;
 import onsite.app.web.Markdown;
-import onsite.exercise.Interview;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,17 +42,17 @@ class SharedRoundTest {
     @TempDir
     private static Path home;
 
-    private static Surroundings surroundings;
+    private static CommandContext context;
     private static Server server;
 
     @BeforeAll
     static void start() {
-        Surroundings usual = ServerTest.surroundings(home, System.err);
+        CommandContext usual = ServerTest.surroundings(home, System.err);
         Map<String, String> environment = new HashMap<>(usual.environment());
-        environment.put(LocalNetwork.VARIABLE, "127.0.0.1");
-        surroundings = new Surroundings(
+        environment.put(LocalNetworkSharing.VARIABLE, "127.0.0.1");
+        context = new CommandContext(
                 usual.terminal(), environment, home, usual.content(), usual.snapshot(), CLOCK, usual.features());
-        server = Server.start(surroundings, 0);
+        server = Server.start(context, 0);
     }
 
     @AfterAll
@@ -156,15 +156,15 @@ class SharedRoundTest {
     }
 
     private static void keepSecrets(Seat candidate, Seat interviewer) throws Exception {
-        var content = surroundings.everything();
-        Interview script =
+        var content = context.loadContent();
+        InterviewerNotes script =
                 content.catalog().problem(new Slug("two-sum")).orElseThrow().interview();
         List<String> secrets = new ArrayList<>(List.of("role=\"timer\"", "name=\"grade."));
         Stream.of(
                         script.hints().stream(),
-                        script.clarifications().stream().map(Interview.Question::answer),
-                        script.followUps().stream().map(Interview.Question::question),
-                        script.followUps().stream().map(Interview.Question::answer))
+                        script.clarifications().stream().map(InterviewerNotes.Question::answer),
+                        script.followUps().stream().map(InterviewerNotes.Question::question),
+                        script.followUps().stream().map(InterviewerNotes.Question::answer))
                 .flatMap(texts -> texts)
                 .forEach(text -> secrets.add(Markdown.render(text).text()));
 
@@ -238,7 +238,7 @@ class SharedRoundTest {
         String text;
         try (Seat.Line line = host.connect()) {
             var first = line.send("{'text': 'drawing', 'since': 0}").await("edits");
-            text = Change.of(first.at("/edits/0/changes")).apply("");
+            text = TextChangeSet.of(first.at("/edits/0/changes")).apply("");
         }
         text = host.post("/draw", "text", text, "part", "load-balancer").body();
         text = friend.post("/draw", "text", text, "part", "cache", "from", "balancer")
@@ -249,7 +249,7 @@ class SharedRoundTest {
         assertThat(host.post("/picture", "text", text + "]: [").body()).contains("data-broken");
         String tangle = "components: {a: {calls: [" + "b, ".repeat(300) + "b]}, b: {}}";
         assertThat(host.post("/picture", "text", tangle).body()).contains("up to 300 parts and arrows");
-        assertThat(Canvas.of(tangle, "", Map.of()).lines())
+        assertThat(DesignCanvas.of(tangle, "", Map.of()).lines())
                 .as("in the simulator")
                 .isEmpty();
         assertProblem(host.post("/run", "language", "go"), 422, "coding round");
@@ -364,12 +364,12 @@ class SharedRoundTest {
             stuck.reads = false;
             for (String text : texts) {
                 var first = typing.send("{'text': '" + text + "', 'since': 0}").await("edits");
-                int length = Change.of(first.at("/edits/0/changes")).after();
+                int length = TextChangeSet.of(first.at("/edits/0/changes")).after();
                 for (int n = 1; n <= 80 && host.page().contains("Jonas is here"); n++) {
                     typing.send("{'text': '%s', 'n': %d, 'id': 'e', 'changes': [[%d, '%s']]}"
-                                    .formatted(text, n, length, "x".repeat(Change.LENGTH_MAX)))
+                                    .formatted(text, n, length, "x".repeat(TextChangeSet.LENGTH_MAX)))
                             .await("edits");
-                    length = Change.LENGTH_MAX;
+                    length = TextChangeSet.LENGTH_MAX;
                     stuck.sayStillThere();
                 }
             }

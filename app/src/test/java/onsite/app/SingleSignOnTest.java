@@ -59,7 +59,7 @@ class SingleSignOnTest {
     }
 
     private static String invitation() {
-        return one.store().tickets().invite(Optional.empty(), Role.TEACHER, "", Instant.now());
+        return one.store().authTokens().invite(Optional.empty(), Role.TEACHER, "", Instant.now());
     }
 
     private static void expect(String subject, Map<String, Object> claims) {

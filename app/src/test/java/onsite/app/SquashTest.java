@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.app.submissions.EditorCode;
-import onsite.codebase.squash.Squash;
-import onsite.codebase.squash.Squashes;
+import onsite.codebase.squash.BugSquash;
+import onsite.codebase.squash.SquashCatalog;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class SquashTest {
     private static final String PAGE = "/squash/bank-import";
     private static final String DRAFT = "/api/v1/drafts/squash:bank-import/python";
-    private static final Squash SQUASH = Squashes.read(TestContent.FEW).all().getFirst();
+    private static final BugSquash SQUASH =
+            SquashCatalog.read(TestContent.FEW).all().getFirst();
     private static final String OWN_TEST = """
             === March
             import
@@ -67,7 +68,7 @@ final class SquashTest {
 
     private static SortedMap<String, String> fixed() {
         var files = new TreeMap<>(SQUASH.repairs().getFirst().program().files());
-        files.put(Squash.TESTS, OWN_TEST);
+        files.put(BugSquash.TESTS, OWN_TEST);
         return files;
     }
 
@@ -142,7 +143,7 @@ final class SquashTest {
     @Order(2)
     void runShowsOwnTestsAndInputs() throws Exception {
         var files = new TreeMap<>(SQUASH.starter());
-        files.put(Squash.TESTS, OWN_TEST);
+        files.put(BugSquash.TESTS, OWN_TEST);
 
         assertThat(send("runs", body(files), "WA")).contains("March", "The output ends too early.");
         assertThat(send("runs", body(fixed()), "AC")).contains("Your tests pass");
@@ -227,7 +228,7 @@ final class SquashTest {
         assertThat(run(home, start).err()).contains("already exists");
         assertThat(run(home, "start", "squash:bank-import", "--lang", "go").err())
                 .contains("is in Python");
-        Files.writeString(program.resolve(Squash.TESTS), OWN_TEST);
+        Files.writeString(program.resolve(BugSquash.TESTS), OWN_TEST);
         Ran broken = run(home, "judge", program.toString());
         assertThat(broken.exit()).isEqualTo(1);
         assertThat(broken.out()).contains("the case from the report", "✗ March", "-   2025-03-01");

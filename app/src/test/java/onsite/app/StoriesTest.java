@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.app.store.Done;
-import onsite.app.store.Kind;
+import onsite.app.store.EntryKind;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.career.story.Story;
 import onsite.coach.memory.Rating;
@@ -63,9 +63,9 @@ class StoriesTest {
     void removeStories() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             store.journal()
-                    .entries(Kind.STORY)
+                    .entries(EntryKind.STORY)
                     .current()
-                    .forEach(saved -> store.journal().entries(Kind.STORY).remove(saved.id(), Instant.now()));
+                    .forEach(saved -> store.journal().entries(EntryKind.STORY).remove(saved.id(), Instant.now()));
         }
     }
 
@@ -216,7 +216,7 @@ class StoriesTest {
             Instant before = Instant.now().minus(Duration.ofDays(20));
             store.journal()
                     .done()
-                    .add(Done.rated(ExerciseId.of("story:" + id), Rating.GOOD, Duration.ofMinutes(2), before));
+                    .add(PracticeEntry.rated(ExerciseId.of("story:" + id), Rating.GOOD, Duration.ofMinutes(2), before));
         }
         write(with("title", "A newer story"));
 
@@ -261,7 +261,7 @@ class StoriesTest {
 
         var questions =
                 ServerTest.surroundings(home, System.err)
-                        .everything()
+                        .loadContent()
                         .interview()
                         .questions()
                         .questions()
@@ -271,7 +271,7 @@ class StoriesTest {
                         .collect(Collectors.toCollection(TreeSet::new));
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             store.journal()
-                    .entries(Kind.STORY)
+                    .entries(EntryKind.STORY)
                     .put("forall", new Story("For all", Map.of(), "", questions), Instant.now());
         }
         assertThat(api.get(session).body()).contains("Your stories for this question: “For all”.");

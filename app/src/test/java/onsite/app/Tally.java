@@ -2,7 +2,7 @@ package onsite.app;
 
 import java.util.Collections;
 import java.util.Locale;
-import onsite.listening.questions.TypedQuestion.Meant;
+import onsite.listening.questions.KeywordMatcher.Match;
 
 /// What became of typed questions, in percent.
 final class Tally {
@@ -13,7 +13,7 @@ final class Tally {
     private int others;
     private int othersAnswered;
 
-    void add(Asked asked, Meant meant) {
+    void add(Asked asked, Match meant) {
         boolean found = !Collections.disjoint(asked.right(), meant.questions());
         if (asked.right().isEmpty()) {
             others++;

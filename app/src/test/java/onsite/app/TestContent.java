@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import onsite.catalog.snapshot.Content;
-import onsite.catalog.snapshot.Snapshot;
+import onsite.catalog.snapshot.ContentSnapshot;
 import onsite.exercise.Problem;
 
 /// The exercises that tests use.
@@ -22,7 +22,7 @@ public final class TestContent {
     public static final Path ALL = Path.of("../content").toAbsolutePath().normalize();
 
     private static final class Read {
-        static final Content CONTENT = Snapshot.read(ALL, snapshot());
+        static final Content CONTENT = ContentSnapshot.read(ALL, snapshot());
     }
 
     private TestContent() {}

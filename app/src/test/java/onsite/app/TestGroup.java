@@ -5,12 +5,12 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
+import onsite.app.store.AuthToken;
 import onsite.app.store.Databases;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
-import onsite.app.store.Ticket;
 
 /// A group's server on a real PostgreSQL, with a database of its own.
 public final class TestGroup implements AutoCloseable {
@@ -23,13 +23,13 @@ public final class TestGroup implements AutoCloseable {
         this.content = content;
         this.settings = settings;
         this.clock = clock;
-        Surroundings usual = ServerTest.surroundings(home, System.err);
+        CommandContext usual = ServerTest.surroundings(home, System.err);
         Map<String, String> environment = new HashMap<>(usual.environment());
         environment.putAll(settings);
-        var surroundings = new Surroundings(
+        var context = new CommandContext(
                 usual.terminal(), environment, home, content, usual.snapshot(), clock, usual.features());
-        var hosting = new ForGroup(surroundings, GroupSettings.of(environment).orElseThrow(), 0);
-        server = Server.start(surroundings, hosting, Optional.empty());
+        var hosting = new GroupDeployment(context, GroupSettings.of(environment).orElseThrow(), 0);
+        server = Server.start(context, hosting, Optional.empty());
     }
 
     public static TestGroup start(Path home) {
@@ -86,7 +86,7 @@ public final class TestGroup implements AutoCloseable {
     }
 
     public ApiClient signedIn(Member member) {
-        String secret = store().tickets().issue(Ticket.Kind.BROWSER, member.person(), "", clock.instant());
+        String secret = store().authTokens().issue(AuthToken.Kind.BROWSER, member.person(), "", clock.instant());
         return new ApiClient(address(), Map.of("Cookie", "onsite=" + secret));
     }
 

@@ -2,8 +2,8 @@ package onsite.app;
 
 import java.nio.file.Path;
 import onsite.listening.models.Model;
-import onsite.listening.models.Models;
-import onsite.listening.questions.Understanding;
+import onsite.listening.models.ModelStore;
+import onsite.listening.questions.QuestionMatcher;
 
 /// The real models, which `./check install` fetches once.
 public final class TestModels {
@@ -11,14 +11,14 @@ public final class TestModels {
             Path.of("../target/models").toAbsolutePath().normalize();
 
     /// As on a computer without models.
-    public static final Understanding WORDS_ALONE = new Understanding(new Models(FOLDER.resolve("none")));
+    public static final QuestionMatcher WORDS_ALONE = new QuestionMatcher(new ModelStore(FOLDER.resolve("none")));
 
-    private static final Models MODELS = new Models(FOLDER);
+    private static final ModelStore MODELS = new ModelStore(FOLDER);
 
     private TestModels() {}
 
     /// Fails the test if they're missing.
-    public static Models models() {
+    public static ModelStore models() {
         for (Model model : Model.values()) {
             if (MODELS.find(model).isEmpty()) {
                 throw new AssertionError("Run ./check install, which fetches the models into " + FOLDER);

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.app.RecordedCandidate.MovedClock;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Done;
-import onsite.app.store.Kind;
+import onsite.app.command.CommandContext;
+import onsite.app.store.EntryKind;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
@@ -35,13 +35,13 @@ class TodayTest {
     private final MovedClock clock = new MovedClock();
     private Server server;
     private ApiClient api;
-    private Surroundings surroundings;
+    private CommandContext context;
 
     @BeforeEach
     void start() throws Exception {
         clock.setLocal("2026-11-09T12:00");
-        surroundings = RecordedPractice.surroundings(home, clock, System.out);
-        server = Server.start(surroundings, 0);
+        context = RecordedPractice.surroundings(home, clock, System.out);
+        server = Server.start(context, 0);
         api = new ApiClient(server.address());
     }
 
@@ -72,10 +72,10 @@ class TodayTest {
     }
 
     private void solve(String address) {
-        try (Store store = Store.open(surroundings.home().database())) {
+        try (Store store = Store.open(context.home().database())) {
             store.journal()
                     .done()
-                    .add(List.of(new Done(
+                    .add(List.of(new PracticeEntry(
                             "test " + clock.instant(),
                             ExerciseId.of(address),
                             Optional.of(Rating.GOOD),
@@ -198,11 +198,11 @@ class TodayTest {
     }
 
     private void reviewAllCards() throws Exception {
-        try (Store store = Store.open(surroundings.home().database())) {
+        try (Store store = Store.open(context.home().database())) {
             store.journal()
                     .done()
-                    .add(surroundings.everything().decks().cards().stream()
-                            .map(card -> new Done(
+                    .add(context.loadContent().decks().cards().stream()
+                            .map(card -> new PracticeEntry(
                                     clock.instant() + " " + card.id(),
                                     ExerciseId.card(card.id()),
                                     Optional.of(Rating.EASY),
@@ -214,9 +214,9 @@ class TodayTest {
     }
 
     private int storedLists() {
-        try (Store store = Store.open(surroundings.home().database())) {
+        try (Store store = Store.open(context.home().database())) {
             return store.journal()
-                    .entries(Kind.DAY)
+                    .entries(EntryKind.DAY)
                     .all(LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
                             .toString())
                     .size();

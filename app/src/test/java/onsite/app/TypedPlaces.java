@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.RecordedCandidate.MovedClock;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Kind;
+import onsite.app.command.CommandContext;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Store;
-import onsite.career.application.Tracked;
+import onsite.career.application.TrackedApplication;
 
 /// The forms, files and commands that take each kind of value, for [TypedValuesTest].
 final class TypedPlaces implements AutoCloseable {
@@ -47,7 +47,7 @@ final class TypedPlaces implements AutoCloseable {
 
     private final Path home;
     private final MovedClock clock;
-    private final Surroundings surroundings;
+    private final CommandContext context;
     private final Server server;
     private final ApiClient api;
     private final Store store;
@@ -58,13 +58,13 @@ final class TypedPlaces implements AutoCloseable {
     TypedPlaces(Path home, MovedClock clock) throws Exception {
         this.home = home;
         this.clock = clock;
-        surroundings = RecordedPractice.surroundings(home, clock, System.out);
-        server = Server.start(surroundings, 0);
+        context = RecordedPractice.surroundings(home, clock, System.out);
+        server = Server.start(context, 0);
         api = new ApiClient(server.address());
-        store = Store.open(surroundings.home().database());
+        store = Store.open(context.home().database());
         api.form("/offers", fields("company=Acme&base=100K"));
         offer = "/offers/"
-                + store.journal().entries(Kind.OFFER).current().getFirst().id();
+                + store.journal().entries(EntryKind.OFFER).current().getFirst().id();
         api.form("/applications", fields("company=Acme&on=2026-11-01"));
         application = "/applications/" + application("Acme").id();
     }
@@ -145,7 +145,7 @@ final class TypedPlaces implements AutoCloseable {
                                 "minutes",
                                 "name=Race&difficulty=easy",
                                 () -> store.journal()
-                                        .entries(Kind.OWN_EXERCISE)
+                                        .entries(EntryKind.OWN_EXERCISE)
                                         .current()
                                         .getLast()
                                         .body()
@@ -297,9 +297,9 @@ final class TypedPlaces implements AutoCloseable {
     private Ran run(String... words) {
         clock.pass(Duration.ofMillis(10));
         return Ran.of(
-                surroundings.environment(),
-                surroundings.userHome(),
-                surroundings.content(),
+                context.environment(),
+                context.userHome(),
+                context.content(),
                 Optional.empty(),
                 clock,
                 port -> port,
@@ -345,7 +345,7 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private String target() {
-        var target = store.journal().entries(Kind.TARGET).only().orElseThrow();
+        var target = store.journal().entries(EntryKind.TARGET).only().orElseThrow();
         return target.date() + " " + target.minutesADay();
     }
 
@@ -373,10 +373,10 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     /// The latest one of that company.
-    private Tracked application(String company) {
+    private TrackedApplication application(String company) {
         return store.journal().applications().all(ZoneId.systemDefault()).stream()
                 .filter(each -> each.company().equals(company))
-                .max(java.util.Comparator.comparing(Tracked::id))
+                .max(java.util.Comparator.comparing(TrackedApplication::id))
                 .orElseThrow();
     }
 }

@@ -29,18 +29,18 @@ public final class Bench {
         String what = all.isEmpty() ? "" : all.getFirst();
         List<String> rest = all.stream().skip(1).toList();
         if (what.equals("crowd")) {
-            System.exit(Crowd.run(root, rest));
+            System.exit(ClusterLoadBench.run(root, rest));
         }
         Runtime.getRuntime().addShutdownHook(new Thread(Bench::stopChildren));
         Path scratch = Files.createTempDirectory("onsite-bench");
         int exit = 0;
         try {
             switch (what) {
-                case "group" -> Group.run(checkout(root, rest), scratch);
+                case "group" -> MixedWorkloadBench.run(checkout(root, rest), scratch);
                 case "size" -> size(checkout(root, rest), scratch, rest.contains("patient"));
                 case "soak" -> {
                     Path catalog = root.resolve("content/problems");
-                    Soak.run(root, scratch, new Workload(catalog, SOAK_SEED, SOAK_PROBLEMS));
+                    SoakBench.run(root, scratch, new Workload(catalog, SOAK_SEED, SOAK_PROBLEMS));
                 }
                 default -> exit = compare(root, scratch, all);
             }
@@ -65,15 +65,15 @@ public final class Bench {
 
     /// @return the exit code: 1 if something couldn't be measured, 2 for a bad argument
     private static int compare(Path root, Path scratch, List<String> words) throws IOException, InterruptedException {
-        Options options;
+        BenchOptions options;
         try {
-            options = Options.of(root, words);
+            options = BenchOptions.of(root, words);
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             return 2;
         }
         long began = System.nanoTime();
-        var benchmark = new SideBySide(root, options);
+        var benchmark = new BuildComparisonBench(root, options);
         benchmark.run(scratch);
         String report = benchmark.report();
         System.out.println(report);
@@ -94,14 +94,14 @@ public final class Bench {
     ///
     /// @param patient whether to multiply the timeouts by 20
     private static void size(Path root, Path home, boolean patient) throws Exception {
-        if (Onsite.command(root, home, "--help").waitFor() != 0) {
-            throw new IOException(root + " can't be started: " + Onsite.output(home));
+        if (OnsiteServer.command(root, home, "--help").waitFor() != 0) {
+            throw new IOException(root + " can't be started: " + OnsiteServer.output(home));
         }
         int patience = patient ? 20 : 1;
         Deadline end = Deadline.in(SIZE_TIME.multipliedBy(patience));
         var workload = new Workload(root.resolve("content/problems"), SIZE_PROBLEMS);
         Map<String, String> judgements = new HashMap<>();
-        try (Onsite onsite = Onsite.start(root, home)) {
+        try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
             for (String problem : SIZE_PROBLEMS) {
                 workload.submit(onsite, problem, Language.JAVA); // generates its tests
             }
@@ -112,14 +112,14 @@ public final class Bench {
                         judgement.without("id").toString());
             }
         }
-        var table = new Table();
+        var table = new GoalTable();
         var data = new GeneratedJournal(root.resolve("content"), judgements);
         var large = new LargeJournalBench(root, home, data, table, patience);
         large.importing();
         large.fill();
         large.pages();
         large.kills(workload, end);
-        System.out.println(Machine.description() + "\n\n" + table.text());
+        System.out.println(MachineInfo.description() + "\n\n" + table.text());
     }
 
     /// Replaces what `bench/run` wrote into the document before.

@@ -24,16 +24,16 @@ final class Cluster implements AutoCloseable {
     private static final List<String> AS_POSTGRES =
             List.of("setpriv", "--reuid", "postgres", "--regid", "postgres", "--init-groups");
 
-    private final CrowdOptions options;
+    private final LoadTestOptions options;
     private final Path folder;
     private final Deque<AutoCloseable> undo = new ArrayDeque<>();
     private final List<String> addresses = new ArrayList<>();
     private final int port = freePort();
-    final List<Node> databases = new ArrayList<>();
-    final List<Node> servers = new ArrayList<>();
-    final List<Node> workers = new ArrayList<>();
+    final List<ClusterNode> databases = new ArrayList<>();
+    final List<ClusterNode> servers = new ArrayList<>();
+    final List<ClusterNode> workers = new ArrayList<>();
 
-    Cluster(CrowdOptions options, Path folder) throws IOException {
+    Cluster(LoadTestOptions options, Path folder) throws IOException {
         this.options = options;
         this.folder = folder;
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -49,17 +49,17 @@ final class Cluster implements AutoCloseable {
             String own = String.valueOf(freePort());
             addresses.add("http://127.0.0.1:" + own);
             var serve = onsite("server" + i, "127.0.0.1", "serve", "--no-judging", "--port", own);
-            start(servers, new Node(serve, log("server" + i), "Onsite is at", false));
+            start(servers, new ClusterNode(serve, log("server" + i), "Onsite is at", false));
         }
         for (int i = 0; i < options.workers(); i++) {
             var work = onsite("worker" + i, hosts.get(i + 1), "worker", "--cores", "" + options.cores());
             // `ip netns exec` would hide the cgroups from the sandbox.
             work.command().addAll(0, List.of("nsenter", "--net=/run/netns/" + namespace(i)));
-            start(workers, new Node(work, log("worker" + i), "worker \\w+(?=, edition)", false));
+            start(workers, new ClusterNode(work, log("worker" + i), "worker \\w+(?=, edition)", false));
         }
     }
 
-    private void start(List<Node> kind, Node node) throws IOException, InterruptedException {
+    private void start(List<ClusterNode> kind, ClusterNode node) throws IOException, InterruptedException {
         kind.add(node);
         undo.push(node::stop);
         node.start();
@@ -109,7 +109,7 @@ final class Cluster implements AutoCloseable {
                 """.formatted(port, String.join(",", hosts), 50 + 12 * options.workers()),
                 StandardOpenOption.APPEND);
         var server = postgres(programs + "/postgres", "-D", data.toString());
-        start(databases, new Node(server, log("postgresql"), "ready to accept connections", true));
+        start(databases, new ClusterNode(server, log("postgresql"), "ready to accept connections", true));
     }
 
     private ProcessBuilder postgres(String... words) {

@@ -56,11 +56,11 @@ final class LargeJournalBench {
     private final Path root;
     private final Path home;
     private final GeneratedJournal data;
-    private final Table table;
+    private final GoalTable table;
     private final int patience;
 
     /// @param patience multiplies the timeouts
-    LargeJournalBench(Path root, Path home, GeneratedJournal data, Table table, int patience) {
+    LargeJournalBench(Path root, Path home, GeneratedJournal data, GoalTable table, int patience) {
         this.root = root;
         this.home = home;
         this.data = data;
@@ -88,11 +88,11 @@ final class LargeJournalBench {
         Path file = home.resolve("export.json");
         data.export(file);
         empty();
-        try (Onsite onsite = Onsite.start(root, home)) {
+        try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
             onsite.save(DRAFT, "warm", within(10));
-            double before = Machine.childrenCpuSeconds();
+            double before = MachineInfo.childrenCpuSeconds();
             Deadline deadline = within(20);
-            Process process = Onsite.command(root, home, "import", file.toString());
+            Process process = OnsiteServer.command(root, home, "import", file.toString());
             var saves = new Samples();
             boolean saved;
             do {
@@ -102,9 +102,9 @@ final class LargeJournalBench {
             } while (!process.waitFor(100, TimeUnit.MILLISECONDS) && saved && !deadline.isOver());
             boolean cutOff = process.isAlive();
             if (process.destroyForcibly().waitFor() != 0 && !cutOff) {
-                throw new IOException("the import failed: " + Onsite.output(home));
+                throw new IOException("the import failed: " + OnsiteServer.output(home));
             }
-            double cpu = Machine.childrenCpuSeconds() - before;
+            double cpu = MachineInfo.childrenCpuSeconds() - before;
             table.row(
                     "import of " + (Files.size(file) >> 20) + " MB, processor time",
                     (cutOff ? "cut off after " : "") + seconds(cpu * 1000),
@@ -122,12 +122,12 @@ final class LargeJournalBench {
 
     void fill() throws IOException, InterruptedException, SQLException {
         empty();
-        Onsite.command(root, home, "export", "-").waitFor();
+        OnsiteServer.command(root, home, "export", "-").waitFor();
         data.fill(database());
     }
 
     void pages() throws IOException, InterruptedException, ExecutionException {
-        try (Onsite onsite = Onsite.start(root, home)) {
+        try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
             long began = System.nanoTime();
             boolean shown = onsite.visit("/today", within(6));
             row("first page after a start (`/today`)", shown, since(began), "", 1_000);
@@ -138,7 +138,7 @@ final class LargeJournalBench {
     }
 
     /// A new entry before each visit makes the server rank the exercises again.
-    private void everyPage(Onsite onsite) throws IOException, InterruptedException {
+    private void everyPage(OnsiteServer onsite) throws IOException, InterruptedException {
         Deadline deadline = within(10);
         double slowest = 0;
         String where = "";
@@ -164,7 +164,7 @@ final class LargeJournalBench {
     }
 
     /// Requests the pages from 50 clients at once.
-    private void crowd(Onsite onsite) throws IOException, InterruptedException, ExecutionException {
+    private void crowd(OnsiteServer onsite) throws IOException, InterruptedException, ExecutionException {
         Deadline deadline = within(4);
         onsite.addWin(deadline);
         long began = System.nanoTime();
@@ -186,19 +186,19 @@ final class LargeJournalBench {
     void kills(Workload workload, Deadline end) throws IOException, InterruptedException, SQLException {
         int kills = 0;
         for (; kills < KILLS && !end.plus(Duration.ofSeconds(-8)).isOver(); kills++) {
-            try (Onsite onsite = Onsite.start(root, home)) {
+            try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
                 for (int i = 0; i < SUBMISSIONS_A_KILL; i++) {
                     String problem =
                             workload.problems().get(i % workload.problems().size());
                     String source = workload.source(problem, Language.JAVA);
-                    onsite.hand(problem, Language.JAVA, Map.of(Language.JAVA.fileName(), source));
+                    onsite.submitAsync(problem, Language.JAVA, Map.of(Language.JAVA.fileName(), source));
                 }
                 onsite.kill();
             }
         }
         int waiting = waiting();
         long began = System.nanoTime();
-        try (Onsite onsite = Onsite.start(root, home)) {
+        try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
             while (waiting() > 0 && !end.isOver()) {
                 Thread.sleep(500);
             }

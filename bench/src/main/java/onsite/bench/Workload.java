@@ -71,9 +71,10 @@ final class Workload {
     /// Submits a unique source, and waits for its verdict.
     ///
     /// @throws IOException unless it's accepted
-    Onsite.Judged submit(Onsite onsite, String problem, Language language) throws IOException, InterruptedException {
+    OnsiteServer.Judged submit(OnsiteServer onsite, String problem, Language language)
+            throws IOException, InterruptedException {
         Map<String, String> files = Map.of(language.fileName(), source(problem, language));
-        Onsite.Judged judged = onsite.verdict(problem, language, files);
+        OnsiteServer.Judged judged = onsite.verdict(problem, language, files);
         requireAccepted(problem, judged.verdict());
         return judged;
     }

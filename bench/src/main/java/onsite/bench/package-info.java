@@ -1,7 +1,8 @@
 /// Benchmarks the latencies of everyday use.
 ///
-/// In: built checkouts. Out: Markdown tables. [Bench] picks the benchmark. In the main one, [SideBySide] orders the
-/// measurements, and [Bar] has the goals. Every server gets a new data folder and listens only on loopback.
+/// In: built checkouts. Out: Markdown tables. [Bench] picks the benchmark. In the main one, [BuildComparisonBench]
+/// orders the measurements, and [SpeedGoal] has the goals. Every server gets a new data folder and listens only on
+/// loopback.
 @NullMarked
 package onsite.bench;
 

@@ -25,7 +25,7 @@ class GroupTest {
         String database = TestPostgreSql.newDatabase();
         String first;
         try (Store store = Store.open(database)) {
-            first = store.tickets().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
+            first = store.authTokens().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
         }
         try (Onsite onsite = Onsite.forGroup(home, database);
                 Visit visit = stage.visit(onsite, Look.PHONE)) {
@@ -71,7 +71,7 @@ class GroupTest {
         String database = TestPostgreSql.newDatabase();
         String first;
         try (Store store = Store.open(database)) {
-            first = store.tickets().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
+            first = store.authTokens().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
         }
         try (Onsite onsite = Onsite.onPlainHttp(home, database);
                 Visit visit = stage.visit(onsite)) {

@@ -18,16 +18,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import onsite.app.store.Entries;
-import onsite.app.store.Entry;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
 import onsite.app.store.OwnCard;
 import onsite.app.store.SubmissionId;
-import onsite.app.text.SavedText;
+import onsite.app.text.HumanFormat;
 import onsite.app.text.SizeLimit;
-import onsite.app.text.Text;
-import onsite.app.text.Words;
+import onsite.app.text.TextFileDecoder;
+import onsite.app.text.TextLayout;
 import onsite.catalog.Decks;
 
 /// The cards read from one Anki file.
@@ -70,14 +70,14 @@ public final class AnkiImport {
         decks.cards().forEach(card -> builtIn.add(card.id().text()));
     }
 
-    /// Whether a file is an Anki export. Peeks at the stream without consuming it. Old text exports have no header, but
-    /// end in `.txt`.
+    /// Whether a file is an Anki export. Peeks at the stream without consuming it. Old text exports have no header,
+    /// but end in `.txt`.
     public static boolean recognizes(BufferedInputStream in, String name) throws IOException {
-        String start = SavedText.decode(peek(in, 4096));
+        String start = TextFileDecoder.decode(peek(in, 4096));
         String first =
                 start.replaceFirst("^(\ufeff|ï»¿)", "").lines().findFirst().orElse("");
         return isZip(in)
-                || TextExport.HEADER.matcher(first).matches()
+                || AnkiTextReader.HEADER.matcher(first).matches()
                 || (name.toLowerCase(Locale.ROOT).endsWith(".txt")
                         && first.contains("\t")
                         && !first.matches("(?i)\\s*\\{\\s*\".*|(.*\t)?company( name)?(\t.*)?"));
@@ -106,11 +106,11 @@ public final class AnkiImport {
             if (!TEXT.copy(in, bytes)) {
                 throw new Refused(TEXT.refusal(name));
             }
-            String text = SavedText.decode(bytes.toByteArray());
+            String text = TextFileDecoder.decode(bytes.toByteArray());
             if (text.indexOf(0) >= 0) {
                 throw new Refused(name + " is neither text nor an Anki package.");
             }
-            new TextExport(text).read(read::take);
+            new AnkiTextReader(text).read(read::take);
         }
         if (read.total == 0) {
             throw new Refused(name + " has no cards.");
@@ -126,13 +126,13 @@ public final class AnkiImport {
                     throw new Refused(PACKAGE.refusal(name));
                 }
             }
-            PackageFile.read(copy, this::take);
+            AnkiPackageReader.read(copy, this::take);
         } finally {
             Files.deleteIfExists(copy);
         }
     }
 
-    private void take(Note note) {
+    private void take(ImportedNote note) {
         notes++;
         // A package lists a cloze note once for each of its cards.
         if (note.guid().isEmpty() || seen.add(note.guid() + " " + note.template())) {
@@ -149,10 +149,10 @@ public final class AnkiImport {
         }
     }
 
-    private void takeCard(Note card) {
+    private void takeCard(ImportedNote card) {
         total++;
-        String question = FieldMarkdown.of(card.front());
-        String answer = FieldMarkdown.of(card.back());
+        String question = HtmlToMarkdown.of(card.front());
+        String answer = HtmlToMarkdown.of(card.back());
         if (builtIn.contains(card.guid())) {
             return;
         }
@@ -168,11 +168,11 @@ public final class AnkiImport {
     }
 
     private static boolean isMedia(String side) {
-        return side.replace(FieldMarkdown.MEDIA, "").isBlank();
+        return side.replace(HtmlToMarkdown.MEDIA, "").isBlank();
     }
 
     /// A user's card that was exported to Anki keeps its id on reimport.
-    private static String id(Note card, String text) {
+    private static String id(ImportedNote card, String text) {
         if (card.template() == 0 && SubmissionId.of(card.guid()).isPresent()) {
             return card.guid();
         }
@@ -183,29 +183,31 @@ public final class AnkiImport {
     }
 
     private void skip(String question, String reason) {
-        skipped.add("Skipped \"%s\": %s.".formatted(Text.cut(question.replaceAll("\\s+", " "), 50), reason));
+        skipped.add("Skipped \"%s\": %s.".formatted(TextLayout.cut(question.replaceAll("\\s+", " "), 50), reason));
     }
 
     /// Adds the cards that the person doesn't have yet.
     ///
     /// @return what happened, in sentences
     public List<String> addTo(Journal journal, Instant now) {
-        Entries<OwnCard> own = journal.entries(Kind.OWN_CARD);
-        Set<OwnCard> there = own.current().stream().map(Entry::body).collect(Collectors.toCollection(HashSet::new));
+        JournalEntries<OwnCard> own = journal.entries(EntryKind.OWN_CARD);
+        Set<OwnCard> there =
+                own.current().stream().map(JournalEntry::body).collect(Collectors.toCollection(HashSet::new));
         Map<String, OwnCard> missing = new LinkedHashMap<>(cards);
         missing.values().removeIf(card -> !there.add(card));
         List<OwnCard> added = own.addMissing(missing, now);
         List<String> sentences = new ArrayList<>();
-        sentences.add("Added " + Words.count(added.size(), "card", "cards") + ".");
+        sentences.add("Added " + HumanFormat.count(added.size(), "card", "cards") + ".");
         int known = total - skipped.size() - added.size();
         if (known > 0) {
-            sentences.add("Skipped " + Words.count(known, "card", "cards") + " that Onsite already knows.");
+            sentences.add("Skipped " + HumanFormat.count(known, "card", "cards") + " that Onsite already knows.");
         }
         long media = added.stream()
-                .filter(card -> (card.question() + card.answer()).contains(FieldMarkdown.MEDIA))
+                .filter(card -> (card.question() + card.answer()).contains(HtmlToMarkdown.MEDIA))
                 .count();
         if (media > 0) {
-            sentences.add("Left out the pictures and sounds in " + Words.count((int) media, "card", "cards") + ".");
+            sentences.add(
+                    "Left out the pictures and sounds in " + HumanFormat.count((int) media, "card", "cards") + ".");
         }
         skipped.stream().limit(NAMED_MAX).forEach(sentences::add);
         if (skipped.size() > NAMED_MAX) {

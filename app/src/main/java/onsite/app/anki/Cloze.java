@@ -11,7 +11,7 @@ final class Cloze {
     private Cloze() {}
 
     /// Returns one card per cloze number, or the note itself if it has no deletions.
-    static List<Note> cards(Note note) {
+    static List<ImportedNote> cards(ImportedNote note) {
         List<MatchResult> openings = OPENING.matcher(note.front()).results().toList();
         if (openings.isEmpty()) {
             return List.of(note);
@@ -20,7 +20,7 @@ final class Cloze {
                 .map(opening -> Integer.parseInt(opening.group(1)))
                 .distinct()
                 .sorted()
-                .map(number -> new Note(
+                .map(number -> new ImportedNote(
                         note.guid(),
                         number - 1,
                         side(note.front(), openings, number, true),

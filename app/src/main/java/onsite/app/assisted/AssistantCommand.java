@@ -6,23 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import onsite.app.assisted.Round.Phase;
-import onsite.app.command.Surroundings;
-import onsite.app.models.LanguageModel;
-import onsite.app.models.OwnModel;
+import onsite.app.assisted.AssistedRound.Phase;
+import onsite.app.command.CommandContext;
+import onsite.app.models.LanguageModelClient;
+import onsite.app.models.LanguageModelSettings;
 import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.app.text.Legible;
-import onsite.app.text.Words;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.app.text.DisplaySanitizer;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.CodeDiff;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
 import onsite.catalog.Diagnostics;
-import onsite.codebase.assisted.Assisted;
-import onsite.codebase.assisted.AssistedFiles;
+import onsite.codebase.assisted.AssistedCatalog;
+import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,7 +47,7 @@ public final class AssistantCommand implements Callable<Integer> {
               answer A B    answers the questions, and shows the debrief\
             """;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(paramLabel = "MOVE", arity = "0..*", description = "and its words")
     private List<String> words = new ArrayList<>();
@@ -70,179 +70,179 @@ public final class AssistantCommand implements Callable<Integer> {
             description = "allows --model to send your code to this computer in this round")
     private String allowed = "";
 
-    public AssistantCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public AssistantCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var folder = new RoundFolder(directory);
-        Assisted exercise = folder.slug()
-                .flatMap(slug -> AssistedFiles.read(surroundings.content(), slug, new Diagnostics()))
-                .orElseThrow(() -> new BadInput(
+        AssistedExercise exercise = folder.slug()
+                .flatMap(slug -> AssistedCatalog.read(context.content(), slug, new Diagnostics()))
+                .orElseThrow(() -> new BadInputException(
                         "There's no assisted round in %s. Name its folder with --dir, or create one: ./onsite start assisted:payouts"
                                 .formatted(directory.toAbsolutePath().normalize())));
         var random = new SecureRandom();
-        SubmissionId id = folder.round()
-                .orElseGet(() -> SubmissionId.next(surroundings.clock().instant(), random));
-        try (Store store = Store.open(surroundings.home().database());
-                SharedWorkshop shared =
-                        surroundings.workshopForOneIn(exercise.about().language())) {
-            var moves = new Moves(exercise, id, store.journal(Person.LOCAL), surroundings.clock(), shared::workshop);
-            if (moves.find().isEmpty()) {
-                moves.begin("", directory.toAbsolutePath().normalize().toString(), random);
-                folder.note(moves.round());
+        SubmissionId id =
+                folder.round().orElseGet(() -> SubmissionId.next(context.clock().instant(), random));
+        try (Store store = Store.open(context.home().database());
+                SharedProgramRunner shared =
+                        context.runnerForOneSubmission(exercise.about().language())) {
+            var actions =
+                    new AssistedActions(exercise, id, store.journal(Person.LOCAL), context.clock(), shared::runner);
+            if (actions.find().isEmpty()) {
+                actions.begin("", directory.toAbsolutePath().normalize().toString(), random);
+                folder.note(actions.round());
             }
-            Phase phase = moves.round().phase();
+            Phase phase = actions.round().phase();
             if (phase == Phase.OVER) {
-                moves.reopen();
+                actions.reopen();
             }
             if (phase == Phase.CODING || phase == Phase.OVER) {
-                moves.save(folder.files(exercise));
+                actions.save(folder.files(exercise));
             }
-            Round before = moves.round();
+            AssistedRound before = actions.round();
             try {
-                return move(moves, folder);
+                return move(actions, folder);
             } finally {
-                folder.follow(before, moves.round());
+                folder.follow(before, actions.round());
             }
-        } catch (Refusal refusal) {
-            throw new BadInput(String.valueOf(refusal.getMessage()), refusal);
+        } catch (HttpErrorException refusal) {
+            throw new BadInputException(String.valueOf(refusal.getMessage()), refusal);
         }
     }
 
-    private int move(Moves moves, RoundFolder folder) throws InterruptedException {
+    private int move(AssistedActions actions, RoundFolder folder) throws InterruptedException {
         List<String> rest = words.stream().skip(1).toList();
         switch (words.isEmpty() ? "" : words.getFirst()) {
-            case "" -> status(moves);
+            case "" -> status(actions);
             case "test" -> {
-                return test(moves, folder);
+                return test(actions, folder);
             }
-            case "ask" -> ask(moves, String.join(" ", rest));
+            case "ask" -> ask(actions, String.join(" ", rest));
             case "apply" -> {
                 if (byHand) {
-                    moves.copied();
+                    actions.copied();
                 } else {
-                    moves.apply();
+                    actions.apply();
                 }
                 print(List.of("Applied."));
             }
             case "discard" -> {
-                moves.discard(blamed(moves));
+                actions.discard(blamed(actions));
                 print(List.of("Discarded."));
             }
             case "another" -> {
-                moves.anotherWay(blamed(moves));
-                reply(moves.round());
+                actions.anotherWay(blamed(actions));
+                reply(actions.round());
             }
             case "undo" -> {
-                moves.undo();
+                actions.undo();
                 print(List.of("Undone."));
             }
             case "next" -> {
-                moves.advance();
-                status(moves);
+                actions.advance();
+                status(actions);
             }
             case "end" -> {
-                moves.stop();
-                status(moves);
+                actions.stop();
+                status(actions);
             }
-            case "answer" -> answer(moves, rest);
+            case "answer" -> answer(actions, rest);
             default ->
-                throw new BadInput("There's no action called '%s'. To ask the assistant, start with: ask"
+                throw new BadInputException("There's no action called '%s'. To ask the assistant, start with: ask"
                         .formatted(words.getFirst()));
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
-    private void status(Moves moves) throws InterruptedException {
-        if (moves.round().phase() == Phase.WAITING) {
-            surroundings.terminal().err().println("Replaying your changes against the hidden tests…");
-            moves.conclude(_ -> {});
-            moves.reopen();
+    private void status(AssistedActions actions) throws InterruptedException {
+        if (actions.round().phase() == Phase.WAITING) {
+            context.terminal().err().println("Replaying your changes against the hidden tests…");
+            actions.conclude(_ -> {});
+            actions.reopen();
         }
-        Round round = moves.round();
+        AssistedRound round = actions.round();
         switch (round.phase()) {
             case CODING -> {
-                String time = Words.clock(round.timeOf(surroundings.clock().instant()));
+                String time = HumanFormat.clock(round.timeOf(context.clock().instant()));
                 print(List.of(
-                        RoundText.task(round.exercise(), round.stage()),
+                        AssistedRoundFormatter.task(round.exercise(), round.stage()),
                         "Time: %s of %s minutes. After ./onsite assistant, you can write:"
                                 .formatted(time, round.exercise().about().minutes()),
                         MOVES));
-                round.open().map(RoundText::offer).ifPresent(this::print);
+                round.open().map(AssistedRoundFormatter::offer).ifPresent(this::print);
             }
-            case QUESTIONS -> print(RoundText.questions(round.exercise()));
-            case WAITING, OVER -> print(RoundText.debrief(Debrief.of(round)));
+            case QUESTIONS -> print(AssistedRoundFormatter.questions(round.exercise()));
+            case WAITING, OVER -> print(AssistedRoundFormatter.debrief(AssistedDebrief.of(round)));
         }
     }
 
-    private int test(Moves moves, RoundFolder folder) throws InterruptedException {
-        Round round = moves.round();
+    private int test(AssistedActions actions, RoundFolder folder) throws InterruptedException {
+        AssistedRound round = actions.round();
         for (String file : folder.tampered(round)) {
-            surroundings
-                    .terminal()
+            context.terminal()
                     .err()
                     .println("note: Onsite runs its own copy of %s. Put your tests into %s."
                             .formatted(file, round.exercise().dialect().ownTests()));
         }
-        TestRun run = moves.test();
-        print(RoundText.tests(run));
-        return run.allPassed() ? Exit.DONE : Exit.NOT_ACCEPTED;
+        TestRun run = actions.test();
+        print(AssistedRoundFormatter.tests(run));
+        return run.allPassed() ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
     }
 
-    private void ask(Moves moves, String text) {
+    private void ask(AssistedActions actions, String text) {
         if (model) {
-            moves.ask(text, ownModel(moves));
+            actions.ask(text, ownModel(actions));
         } else {
-            moves.ask(text, it -> it.to(text, surroundings.models().embedder()));
+            actions.ask(text, it -> it.to(text, context.models().embedder()));
         }
-        reply(moves.round());
+        reply(actions.round());
     }
 
-    private LanguageModel ownModel(Moves moves) {
-        LanguageModel own = new OwnModel(surroundings.home().directory())
+    private LanguageModelClient ownModel(AssistedActions actions) {
+        LanguageModelClient own = new LanguageModelSettings(context.home().directory())
                 .get()
-                .orElseThrow(() -> new BadInput("You have no language model yet. Add one under Setup."));
+                .orElseThrow(() -> new BadInputException("You have no language model yet. Add one under Setup."));
         String host = own.server().host();
-        if (!ModelAssistant.isAllowed(moves.round(), own.server())) {
+        if (!ModelAssistant.isAllowed(actions.round(), own.server())) {
             if (!allowed.equals(host)) {
-                throw new BadInput(
+                throw new BadInputException(
                         "This would send your code, the task and the test results to %s, which is another computer. To allow that, add --send-to %s."
                                 .formatted(host, host));
             }
-            moves.allow(own);
+            actions.allow(own);
         }
         return own;
     }
 
-    private void reply(Round round) {
-        Step last = round.steps().getLast();
-        Optional<Offer> offer = round.open().filter(_ -> last.event() == Step.Event.PROPOSED);
-        print(offer.map(RoundText::offer).orElseGet(() -> List.of(last.get("text"))));
+    private void reply(AssistedRound round) {
+        AssistedStep last = round.steps().getLast();
+        Optional<ProposalOffer> offer = round.open().filter(_ -> last.event() == AssistedStep.Event.PROPOSED);
+        print(offer.map(AssistedRoundFormatter::offer).orElseGet(() -> List.of(last.get("text"))));
     }
 
-    private String blamed(Moves moves) {
-        List<CodeDiff.Row> rows = RoundText.rows(moves.open());
+    private String blamed(AssistedActions actions) {
+        List<CodeDiff.Row> rows = AssistedRoundFormatter.rows(actions.open());
         if (line != null && (line < 1 || line > rows.size())) {
-            throw new BadInput("The proposal's lines go from 1 to " + rows.size() + ".");
+            throw new BadInputException("The proposal's lines go from 1 to " + rows.size() + ".");
         }
         return line == null ? "" : rows.get(line - 1).text();
     }
 
-    private void answer(Moves moves, List<String> answers) throws InterruptedException {
-        int questions = moves.exercise().about().questions().size();
-        if (moves.round().phase() == Phase.QUESTIONS && answers.size() != questions) {
-            throw new BadInput("Give %s answers. Put quotes around one that has spaces.".formatted(questions));
+    private void answer(AssistedActions actions, List<String> answers) throws InterruptedException {
+        int questions = actions.exercise().about().questions().size();
+        if (actions.round().phase() == Phase.QUESTIONS && answers.size() != questions) {
+            throw new BadInputException("Give %s answers. Put quotes around one that has spaces.".formatted(questions));
         }
-        moves.answer(answers);
-        status(moves);
+        actions.answer(answers);
+        status(actions);
     }
 
     private void print(List<String> texts) {
         String.join("\n", texts)
                 .lines()
-                .map(each -> Legible.of(each.replace("\t", "    ")))
-                .forEach(surroundings.terminal().out()::println);
+                .map(each -> DisplaySanitizer.of(each.replace("\t", "    ")))
+                .forEach(context.terminal().out()::println);
     }
 }

@@ -5,42 +5,43 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.codebase.assisted.Assisted;
+import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.assisted.AssistedTestRunner;
 import onsite.codebase.assisted.TestRun;
 import onsite.codebase.assisted.TestRun.Result;
-import onsite.codebase.assisted.Tester;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Failure;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
+import onsite.workshop.sandbox.HostFailure;
 
-/// Judges a program outside a round, against the tests of all stages. Only [Scope.All] includes the hidden tests.
-record AssistedGrader(Assisted exercise, Supplier<Workshop> workshop) implements Grader {
+/// Judges a program outside a round, against the tests of all stages. Only [TestScope.All] includes the hidden tests.
+record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> workshop) implements Grader {
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
         long began = System.nanoTime();
         if (submission.language() != exercise.about().language()) {
             String why = "This program is in " + exercise.about().language().label() + ".";
             return judgement(submission, Verdict.COMPILE_ERROR, failed(why), began);
         }
-        try (Workplace place = workshop.get().enter(progress)) {
-            place.stepAside();
+        try (Slot slot = workshop.get().acquire(progress)) {
+            slot.moveToUntimedPool();
             progress.compiling();
-            var tester = new Tester(exercise, place);
-            TestRun run = scope instanceof Scope.All
+            var tester = new AssistedTestRunner(exercise, slot);
+            TestRun run = scope instanceof TestScope.All
                     ? tester.all(submission.files(), exercise.stages())
                     : tester.visible(submission.files(), exercise.stages());
             return judgement(submission, verdict(run), run, began);
         } catch (IOException e) {
-            String why = MachineTrouble.explain(e, submission);
+            String why = HostFailure.explain(e, submission);
             return judgement(submission, Verdict.JUDGE_ERROR, failed(why), began);
         }
     }

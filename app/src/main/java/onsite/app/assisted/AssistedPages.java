@@ -9,49 +9,49 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import onsite.app.assisted.Assistant.Reply;
-import onsite.app.assisted.Round.Phase;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.models.LanguageModel;
+import onsite.app.assisted.AssistedRound.Phase;
+import onsite.app.assisted.ScriptedAssistant.Reply;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.models.LanguageModelClient;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.store.Kind;
+import onsite.app.store.EntryKind;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.EditorCode;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
-import onsite.app.web.Moment;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.FormattedTime;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.codebase.assisted.Assisted;
+import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
 import onsite.exercise.Exercise;
 import onsite.exercise.interview.RoundType;
 
 /// Routes for starting an assisted round, working in it, and reading its debrief.
 public final class AssistedPages implements Routes {
-    private static final String PATH = "/" + Assisted.KIND + "/{slug}";
+    private static final String PATH = "/" + AssistedExercise.KIND + "/{slug}";
     private static final int PAST = 200;
     private static final int PAST_SHOWN = 8;
 
-    private final House house;
+    private final AppContext app;
 
     /// One lock for each round that has been replayed.
     private final Map<SubmissionId, Object> replaying = new ConcurrentHashMap<>();
 
     /// @param open the URL of an unfinished round
     public record Start(
-            Exercise exercise, Assisted assisted, boolean installed, Optional<String> open, List<Past> past) {}
+            Exercise exercise, AssistedExercise assisted, boolean installed, Optional<String> open, List<Past> past) {}
 
-    public record Past(String address, String result, Moment at) {}
+    public record Past(String address, String result, FormattedTime at) {}
 
     /// @param onward the URL at which the mock round continues
-    public record Over(Debrief debrief, Optional<String> onward, Optional<NextStep> next) {}
+    public record Over(AssistedDebrief debrief, Optional<String> onward, Optional<NextStep> next) {}
 
-    AssistedPages(House house) {
-        this.house = house;
+    AssistedPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -63,189 +63,191 @@ public final class AssistedPages implements Routes {
         routes.post(PATH + "/{id}/{move}", this::move);
     }
 
-    private Exercise exercise(Visit visit, Context context) {
-        return visit.practice().exercises().named(Assisted.KIND, context.pathParam("slug"));
+    private Exercise exercise(UserContext user, Context context) {
+        return user.practice().exercises().named(AssistedExercise.KIND, context.pathParam("slug"));
     }
 
     private AssistedGrader grader(Exercise exercise) {
-        return (AssistedGrader) house.submissions().grader(exercise.id());
+        return (AssistedGrader) app.submissions().grader(exercise.id());
     }
 
-    private Moves moves(Visit visit, Exercise exercise, SubmissionId id) {
+    private AssistedActions moves(UserContext user, Exercise exercise, SubmissionId id) {
         AssistedGrader grader = grader(exercise);
-        return new Moves(grader.exercise(), id, visit.journal(), house.clock(), grader.workshop());
+        return new AssistedActions(grader.exercise(), id, user.journal(), app.clock(), grader.workshop());
     }
 
-    private Moves moves(Visit visit, Context context) {
+    private AssistedActions moves(UserContext user, Context context) {
         return moves(
-                visit,
-                exercise(visit, context),
+                user,
+                exercise(user, context),
                 SubmissionId.of(context.pathParam("id"))
-                        .orElseThrow(() -> new Refusal(404, "No such round", "This assisted round doesn't exist.")));
+                        .orElseThrow(() ->
+                                new HttpErrorException(404, "No such round", "This assisted round doesn't exist.")));
     }
 
     private void start(Context context) {
-        Visit visit = house.visit(context);
-        Exercise exercise = exercise(visit, context);
-        Assisted assisted = grader(exercise).exercise();
-        List<Round> rounds = visit.journal().talks(Kind.ASSISTED).latest(PAST).stream()
-                .flatMap(talk -> Round.of(assisted, talk).stream())
+        UserContext user = app.user(context);
+        Exercise exercise = exercise(user, context);
+        AssistedExercise assisted = grader(exercise).exercise();
+        List<AssistedRound> rounds = user.journal().conversations(EntryKind.ASSISTED).latest(PAST).stream()
+                .flatMap(talk -> AssistedRound.of(assisted, talk).stream())
                 .limit(PAST_SHOWN)
                 .toList();
         var view = new Start(
                 exercise,
                 assisted,
-                house.toolchains().apply(assisted.about().language()).isPresent(),
+                app.toolchains().apply(assisted.about().language()).isPresent(),
                 rounds.stream()
                         .limit(1)
                         .filter(it -> it.phase() != Phase.OVER && !isInFolder(it))
-                        .map(Round::address)
+                        .map(AssistedRound::address)
                         .findFirst(),
                 rounds.stream()
                         .filter(it -> it.phase() == Phase.OVER)
                         .map(it -> new Past(
                                 it.address(),
-                                Debrief.of(it).shared().result(),
-                                house.results().moment(it.steps().getFirst().at())))
+                                AssistedDebrief.of(it).shared().result(),
+                                app.results().moment(it.steps().getFirst().at())))
                         .toList());
-        house.show(context, "assisted/start", exercise.name(), Chrome.Section.PRACTICE, view);
+        app.show(context, "assisted/start", exercise.name(), PageLayout.Section.PRACTICE, view);
     }
 
-    private static boolean isInFolder(Round round) {
+    private static boolean isInFolder(AssistedRound round) {
         return !round.begun("folder").isEmpty();
     }
 
     /// Starts a round. A mock round passes its id in the `round` query parameter.
     private void begin(Context context) {
-        Visit visit = house.visit(context);
-        Exercise exercise = exercise(visit, context);
-        Moves moves = moves(visit, exercise, SubmissionId.next(house.now(), house.random()));
-        String address = Round.address(moves.exercise(), moves.id());
+        UserContext user = app.user(context);
+        Exercise exercise = exercise(user, context);
+        AssistedActions actions = moves(user, exercise, SubmissionId.next(app.now(), app.random()));
+        String address = AssistedRound.address(actions.exercise(), actions.id());
         var item = new RoundPlan.Item(RoundType.ASSISTED, exercise.id(), exercise.minutes());
         String mock = Optional.ofNullable(context.queryParam("round"))
-                .map(it -> house.rooms()
-                        .apply(visit.person())
+                .map(it -> app.rooms()
+                        .apply(user.person())
                         .enter(it, item, address)
                         .text())
                 .orElse("");
-        moves.begin(mock, "", house.random());
+        actions.begin(mock, "", app.random());
         context.redirect(address, HttpStatus.SEE_OTHER);
     }
 
     private void show(Context context, boolean repair) {
-        Visit visit = house.visit(context);
-        Round round = moves(visit, context).round();
+        UserContext user = app.user(context);
+        AssistedRound round = moves(user, context).round();
         String name = round.exercise().about().name();
-        boolean repairing = repair && round.first(Step.Event.REOPENED).isPresent();
+        boolean repairing = repair && round.first(AssistedStep.Event.REOPENED).isPresent();
         if (round.phase() == Phase.WAITING) {
-            house.show(context, "assisted/waiting", name, Chrome.Section.PRACTICE, round);
+            app.show(context, "assisted/waiting", name, PageLayout.Section.PRACTICE, round);
         } else if (round.phase() == Phase.OVER && !repairing) {
             var view = new Over(
-                    Debrief.of(round),
-                    house.rooms().apply(visit.person()).onward(round.begun("round")),
-                    visit.next(round.exercise().id()));
-            house.show(context, "assisted/debrief", "Debrief: " + name, Chrome.Section.PRACTICE, view);
+                    AssistedDebrief.of(round),
+                    app.rooms().apply(user.person()).onward(round.begun("round")),
+                    user.next(round.exercise().id()));
+            app.show(context, "assisted/debrief", "Debrief: " + name, PageLayout.Section.PRACTICE, view);
         } else if (round.phase() == Phase.CODING && isInFolder(round)) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     409,
                     "This round is in your editor",
                     "Its code is in " + round.begun("folder") + ". Continue with ./onsite assistant.");
         } else {
-            house.understanding().prepare();
-            var view = new RoomView(round, house.ownModel().get().map(LanguageModel::server), house.now());
-            house.show(context, "assisted/room", name, Chrome.Section.PRACTICE, view);
+            app.understanding().prepare();
+            var view = new AssistedRoomView(round, app.ownModel().get().map(LanguageModelClient::server), app.now());
+            app.show(context, "assisted/room", name, PageLayout.Section.PRACTICE, view);
         }
     }
 
     /// Handles an action from the editor. Each one includes the current `code`, which is saved first.
     private void move(Context context) throws InterruptedException {
-        Visit visit = house.visit(context);
-        Moves moves = moves(visit, context);
-        save(moves, context);
-        context.header("Code-Version", String.valueOf(moves.round().version()));
-        String line = Forms.field(context, "line");
+        UserContext user = app.user(context);
+        AssistedActions actions = moves(user, context);
+        save(actions, context);
+        context.header("Code-Version", String.valueOf(actions.round().version()));
+        String line = FormParams.field(context, "line");
         switch (context.pathParam("move")) {
             case "save" -> {
                 context.status(HttpStatus.NO_CONTENT);
                 return;
             }
-            case "test" -> moves.test();
-            case "ask" -> ask(moves, context);
-            case "allow" -> allow(moves, context);
-            case "apply" -> shown(moves, context).apply();
-            case "copied" -> shown(moves, context).copied();
-            case "discard" -> shown(moves, context).discard(line);
-            case "another" -> shown(moves, context).anotherWay(line);
-            case "undo" -> moves.undo();
+            case "test" -> actions.test();
+            case "ask" -> ask(actions, context);
+            case "allow" -> allow(actions, context);
+            case "apply" -> shown(actions, context).apply();
+            case "copied" -> shown(actions, context).copied();
+            case "discard" -> shown(actions, context).discard(line);
+            case "another" -> shown(actions, context).anotherWay(line);
+            case "undo" -> actions.undo();
             case "next" -> {
-                if (Forms.whole(context, "stage") == moves.round().stage()) {
-                    moves.advance();
+                if (FormParams.integer(context, "stage") == actions.round().stage()) {
+                    actions.advance();
                 }
             }
-            case "stop" -> moves.stop();
-            case "answer" -> answer(moves, context);
-            case "replay" -> conclude(visit, moves);
-            case "repair" -> moves.reopen();
-            default -> throw new Refusal(404, "Not found", "A round has no such move.");
+            case "stop" -> actions.stop();
+            case "answer" -> answer(actions, context);
+            case "replay" -> conclude(user, actions);
+            case "repair" -> actions.reopen();
+            default -> throw new HttpErrorException(404, "Not found", "A round has no such move.");
         }
-        Round round = moves.round();
-        boolean repairing = round.first(Step.Event.REOPENED).isPresent();
+        AssistedRound round = actions.round();
+        boolean repairing = round.first(AssistedStep.Event.REOPENED).isPresent();
         context.redirect(round.address() + (repairing ? "/repair" : ""), HttpStatus.SEE_OTHER);
     }
 
-    private synchronized void save(Moves moves, Context context) {
+    private synchronized void save(AssistedActions actions, Context context) {
         String code = context.formParam("code");
         if (code == null) {
             return;
         }
-        Round round = moves.round();
+        AssistedRound round = actions.round();
         Map<String, String> files = EditorCode.files(code.replace("\r\n", "\n"));
-        if (Forms.whole(context, "version") != round.version()
-                && !moves.exercise().own(files).equals(round.files())) {
-            throw new Refusal(
+        if (FormParams.integer(context, "version") != round.version()
+                && !actions.exercise().own(files).equals(round.files())) {
+            throw new HttpErrorException(
                     409,
                     "Changed elsewhere",
                     "This round's code has changed in another tab. Copy what you want to keep, then reload.");
         }
-        moves.save(files);
+        actions.save(files);
     }
 
     /// Rejects the request unless the open proposal is the one that the candidate saw.
-    private static Moves shown(Moves moves, Context context) {
-        if (moves.open().made().number() != Forms.whole(context, "offer")) {
-            throw new Refusal(409, "Too late", "Another proposal is open now. Reload the page.");
+    private static AssistedActions shown(AssistedActions actions, Context context) {
+        if (actions.open().made().number() != FormParams.integer(context, "offer")) {
+            throw new HttpErrorException(409, "Too late", "Another proposal is open now. Reload the page.");
         }
-        return moves;
+        return actions;
     }
 
-    private LanguageModel model() {
-        return house.ownModel()
+    private LanguageModelClient model() {
+        return app.ownModel()
                 .get()
-                .orElseThrow(() -> new Refusal(409, "No model", "Your language model is off. See Setup."));
+                .orElseThrow(() -> new HttpErrorException(409, "No model", "Your language model is off. See Setup."));
     }
 
-    private void allow(Moves moves, Context context) {
-        LanguageModel model = model();
-        if (!Forms.field(context, "address").equals(model.server().address().toString())) {
-            throw new Refusal(409, "Another model", "Your model has changed. Reload the page.");
+    private void allow(AssistedActions actions, Context context) {
+        LanguageModelClient model = model();
+        if (!FormParams.field(context, "address")
+                .equals(model.server().address().toString())) {
+            throw new HttpErrorException(409, "Another model", "Your model has changed. Reload the page.");
         }
-        moves.allow(model);
+        actions.allow(model);
     }
 
-    private void ask(Moves moves, Context context) {
-        String typed = Forms.field(context, "text");
-        String file = Forms.field(context, "file");
-        Function<Assistant, Reply> request;
+    private void ask(AssistedActions actions, Context context) {
+        String typed = FormParams.field(context, "text");
+        String file = FormParams.field(context, "file");
+        Function<ScriptedAssistant, Reply> request;
         String text;
-        switch (Forms.field(context, "button")) {
+        switch (FormParams.field(context, "button")) {
             case "explain" -> {
-                int cursor = Forms.whole(context, "cursor");
+                int cursor = FormParams.integer(context, "cursor");
                 text = "Explain the code at line %s of %s".formatted(cursor, file);
                 request = it -> it.explain(file, cursor);
             }
             case "fix" -> {
-                text = Requests.FIX;
-                request = Assistant::fix;
+                text = RequestClassifier.FIX;
+                request = ScriptedAssistant::fix;
             }
             case "test" -> {
                 text = "Write a test";
@@ -253,28 +255,29 @@ public final class AssistedPages implements Routes {
             }
             default -> {
                 text = typed;
-                request = it -> it.to(typed, house.models().embedder());
+                request = it -> it.to(typed, app.models().embedder());
             }
         }
-        if (Forms.field(context, "model").isEmpty()) {
-            moves.ask(text, request);
+        if (FormParams.field(context, "model").isEmpty()) {
+            actions.ask(text, request);
         } else {
-            moves.ask(text, model());
+            actions.ask(text, model());
         }
     }
 
-    private static void answer(Moves moves, Context context) {
-        if (moves.round().first(Step.Event.ANSWERED).isEmpty()) {
-            moves.answer(IntStream.range(0, moves.exercise().about().questions().size())
-                    .mapToObj(i -> Forms.field(context, "answer" + i))
-                    .toList());
+    private static void answer(AssistedActions actions, Context context) {
+        if (actions.round().first(AssistedStep.Event.ANSWERED).isEmpty()) {
+            actions.answer(
+                    IntStream.range(0, actions.exercise().about().questions().size())
+                            .mapToObj(i -> FormParams.field(context, "answer" + i))
+                            .toList());
         }
     }
 
-    private void conclude(Visit visit, Moves moves) throws InterruptedException {
-        synchronized (replaying.computeIfAbsent(moves.round().id(), _ -> new Object())) {
-            moves.conclude(debrief -> house.rooms()
-                    .apply(visit.person())
+    private void conclude(UserContext user, AssistedActions actions) throws InterruptedException {
+        synchronized (replaying.computeIfAbsent(actions.round().id(), _ -> new Object())) {
+            actions.conclude(debrief -> app.rooms()
+                    .apply(user.person())
                     .leave(
                             debrief.round().begun("round"),
                             debrief.round().address(),

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import onsite.app.models.LanguageModel.Message;
+import onsite.app.models.LanguageModelClient.Message;
 import onsite.app.models.ModelServer;
 import onsite.app.submissions.EditorCode;
-import onsite.codebase.assisted.Assisted;
-import onsite.codebase.assisted.Assisted.Code;
+import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.assisted.AssistedExercise.Code;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
 
@@ -41,18 +41,19 @@ final class ModelAssistant {
     private ModelAssistant() {}
 
     /// Whether the candidate's code may be sent to this server.
-    static boolean isAllowed(Round round, ModelServer server) {
+    static boolean isAllowed(AssistedRound round, ModelServer server) {
         return server.isOnThisMachine()
-                || round.all(Step.Event.ALLOWED)
+                || round.all(AssistedStep.Event.ALLOWED)
                         .anyMatch(step ->
                                 step.get("address").equals(server.address().toString()));
     }
 
     /// The system prompt and the recent chat history, which precede the candidate's next request.
-    static List<Message> messages(Round round) {
+    static List<Message> messages(AssistedRound round) {
         List<Message> said = round.steps().stream()
                 .filter(step -> !step.get("model").isEmpty())
-                .map(step -> new Message(step.event() == Step.Event.ASKED ? "user" : "assistant", step.get("text")))
+                .map(step ->
+                        new Message(step.event() == AssistedStep.Event.ASKED ? "user" : "assistant", step.get("text")))
                 .toList();
         var messages = new ArrayList<>(List.of(new Message("system", situation(round))));
         said.stream()
@@ -62,8 +63,8 @@ final class ModelAssistant {
         return messages;
     }
 
-    private static String situation(Round round) {
-        Assisted exercise = round.exercise();
+    private static String situation(AssistedRound round) {
+        AssistedExercise exercise = round.exercise();
         var text = new StringBuilder(
                 FORMAT + "New tests go into " + exercise.dialect().ownTests() + ".\n");
         text.append('\n').append(exercise.readme());
@@ -78,12 +79,12 @@ final class ModelAssistant {
         round.lastTested()
                 .flatMap(step -> step.json(TestRun.class))
                 .ifPresent(run -> text.append("\n\n# The last run of the tests\n")
-                        .append(String.join("\n", RoundText.tests(run))));
+                        .append(String.join("\n", AssistedRoundFormatter.tests(run))));
         return text.toString();
     }
 
     /// Empty if the reply changes nothing that the candidate may change.
-    static Optional<Proposal> proposal(Assisted exercise, String reply) {
+    static Optional<Proposal> proposal(AssistedExercise exercise, String reply) {
         String text = reply.replace("\r\n", "\n");
         List<Proposal.Replacement> edits = BLOCK.matcher(text)
                 .results()
@@ -108,7 +109,7 @@ final class ModelAssistant {
                 edits));
     }
 
-    private static boolean isOwn(Assisted exercise, String name) {
+    private static boolean isOwn(AssistedExercise exercise, String name) {
         // The browser editor accepts fewer file names than a folder does.
         return EditorCode.files(EditorCode.join(exercise.own(Map.of(name, "")))).containsKey(name);
     }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.store.SubmissionId;
-import onsite.app.terminal.BadInput;
-import onsite.codebase.assisted.Assisted;
+import onsite.app.terminal.BadInputException;
+import onsite.codebase.assisted.AssistedExercise;
 import onsite.exercise.Slug;
 
 /// The working directory of a candidate who uses their own editor. A hidden marker file has up to three lines: the
@@ -25,9 +25,9 @@ record RoundFolder(Path path) {
     private static final String OVER = "over";
 
     /// All tasks up to a stage, the newest first.
-    static String tasks(Assisted exercise, int stage) {
+    static String tasks(AssistedExercise exercise, int stage) {
         return IntStream.range(0, stage)
-                .mapToObj(back -> RoundText.task(exercise, stage - back))
+                .mapToObj(back -> AssistedRoundFormatter.task(exercise, stage - back))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -47,13 +47,13 @@ record RoundFolder(Path path) {
         return round().isPresent() && !mark().contains(OVER);
     }
 
-    void note(Round round) {
-        String over = round.phase() == Round.Phase.OVER ? OVER + "\n" : "";
+    void note(AssistedRound round) {
+        String over = round.phase() == AssistedRound.Phase.OVER ? OVER + "\n" : "";
         write(MARK, round.exercise().slug() + "\n" + round.id() + "\n" + over);
     }
 
     /// The files that the candidate may edit.
-    SortedMap<String, String> files(Assisted exercise) {
+    SortedMap<String, String> files(AssistedExercise exercise) {
         var files = new TreeMap<String, String>();
         try (Stream<Path> all = Files.list(path)) {
             all.filter(Files::isRegularFile)
@@ -61,7 +61,7 @@ record RoundFolder(Path path) {
                     .filter(name -> !name.startsWith("."))
                     .forEach(name -> files.put(name, ""));
         } catch (IOException e) {
-            throw new BadInput(path + " can't be read: " + e.getMessage() + ".", e);
+            throw new BadInputException(path + " can't be read: " + e.getMessage() + ".", e);
         }
         SortedMap<String, String> own = exercise.own(files);
         own.replaceAll((name, _) -> read(name).replace("\r\n", "\n"));
@@ -69,7 +69,7 @@ record RoundFolder(Path path) {
     }
 
     /// Writes an action's file changes to the folder.
-    void follow(Round before, Round after) {
+    void follow(AssistedRound before, AssistedRound after) {
         after.files().forEach((name, text) -> {
             if (!text.equals(before.files().get(name))) {
                 write(name, text);
@@ -90,7 +90,7 @@ record RoundFolder(Path path) {
     }
 
     /// The provided files that the candidate has modified. Onsite ignores those changes.
-    List<String> tampered(Round round) {
+    List<String> tampered(AssistedRound round) {
         return round.exercise().given(round.stage()).entrySet().stream()
                 .filter(file -> Files.isRegularFile(path.resolve(file.getKey())))
                 .filter(file -> !read(file.getKey())
@@ -104,9 +104,9 @@ record RoundFolder(Path path) {
         try {
             return Files.readString(path.resolve(name));
         } catch (CharacterCodingException e) {
-            throw new BadInput(path.resolve(name) + " isn't text in UTF-8.", e);
+            throw new BadInputException(path.resolve(name) + " isn't text in UTF-8.", e);
         } catch (IOException e) {
-            throw new BadInput(path.resolve(name) + " can't be read: " + e.getMessage() + ".", e);
+            throw new BadInputException(path.resolve(name) + " can't be read: " + e.getMessage() + ".", e);
         }
     }
 
@@ -114,7 +114,7 @@ record RoundFolder(Path path) {
         try {
             Files.writeString(path.resolve(name), text);
         } catch (IOException e) {
-            throw new BadInput(path.resolve(name) + " can't be written: " + e.getMessage() + ".", e);
+            throw new BadInputException(path.resolve(name) + " can't be written: " + e.getMessage() + ".", e);
         }
     }
 
@@ -122,7 +122,7 @@ record RoundFolder(Path path) {
         try {
             Files.deleteIfExists(path.resolve(name));
         } catch (IOException e) {
-            throw new BadInput(path.resolve(name) + " can't be deleted: " + e.getMessage() + ".", e);
+            throw new BadInputException(path.resolve(name) + " can't be deleted: " + e.getMessage() + ".", e);
         }
     }
 }

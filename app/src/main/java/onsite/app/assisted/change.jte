@@ -1,5 +1,5 @@
-@import onsite.app.assisted.RoomView
-@param RoomView view
+@import onsite.app.assisted.AssistedRoomView
+@param AssistedRoomView view
 !{var open = view.open();}
 <div class="proposed" id="change" hidden="${open.isEmpty()}" role="radiogroup" aria-label="The proposal. Choose a line if it's wrong.">
   @if(open.isPresent())

@@ -1,25 +1,25 @@
 @import onsite.app.assisted.AssistedPages
-@import onsite.app.assisted.RoomView
-@import onsite.app.text.Words
-@import onsite.app.web.Chrome
+@import onsite.app.assisted.AssistedRoomView
+@import onsite.app.text.HumanFormat
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Markdown
-@param Chrome chrome
+@param PageLayout chrome
 @param AssistedPages.Over view
 !{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.failures().isEmpty() && repaired.isEmpty();}
 @template.rounds.debrief(chrome = chrome, view = debrief.shared(), moment = @`
-  @if(repaired.isPresent())<p class="lead" id="repaired">After the debrief, you got every test to pass in ${Words.clock(repaired.get())}. <a href="${debrief.round().address()}/repair">See your code</a></p>@endif
+  @if(repaired.isPresent())<p class="lead" id="repaired">After the debrief, you got every test to pass in ${HumanFormat.clock(repaired.get())}. <a href="${debrief.round().address()}/repair">See your code</a></p>@endif
   @if(!debrief.decisions().isEmpty())
   <table class="moves decided" id="decisions">
     <caption class="unseen">What the assistant proposed</caption>
     <thead><tr><th scope="col"><span class="unseen">Time</span></th><th scope="col">What the assistant proposed</th><th scope="col">Open for</th><th scope="col">You</th></tr></thead>
     <tbody>@for(var each : debrief.decisions())
-      <tr><td>${Words.clock(each.at())}</td><th scope="row">${each.title()} <div class="why">${Markdown.render(each.why())}@for(var blamed : each.blamed())<p class="blamed">The cause, in ${blamed.file()}:</p><pre><code>${blamed.lines()}</code></pre>@endfor</div></th><td>${Words.clock(each.openFor())}</td><td class="${each.look()}">${each.words()}</td></tr>
+      <tr><td>${HumanFormat.clock(each.at())}</td><th scope="row">${each.title()} <div class="why">${Markdown.render(each.why())}@for(var blamed : each.blamed())<p class="blamed">The cause, in ${blamed.file()}:</p><pre><code>${blamed.lines()}</code></pre>@endfor</div></th><td>${HumanFormat.clock(each.openFor())}</td><td class="${each.look()}">${each.words()}</td></tr>
     @endfor</tbody>
   </table>
   @endif
 `, next = @`
   @if(view.onward().isPresent())@template.rounds.onward(address = view.onward().get())
-  @elseif(broken)@template.web.panel(eyebrow = "Do this next", note = RoomView.REPAIR_MINUTES + " min", size = "small", title = "Repair what's left", text = "Make every test pass. You can see the hidden ones now.", actions = @`<form method="post" action="${debrief.round().address()}/repair"><button class="primary big">Open the code</button></form>`)
+  @elseif(broken)@template.web.panel(eyebrow = "Do this next", note = AssistedRoomView.REPAIR_MINUTES + " min", size = "small", title = "Repair what's left", text = "Make every test pass. You can see the hidden ones now.", actions = @`<form method="post" action="${debrief.round().address()}/repair"><button class="primary big">Open the code</button></form>`)
   @elseif(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "small")@endif
 `, more = @`
   @if(!debrief.failures().isEmpty())@template.rounds.fold(title = "Why the tests fail", content = @`

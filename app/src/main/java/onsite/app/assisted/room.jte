@@ -1,8 +1,8 @@
-@import onsite.app.assisted.RoomView
-@import onsite.app.web.Chrome
+@import onsite.app.assisted.AssistedRoomView
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
-@param RoomView view
+@param PageLayout chrome
+@param AssistedRoomView view
 !{var round = view.round(); var exercise = view.exercise(); int stage = round.stage(); boolean asking = !view.isCoding() && !view.isRepair(); boolean last = stage == exercise.stages();}
 @template.web.layout(chrome = chrome, script = "assisted.js", top = @`
 <header class="top">
@@ -60,7 +60,7 @@
     </div>
     @endif
   </section>
-  <section class="desk" id="code" aria-label="Code">
+  <section class="context" id="code" aria-label="Code">
     @template.assisted.change(view = view)
     <div class="pane-head"><div id="files" class="project"></div></div>
     <form class="undo-line" id="name-form" hidden>

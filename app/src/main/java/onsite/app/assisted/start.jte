@@ -1,6 +1,6 @@
 @import onsite.app.assisted.AssistedPages
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param AssistedPages.Start view
 !{var about = view.assisted().about();}
 @template.web.layout(chrome = chrome, content = @`
@@ -18,7 +18,7 @@
       <p class="notice warn">${about.language().label()} isn't installed on this computer, so Onsite can't run it. <a href="/setup">How to install it</a></p>
       @endif
     </div>
-    @template.web.sketch(sketch = onsite.app.web.Sketch.of(view.exercise()))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.of(view.exercise()))
   </section>
   @if(!chrome.visitor().inGroup())
   <aside aria-labelledby="own">

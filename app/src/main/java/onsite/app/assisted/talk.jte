@@ -1,6 +1,6 @@
-@import onsite.app.assisted.RoomView
+@import onsite.app.assisted.AssistedRoomView
 @import onsite.app.web.Icons
-@param RoomView view
+@param AssistedRoomView view
 <section class="talk" id="talk" aria-label="Assistant">
   <div class="lines" id="lines" role="log" aria-label="Conversation" tabindex="0">
     <div><b>Assistant</b><p>I can explain a method, propose a change, or write a test. Nothing changes until you apply it.</p></div>

@@ -1,7 +1,7 @@
-@import onsite.app.assisted.RoomView
+@import onsite.app.assisted.AssistedRoomView
 @import onsite.app.web.Icons
 @import onsite.codebase.assisted.TestRun
-@param RoomView view
+@param AssistedRoomView view
 <section class="tests" id="tests" aria-labelledby="tests-title">
   @if(view.tests().isEmpty())
   <h3 id="tests-title">Run the tests to see where you are</h3>

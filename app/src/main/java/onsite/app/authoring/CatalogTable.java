@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.practice.KnownList;
+import onsite.app.practice.WellKnownList;
 import onsite.catalog.Catalog;
 import onsite.catalog.PackagedSubmission;
-import onsite.catalog.guide.Coverage;
+import onsite.catalog.guide.GuideCoverage;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
@@ -29,9 +29,9 @@ public final class CatalogTable {
             """;
 
     private final Catalog catalog;
-    private final List<KnownList> lists;
+    private final List<WellKnownList> lists;
 
-    public CatalogTable(Catalog catalog, List<KnownList> lists) {
+    public CatalogTable(Catalog catalog, List<WellKnownList> lists) {
         this.catalog = catalog;
         this.lists = lists;
     }
@@ -48,7 +48,7 @@ public final class CatalogTable {
 
     private void lists(StringBuilder text) {
         text.append("\n## Well-known lists\n\n| list | problems | in the catalog |\n|---|--:|--:|\n");
-        for (KnownList list : lists) {
+        for (WellKnownList list : lists) {
             text.append("| ")
                     .append(list.name())
                     .append(" | ")
@@ -64,14 +64,15 @@ public final class CatalogTable {
                 .sorted()
                 .forEach(number -> {
                     text.append("| ").append(number).append(" | ").append(named(number));
-                    for (KnownList list : lists) {
+                    for (WellKnownList list : lists) {
                         text.append(list.problems().contains(number) ? " | ✓" : " |");
                     }
                     text.append(" |\n");
                 });
     }
 
-    /// The slug of the problem with this LeetCode number. If the catalog lacks it: its title, and a similar problem.
+    /// The slug of the problem with this LeetCode number. If the catalog lacks it: its title, and a similar
+    /// problem.
     private String named(int number) {
         String alias = "LeetCode " + number;
         Optional<String> there = first(problem -> problem.aliases().contains(alias));
@@ -181,10 +182,10 @@ public final class CatalogTable {
                 .orElse(0);
     }
 
-    private void coverage(StringBuilder text, Coverage coverage) {
+    private void coverage(StringBuilder text, GuideCoverage coverage) {
         text.append("\n## The guide's algorithms\n");
         for (String chapter : coverage.sections().stream()
-                .map(Coverage.Section::chapter)
+                .map(GuideCoverage.Section::chapter)
                 .distinct()
                 .toList()) {
             text.append("\n### ").append(chapter).append('\n');
@@ -202,13 +203,13 @@ public final class CatalogTable {
         }
     }
 
-    private record Row(String part, Coverage.Item item) {}
+    private record Row(String part, GuideCoverage.Item item) {}
 
-    private static Stream<Row> rows(Coverage.Section section) {
+    private static Stream<Row> rows(GuideCoverage.Section section) {
         return section.items().stream().map(item -> new Row(section.name(), item));
     }
 
-    private String problems(Coverage.Item item) {
+    private String problems(GuideCoverage.Item item) {
         return item.problems().stream().map(this::problem).collect(Collectors.joining(", "));
     }
 

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.coding.ProblemFinder;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.practice.ExerciseCheck;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.BadInput;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -21,24 +21,24 @@ import org.jspecify.annotations.Nullable;
 final class CheckSelection {
     private static final String ALL_PROBLEMS = ExerciseId.PROBLEM + ":";
 
-    private final Surroundings surroundings;
-    private final SharedWorkshop shared;
+    private final CommandContext context;
+    private final SharedProgramRunner shared;
     private final ProblemChecks problems;
 
     /// Read on first use: checking one problem shouldn't wait for the other types.
     private @Nullable List<ExerciseCheck> others;
 
-    CheckSelection(Surroundings surroundings, SharedWorkshop shared, boolean mutants) {
-        this.surroundings = surroundings;
+    CheckSelection(CommandContext context, SharedProgramRunner shared, boolean mutants) {
+        this.context = context;
         this.shared = shared;
-        this.problems = new ProblemChecks(surroundings, shared, mutants);
+        this.problems = new ProblemChecks(context, shared, mutants);
     }
 
     /// Problems come first.
     ///
     /// @param names such as `two-sum`, `object:parking-lot`, `parking-lot`, `squash:` for a whole
     ///   type, or a folder; empty for all
-    /// @throws BadInput if a name matches nothing
+    /// @throws BadInputException if a name matches nothing
     List<CheckTarget> of(List<String> names) {
         var folders = new ArrayList<Path>(names.isEmpty() ? allProblems() : List.of());
         var checks = new ArrayList<ExerciseCheck>(names.isEmpty() ? others() : List.of());
@@ -58,8 +58,8 @@ final class CheckSelection {
 
     private List<ExerciseCheck> others() {
         if (others == null) {
-            Content content = Content.read(surroundings.content());
-            others = surroundings.features().stream()
+            Content content = Content.read(context.content());
+            others = context.features().stream()
                     .flatMap(feature -> feature.checks(content, shared).stream())
                     .toList();
         }
@@ -84,8 +84,8 @@ final class CheckSelection {
         }
     }
 
-    /// Resolves a name to checks. A prefix such as `squash:` selects every exercise of that type, plus the check of its
-    /// shared files.
+    /// Resolves a name to checks. A prefix such as `squash:` selects every exercise of that type, plus the check of
+    /// its shared files.
     private List<ExerciseCheck> named(String name) {
         List<ExerciseCheck> type = others().stream()
                 .filter(each -> name.endsWith(":") && (each.name() + ":").startsWith(name))
@@ -98,23 +98,23 @@ final class CheckSelection {
                 .filter(each -> each.name().equals(name) || each.name().endsWith(":" + name))
                 .findFirst()
                 .orElseThrow(() -> {
-                    new ProblemFinder(surroundings).bySlug(name);
-                    return new BadInput("There is no package " + name + ".");
+                    new ProblemFinder(context).bySlug(name);
+                    return new BadInputException("There is no package " + name + ".");
                 });
     }
 
     private List<Path> allProblems() {
-        surroundings.catalog();
-        try (Stream<Path> entries = Files.list(surroundings.content().resolve("problems"))) {
+        context.catalog();
+        try (Stream<Path> entries = Files.list(context.content().resolve("problems"))) {
             return entries.filter(Files::isDirectory).sorted().toList();
         } catch (IOException e) {
-            throw new BadInput("The content can't be read: " + e.getMessage() + ".", e);
+            throw new BadInputException("The content can't be read: " + e.getMessage() + ".", e);
         }
     }
 
     /// Empty if the name is neither a problem's slug nor a folder.
     private Optional<Path> folder(String name) {
-        Path inCatalog = surroundings.content().resolve("problems").resolve(name);
+        Path inCatalog = context.content().resolve("problems").resolve(name);
         if (Slug.isSlug(name) && Files.isDirectory(inCatalog)) {
             return Optional.of(inCatalog);
         }

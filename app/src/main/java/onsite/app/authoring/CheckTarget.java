@@ -21,24 +21,25 @@ record CheckTarget(
         Run run) {
 
     interface Read {
-        Checked check(Consumer<String> progress) throws InterruptedException;
+        ContentCheckResult check(Consumer<String> progress) throws InterruptedException;
     }
 
     interface Run {
-        Checked check(CheckDepth depth, Consumer<String> progress) throws InterruptedException;
+        ContentCheckResult check(CheckDepth depth, Consumer<String> progress) throws InterruptedException;
     }
 
     static CheckTarget of(ExerciseCheck check) {
         Run run = (depth, progress) -> {
             progress.accept(check.name());
-            return Checked.of(check.run().check(depth));
+            return ContentCheckResult.of(check.run().check(depth));
         };
         return new CheckTarget(
                 check.name(),
                 check.inputs().map(_ -> ExerciseId.of(check.name())),
                 check.inputs(),
                 check.chosen(),
-                progress -> check.inputs().isPresent() ? Checked.read() : run.check(CheckDepth.PROOF, progress),
+                progress ->
+                        check.inputs().isPresent() ? ContentCheckResult.read() : run.check(CheckDepth.PROOF, progress),
                 run);
     }
 

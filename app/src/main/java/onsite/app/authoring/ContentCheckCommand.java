@@ -13,10 +13,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.command.CommandContext;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
             "The last line is 'N passed, M failed'; the exit code is 0 only if M is 0."
         })
 public final class ContentCheckCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
-    private final ExercisePages pages;
+    private final CommandContext context;
+    private final ExercisePageChecker pages;
 
     @Parameters(
             paramLabel = "SLUG|DIR",
@@ -71,8 +71,8 @@ public final class ContentCheckCommand implements Callable<Integer> {
             })
     private boolean undeclared;
 
-    public ContentCheckCommand(Surroundings surroundings, ExercisePages pages) {
-        this.surroundings = surroundings;
+    public ContentCheckCommand(CommandContext context, ExercisePageChecker pages) {
+        this.context = context;
         this.pages = pages;
     }
 
@@ -82,10 +82,11 @@ public final class ContentCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (unproved && (pagesOnly || solutionsOnly || again)) {
-            throw new BadInput("--unproved runs nothing, so it can't go with --pages, --solutions or --again.");
+            throw new BadInputException(
+                    "--unproved runs nothing, so it can't go with --pages, --solutions or --again.");
         }
-        try (SharedWorkshop shared = surroundings.workshop()) {
-            List<CheckTarget> targets = new CheckSelection(surroundings, shared, !noMutants).of(named);
+        try (SharedProgramRunner shared = context.programRunner()) {
+            List<CheckTarget> targets = new CheckSelection(context, shared, !noMutants).of(named);
             if (unproved) {
                 return listUnproved(targets, proofs(shared));
             }
@@ -97,13 +98,12 @@ public final class ContentCheckCommand implements Callable<Integer> {
             int badFiles = named.isEmpty() ? showGuide() : 0;
             int failed = runAll(jobs, badPages);
             println((jobs.size() - failed) + " passed, " + (failed + badFiles) + " failed");
-            return failed + badFiles == 0 ? Exit.DONE : Exit.NOT_ACCEPTED;
+            return failed + badFiles == 0 ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
         }
     }
 
-    private ProofCache proofs(SharedWorkshop shared) {
-        return new ProofCache(
-                surroundings.home().cache().resolve("proofs"), shared.environment(), surroundings.clock());
+    private ProofCache proofs(SharedProgramRunner shared) {
+        return new ProofCache(context.home().cache().resolve("proofs"), shared.environment(), context.clock());
     }
 
     private int listUnproved(List<CheckTarget> targets, ProofCache proofs) {
@@ -115,14 +115,11 @@ public final class ContentCheckCommand implements Callable<Integer> {
                 .map(CheckTarget::name)
                 .toList();
         names.forEach(this::println);
-        surroundings
-                .terminal()
-                .err()
-                .println((targets.size() - names.size()) + " proved, " + names.size() + " unproved");
-        return names.isEmpty() ? Exit.DONE : Exit.NOT_ACCEPTED;
+        context.terminal().err().println((targets.size() - names.size()) + " proved, " + names.size() + " unproved");
+        return names.isEmpty() ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
     }
 
-    private List<Job> jobs(List<CheckTarget> targets, SharedWorkshop shared) {
+    private List<Job> jobs(List<CheckTarget> targets, SharedProgramRunner shared) {
         if (pagesOnly || targets.isEmpty()) {
             return targets.stream()
                     .map(target -> new Job(target, target.read()))
@@ -134,10 +131,10 @@ public final class ContentCheckCommand implements Callable<Integer> {
 
     private Job job(CheckTarget target, ProofCache proofs) {
         Optional<String> key = target.inputs().flatMap(proofs::key);
-        Optional<Checked> remembered = again ? Optional.empty() : key.flatMap(proofs::find);
+        Optional<ContentCheckResult> remembered = again ? Optional.empty() : key.flatMap(proofs::find);
         if (remembered.isPresent()) {
             return new Job(target, progress -> {
-                Checked read = target.read().check(progress);
+                ContentCheckResult read = target.read().check(progress);
                 return read.hasPassed() ? remembered.get() : read;
             });
         }
@@ -145,7 +142,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
         CheckDepth depth = solutionsOnly ? CheckDepth.SOLUTIONS : CheckDepth.PROOF;
         boolean lacksMutants = noMutants && target.isProblem();
         return new Job(target, progress -> {
-            Checked checked = target.run().check(depth, progress);
+            ContentCheckResult checked = target.run().check(depth, progress);
             if (!checked.hasPassed()) {
                 key.ifPresent(proofs::forget);
             } else if (depth == CheckDepth.PROOF && !lacksMutants && checked.isDecided()) {
@@ -163,14 +160,14 @@ public final class ContentCheckCommand implements Callable<Integer> {
     private int runAll(List<Job> jobs, Map<ExerciseId, String> badPages) throws InterruptedException {
         int failed = 0;
         var mutants = new ArrayList<MutationReport>();
-        try (var progress = new ProgressLine(surroundings.terminal());
+        try (var progress = new ProgressLine(context.terminal());
                 var checkers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            List<Future<Checked>> results = jobs.stream()
+            List<Future<ContentCheckResult>> results = jobs.stream()
                     .map(job -> checkers.submit(() -> job.work().check(progress::detail)))
                     .toList();
             for (int i = 0; i < jobs.size(); i++) {
                 CheckTarget target = jobs.get(i).target();
-                Checked checked =
+                ContentCheckResult checked =
                         results.get(i).get().withPage(target.exercise().map(badPages::get));
                 progress.erase();
                 show(target.name(), checked);
@@ -203,17 +200,18 @@ public final class ContentCheckCommand implements Callable<Integer> {
     ///
     /// @return the number of files with errors
     private int showGuide() {
-        Catalog catalog = surroundings.catalog();
+        Catalog catalog = context.catalog();
         Map<Path, List<String>> wrong = Stream.concat(
                         catalog.guideDiagnostics().stream(), ProblemLinks.mistakes(catalog).stream())
                 .collect(Collectors.groupingBy(
                         Diagnostic::file, TreeMap::new, Collectors.mapping(Diagnostic::toString, Collectors.toList())));
-        wrong.forEach((file, mistakes) -> show(String.valueOf(file.getFileName()), Checked.broken(mistakes)));
+        wrong.forEach(
+                (file, mistakes) -> show(String.valueOf(file.getFileName()), ContentCheckResult.broken(mistakes)));
         return wrong.size();
     }
 
-    private void show(String name, Checked checked) {
-        var terminal = surroundings.terminal();
+    private void show(String name, ContentCheckResult checked) {
+        var terminal = context.terminal();
         var paint = terminal.paint();
         println((checked.hasPassed() ? paint.good("✓") : paint.bad("✗")) + " " + name);
         checked.complaints().stream().flatMap(String::lines).forEach(line -> println("    " + line));
@@ -228,7 +226,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
     }
 
     private void println(String line) {
-        surroundings.terminal().out().println(line);
+        context.terminal().out().println(line);
     }
 
     private static String entry(Mutant mutant) {

@@ -3,17 +3,17 @@ package onsite.app.authoring;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.catalog.Skeleton;
+import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.catalog.ProblemSkeleton;
 import onsite.exercise.Slug;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "new", description = "Creates a problem. Each file tells you what to fill in.")
 public final class ContentNewCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "KIND", description = "problem")
     private String kind = "";
@@ -21,22 +21,22 @@ public final class ContentNewCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "SLUG", description = "its name, such as two-sum")
     private String slug = "";
 
-    public ContentNewCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public ContentNewCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
         try {
-            Path folder = Skeleton.write(kind, new Slug(slug), surroundings.content());
-            var out = surroundings.terminal().out();
+            Path folder = ProblemSkeleton.write(kind, new Slug(slug), context.content());
+            var out = context.terminal().out();
             out.println("Wrote " + folder + ".");
             out.println("Fill in its files, then run ./onsite content check " + slug + ".");
-            return Exit.DONE;
+            return ExitCode.DONE;
         } catch (IllegalArgumentException e) {
-            throw new BadInput(String.valueOf(e.getMessage()), e);
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new BadInput("The package can't be written: " + e.getMessage() + ".", e);
+            throw new BadInputException("The package can't be written: " + e.getMessage() + ".", e);
         }
     }
 }

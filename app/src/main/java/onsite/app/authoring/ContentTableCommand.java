@@ -1,9 +1,9 @@
 package onsite.app.authoring;
 
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.practice.KnownList;
-import onsite.app.terminal.Exit;
+import onsite.app.command.CommandContext;
+import onsite.app.practice.WellKnownList;
+import onsite.app.terminal.ExitCode;
 import onsite.catalog.snapshot.Content;
 import picocli.CommandLine.Command;
 
@@ -14,17 +14,17 @@ import picocli.CommandLine.Command;
             "algorithms, as Markdown."
         })
 public final class ContentTableCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public ContentTableCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public ContentTableCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Content content = surroundings.everything();
-        var table = new CatalogTable(content.catalog(), KnownList.of(content));
-        surroundings.terminal().out().print(table.markdown());
-        return Exit.DONE;
+        Content content = context.loadContent();
+        var table = new CatalogTable(content.catalog(), WellKnownList.of(content));
+        context.terminal().out().print(table.markdown());
+        return ExitCode.DONE;
     }
 }

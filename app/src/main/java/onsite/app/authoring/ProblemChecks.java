@@ -6,28 +6,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import onsite.app.coding.Editorial;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.practice.ExerciseCheck;
-import onsite.app.submissions.SharedWorkshop;
+import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostic;
+import onsite.catalog.PackageReadResult;
 import onsite.catalog.ProblemPackage;
-import onsite.catalog.Reading;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.judge.verify.PackageCheck;
 import onsite.kattis.KattisPackage;
-import onsite.kattis.KattisPackages;
 import onsite.kattis.KattisReport;
+import onsite.kattis.KattisService;
 
 /// Checks the folder of a coding problem, in Onsite's format or Kattis's.
 ///
 /// @param mutants whether a full check includes mutation testing
-record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean mutants) {
+record ProblemChecks(CommandContext context, SharedProgramRunner shared, boolean mutants) {
 
     private interface Judging {
-        Checked check(Problem problem) throws InterruptedException;
+        ContentCheckResult check(Problem problem) throws InterruptedException;
     }
 
     CheckTarget of(Path folder) {
@@ -48,7 +48,7 @@ record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean m
                 inCatalog(folder, name),
                 Optional.of(new ExerciseCheck.Inputs(folder, ProblemChecks.class)),
                 () -> {},
-                _ -> read(folder, _ -> Checked.read()),
+                _ -> read(folder, _ -> ContentCheckResult.read()),
                 (depth, progress) -> read(folder, problem -> judge(problem, depth, steps(name, progress))));
     }
 
@@ -57,42 +57,41 @@ record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean m
     }
 
     private Optional<ExerciseId> inCatalog(Path folder, String name) {
-        return surroundings.content().resolve("problems").resolve(name).equals(folder) && Slug.isSlug(name)
+        return context.content().resolve("problems").resolve(name).equals(folder) && Slug.isSlug(name)
                 ? Optional.of(ExerciseId.problem(new Slug(name)))
                 : Optional.empty();
     }
 
-    private static Checked read(Path folder, Judging then) throws InterruptedException {
-        Reading reading = ProblemPackage.read(folder);
+    private static ContentCheckResult read(Path folder, Judging then) throws InterruptedException {
+        PackageReadResult reading = ProblemPackage.read(folder);
         if (reading.problem().isEmpty()) {
-            return Checked.broken(
+            return ContentCheckResult.broken(
                     reading.diagnostics().stream().map(Diagnostic::toString).toList());
         }
         try {
             Editorial.of(reading.problem().get());
         } catch (IllegalArgumentException e) {
-            return Checked.broken(List.of("editorial.md: " + e.getMessage()));
+            return ContentCheckResult.broken(List.of("editorial.md: " + e.getMessage()));
         }
         return then.check(reading.problem().get());
     }
 
-    private Checked judge(Problem problem, CheckDepth depth, PackageCheck.Listener listener)
+    private ContentCheckResult judge(Problem problem, CheckDepth depth, PackageCheck.Listener listener)
             throws InterruptedException {
-        return Checked.of(
+        return ContentCheckResult.of(
                 switch (depth) {
                     case SOLUTIONS -> shared.judge().checkSolutions(problem, listener);
                     case PROOF -> shared.judge().check(problem, mutants, listener);
                 });
     }
 
-    private Checked kattis(Path folder, PackageCheck.Listener listener) throws InterruptedException {
+    private ContentCheckResult kattis(Path folder, PackageCheck.Listener listener) throws InterruptedException {
         try {
-            KattisReport report =
-                    new KattisPackages(shared.workshop()).check(KattisPackage.read(folder), listener::step);
-            report.notes().forEach(note -> surroundings.terminal().err().println("note: " + note));
-            return Checked.broken(report.faults());
+            KattisReport report = new KattisService(shared.runner()).check(KattisPackage.read(folder), listener::step);
+            report.notes().forEach(note -> context.terminal().err().println("note: " + note));
+            return ContentCheckResult.broken(report.faults());
         } catch (IOException e) {
-            return Checked.broken(List.of("the package can't be checked: " + e.getMessage()));
+            return ContentCheckResult.broken(List.of("the package can't be checked: " + e.getMessage()));
         }
     }
 }

@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.practice.ExerciseCheck.Inputs;
 import onsite.judge.tests.CpuLimits;
-import onsite.workshop.Environment;
+import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.sandbox.CacheFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Caches the content checks ("proofs") that passed on this computer. Thread-safe.
 ///
-/// The key is a hash of everything that the check depends on: the exercise's files, the [ProverCode], the libraries,
-/// the language versions, the sandbox and the processor. So nothing is ever invalidated; after a change, the old key is
-/// simply never looked up.
+/// The key is a hash of everything that the check depends on: the exercise's files, the [CheckerCodeHasher], the
+/// libraries, the language versions, the sandbox and the processor. So nothing is ever invalidated; after a change, the
+/// old key is simply never looked up.
 final class ProofCache {
     private static final Logger log = LoggerFactory.getLogger(ProofCache.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,9 +34,9 @@ final class ProofCache {
     private final Path folder;
     private final Clock clock;
     private final String machine;
-    private final ProverCode code = new ProverCode();
+    private final CheckerCodeHasher code = new CheckerCodeHasher();
 
-    ProofCache(Path folder, Environment environment, Clock clock) {
+    ProofCache(Path folder, JudgeEnvironment environment, Clock clock) {
         this.folder = folder;
         this.clock = clock;
         this.machine = List.of(
@@ -72,18 +72,18 @@ final class ProofCache {
     }
 
     /// Empty on a cache miss, or if the entry is corrupt.
-    Optional<Checked> find(String key) {
+    Optional<ContentCheckResult> find(String key) {
         try {
             Pass pass = JSON.readValue(Files.readAllBytes(folder.resolve(key)), Pass.class);
             var facts = new ArrayList<>(pass.facts());
             facts.add("proved on " + pass.day() + ", and unchanged since; --again repeats it");
-            return Optional.of(Checked.passed(pass.warnings(), facts));
+            return Optional.of(ContentCheckResult.passed(pass.warnings(), facts));
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
-    void remember(String key, Checked proof) {
+    void remember(String key, ContentCheckResult proof) {
         var pass = new Pass(LocalDate.now(clock).toString(), proof.warnings(), proof.facts());
         try {
             CacheFile.write(folder.resolve(key), JSON.writeValueAsBytes(pass));

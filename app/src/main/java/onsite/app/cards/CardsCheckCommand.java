@@ -8,9 +8,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.Exit;
+import onsite.app.command.CommandContext;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
@@ -25,24 +25,24 @@ import picocli.CommandLine.Command;
                     + " 0 and every deck can be read."
         })
 public final class CardsCheckCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public CardsCheckCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public CardsCheckCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        Decks decks = surroundings.decks();
-        var out = surroundings.terminal().out();
+        Decks decks = context.decks();
+        var out = context.terminal().out();
         decks.diagnostics().forEach(out::println);
         List<Card> withCode =
                 decks.cards().stream().filter(card -> card.code().isPresent()).toList();
         int wrong = 0;
-        try (SharedWorkshop shared = surroundings.workshop();
-                var progress = new ProgressLine(surroundings.terminal());
+        try (SharedProgramRunner shared = context.programRunner();
+                var progress = new ProgressLine(context.terminal());
                 var checkers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            var check = new CardCheck(shared.workshop());
+            var check = new CardCheck(shared.runner());
             var checks = new ArrayList<Future<Optional<String>>>();
             withCode.forEach(card -> checks.add(checkers.submit(() -> fault(check, card, progress))));
             for (int i = 0; i < withCode.size(); i++) {
@@ -58,7 +58,7 @@ public final class CardsCheckCommand implements Callable<Integer> {
         }
         out.println(
                 "%s cards, %s with code run, %s wrong".formatted(decks.cards().size(), withCode.size(), wrong));
-        return wrong == 0 && decks.diagnostics().isEmpty() ? Exit.DONE : Exit.NOT_ACCEPTED;
+        return wrong == 0 && decks.diagnostics().isEmpty() ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
     }
 
     private static Optional<String> fault(CardCheck check, Card card, ProgressLine progress)

@@ -8,14 +8,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.practice.OwnDeck;
 import onsite.app.store.Journal;
 import onsite.app.store.Store;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.Text;
+import onsite.app.text.TextLayout;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
 import onsite.exercise.Card.Code;
@@ -30,7 +30,7 @@ public final class CardsCommand implements Callable<Integer> {
     private static final int ID_WIDTH = 32;
     private static final int KIND_WIDTH = 6;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Mixin
     private Choice choice = new Choice();
@@ -38,8 +38,8 @@ public final class CardsCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON list")
     private boolean json;
 
-    public CardsCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public CardsCommand(CommandContext context) {
+        this.context = context;
     }
 
     /// The `--topic` filter, shared by the card commands.
@@ -47,18 +47,17 @@ public final class CardsCommand implements Callable<Integer> {
         @Option(names = "--topic", paramLabel = "T", description = "only cards on this topic")
         private String topic = "";
 
-        /// @throws BadInput if there are no cards, or none on this topic
-        List<Deck> of(Surroundings surroundings, Journal journal) {
-            Decks decks = OwnDeck.with(surroundings.decks(), journal);
+        /// @throws BadInputException if there are no cards, or none on this topic
+        List<Deck> of(CommandContext context, Journal journal) {
+            Decks decks = OwnDeck.with(context.decks(), journal);
             SortedSet<String> topics = new TreeSet<>();
             decks.cards().forEach(card -> topics.addAll(card.topics()));
             if (!topic.isEmpty() && !topics.contains(topic)) {
-                throw new BadInput(
+                throw new BadInputException(
                         "No card has the topic '%s'. Use one of %s.".formatted(topic, String.join(", ", topics)));
             }
             if (!decks.diagnostics().isEmpty()) {
-                surroundings
-                        .terminal()
+                context.terminal()
                         .err()
                         .println("Some decks are missing because of mistakes in their files. To see the"
                                 + " mistakes, run ./onsite cards check.");
@@ -78,15 +77,15 @@ public final class CardsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Deck> decks;
-        try (Store store = Store.open(surroundings.home().database())) {
-            decks = choice.of(surroundings, store.journal());
+        try (Store store = Store.open(context.home().database())) {
+            decks = choice.of(context, store.journal());
         }
-        var terminal = surroundings.terminal();
+        var terminal = context.terminal();
         if (json) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
             decks.forEach(deck -> deck.cards().forEach(card -> list.add(json(deck.id(), card))));
             terminal.out().println(list);
-            return Exit.DONE;
+            return ExitCode.DONE;
         }
         int count = 0;
         for (Deck deck : decks) {
@@ -95,18 +94,18 @@ public final class CardsCommand implements Callable<Integer> {
             count += deck.cards().size();
         }
         terminal.out().println(count == 1 ? "1 card" : count + " cards");
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     private void print(Card card) {
-        var terminal = surroundings.terminal();
+        var terminal = context.terminal();
         String start = "  "
-                + Text.padded(card.id().text(), ID_WIDTH)
+                + TextLayout.padded(card.id().text(), ID_WIDTH)
                 + " "
-                + Text.padded(card.kind().id(), KIND_WIDTH)
+                + TextLayout.padded(card.kind().id(), KIND_WIDTH)
                 + " ";
         String question =
-                Text.cut(card.question().replaceAll("\\s+", " "), Math.max(10, Terminal.WIDTH - start.length()));
+                TextLayout.cut(card.question().replaceAll("\\s+", " "), Math.max(10, Terminal.WIDTH - start.length()));
         terminal.out().println(start + terminal.paint().faint(question));
     }
 

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.store.Store;
 import onsite.app.terminal.AtomicFile;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "The package has your reviews. Either file updates the texts of cards that Anki has."
         })
 public final class CardsExportCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Mixin
     private CardsCommand.Choice choice = new CardsCommand.Choice();
@@ -42,40 +42,38 @@ public final class CardsExportCommand implements Callable<Integer> {
         private @Nullable Path apkg;
     }
 
-    public CardsExportCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public CardsExportCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        List<AnkiNote> notes;
-        AnkiHistory history;
-        try (Store store = Store.open(surroundings.home().database())) {
-            notes = AnkiNotes.of(choice.of(surroundings, store.journal()));
-            history = AnkiHistory.of(store.journal().done(), new Scheduler(Schedule.DEFAULT), ZoneId.systemDefault());
+        List<ExportedAnkiNote> notes;
+        AnkiHistoryExport history;
+        try (Store store = Store.open(context.home().database())) {
+            notes = AnkiNoteConverter.of(choice.of(context, store.journal()));
+            history = AnkiHistoryExport.of(
+                    store.journal().done(), new ReviewScheduler(SchedulerSettings.DEFAULT), ZoneId.systemDefault());
         }
         Path csv = target.csv;
         Path apkg = target.apkg;
         if (csv != null) {
-            write(csv, out -> out.write(AnkiCsv.write(notes).getBytes(StandardCharsets.UTF_8)));
+            write(csv, out -> out.write(AnkiCsvWriter.write(notes).getBytes(StandardCharsets.UTF_8)));
         } else if (apkg != null) {
             write(
                     apkg,
-                    out -> AnkiPackage.write(
-                            out, notes, history, surroundings.clock().instant()));
+                    out -> AnkiPackageWriter.write(
+                            out, notes, history, context.clock().instant()));
         }
-        surroundings
-                .terminal()
-                .err()
-                .println("Wrote " + notes.size() + " cards to " + (csv == null ? apkg : csv) + ".");
-        return Exit.DONE;
+        context.terminal().err().println("Wrote " + notes.size() + " cards to " + (csv == null ? apkg : csv) + ".");
+        return ExitCode.DONE;
     }
 
     private static void write(Path file, AtomicFile.Writer writer) {
         try {
             AtomicFile.write(file, writer);
         } catch (IOException e) {
-            throw new BadInput(file + " can't be written: " + e.getMessage() + ".", e);
+            throw new BadInputException(file + " can't be written: " + e.getMessage() + ".", e);
         }
     }
 }

@@ -7,18 +7,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.practice.OwnDeck;
-import onsite.app.store.Entries;
-import onsite.app.store.Entry;
-import onsite.app.store.Kind;
+import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
 import onsite.app.store.OwnCard;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.Chrome;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 
 /// Routes for editing the candidate's own cards, and for exporting all cards to Anki.
@@ -26,10 +26,10 @@ public final class OwnCardPages implements Routes {
     static final String PATH = "/cards";
     private static final List<String> SIDES = List.of("question", "answer");
 
-    private final House house;
+    private final AppContext app;
 
-    OwnCardPages(House house) {
-        this.house = house;
+    OwnCardPages(AppContext app) {
+        this.app = app;
     }
 
     /// @param id of the card in the form. A new card already has one, so that saving twice is idempotent
@@ -37,55 +37,59 @@ public final class OwnCardPages implements Routes {
     /// @param cards newest first
     /// @param removed a deleted card that can be restored
     public record View(
-            String id, Form form, String seen, List<Entry<OwnCard>> cards, Optional<Entry<OwnCard>> removed) {}
+            String id,
+            Form form,
+            String seen,
+            List<JournalEntry<OwnCard>> cards,
+            Optional<JournalEntry<OwnCard>> removed) {}
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(
                 PATH,
-                context -> show(
-                        context, SubmissionId.next(house.now(), house.random()).text(), new Form(Map.of())));
+                context ->
+                        show(context, SubmissionId.next(app.now(), app.random()).text(), new Form(Map.of())));
         routes.get(PATH + ".apkg", this::export);
         routes.get(PATH + "/{id}", this::edit);
         routes.post(PATH + "/{id}", this::save);
         routes.post(PATH + "/{id}/remove", context -> {
             String id = saved(context).id();
-            cards(context).remove(id, house.now());
+            cards(context).remove(id, app.now());
             context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
         });
         routes.post(PATH + "/{id}/restore", context -> {
-            cards(context).restore(saved(context).id(), house.now());
+            cards(context).restore(saved(context).id(), app.now());
             context.redirect(PATH, HttpStatus.SEE_OTHER);
         });
     }
 
-    private Entries<OwnCard> cards(Context context) {
-        return house.visit(context).journal().entries(Kind.OWN_CARD);
+    private JournalEntries<OwnCard> cards(Context context) {
+        return app.user(context).journal().entries(EntryKind.OWN_CARD);
     }
 
-    private Entry<OwnCard> saved(Context context) {
+    private JournalEntry<OwnCard> saved(Context context) {
         return cards(context).find(context.pathParam("id")).orElseThrow(OwnCardPages::missing);
     }
 
-    private static Refusal missing() {
-        return new Refusal(404, "No such card", "You haven't written a card with this address.");
+    private static HttpErrorException missing() {
+        return new HttpErrorException(404, "No such card", "You haven't written a card with this address.");
     }
 
     private void show(Context context, String id, Form form) {
-        Entries<OwnCard> cards = cards(context);
+        JournalEntries<OwnCard> cards = cards(context);
         var view = new View(
                 id,
                 form,
-                Forms.seen(cards.find(id).map(Entry::at)),
+                FormParams.seen(cards.find(id).map(JournalEntry::at)),
                 cards.current().reversed(),
                 Optional.ofNullable(context.queryParam("removed"))
                         .flatMap(cards::find)
-                        .filter(Entry::removed));
-        house.show(context, "cards/own", "Your cards", Chrome.Section.PRACTICE, view);
+                        .filter(JournalEntry::removed));
+        app.show(context, "cards/own", "Your cards", PageLayout.Section.PRACTICE, view);
     }
 
     private void edit(Context context) {
-        Entry<OwnCard> saved = saved(context);
+        JournalEntry<OwnCard> saved = saved(context);
         show(
                 context,
                 saved.id(),
@@ -100,7 +104,7 @@ public final class OwnCardPages implements Routes {
         String id = SubmissionId.of(context.pathParam("id"))
                 .orElseThrow(OwnCardPages::missing)
                 .text();
-        var form = new Form(Forms.typed(context, SIDES, Integer.MAX_VALUE));
+        var form = new Form(FormParams.typed(context, SIDES, Integer.MAX_VALUE));
         for (String side : SIDES) {
             form.require(side, "Write the " + side + ".");
             if (form.value(side).length() > OwnCard.CHARACTERS_MAX) {
@@ -113,9 +117,9 @@ public final class OwnCardPages implements Routes {
                     form.value("answer").replace("\r\n", "\n"));
             if (cards(context)
                     .find(id)
-                    .filter(old -> !old.body().equals(card) && Forms.isOutdated(context, old.at()))
+                    .filter(old -> !old.body().equals(card) && FormParams.isOutdated(context, old.at()))
                     .isEmpty()) {
-                cards(context).put(id, card, house.now());
+                cards(context).put(id, card, app.now());
                 context.redirect(PATH, HttpStatus.SEE_OTHER);
                 return;
             }
@@ -126,14 +130,14 @@ public final class OwnCardPages implements Routes {
     }
 
     private void export(Context context) throws IOException {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         context.contentType("application/octet-stream")
                 .header("Content-Disposition", "attachment; filename=onsite.apkg");
-        AnkiPackage.write(
+        AnkiPackageWriter.write(
                 context.outputStream(),
-                AnkiNotes.of(
-                        OwnDeck.with(house.decks(), visit.journal()).decks().values()),
-                AnkiHistory.of(visit.journal().done(), visit.practice().scheduler(), house.zone()),
-                house.now());
+                AnkiNoteConverter.of(
+                        OwnDeck.with(app.decks(), user.journal()).decks().values()),
+                AnkiHistoryExport.of(user.journal().done(), user.practice().scheduler(), app.zone()),
+                app.now());
     }
 }

@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
-@import onsite.app.text.Words
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@import onsite.app.text.HumanFormat
+@param PageLayout chrome
 @param onsite.app.cards.OwnCardPages.View view
 !{var form = view.form(); boolean isNew = view.seen().isEmpty();}
 @template.web.layout(chrome = chrome, script = "unsaved.js", content = @`
@@ -18,7 +18,7 @@
     @for(var side : java.util.List.of("question", "answer"))
     !{var complaint = form.complaint(side);}
     <div class="field">
-      <label for="${side}">${Words.capital(side)}</label>
+      <label for="${side}">${HumanFormat.capitalize(side)}</label>
       <textarea id="${side}" name="${side}" rows="${side.equals("question") ? 2 : 5}" aria-invalid="${complaint.isEmpty() ? null : "true"}" aria-describedby="${side}-about">${form.value(side)}</textarea>
       <p id="${side}-about" class="complaint" hidden="${complaint.isEmpty()}">${complaint}</p>
     </div>

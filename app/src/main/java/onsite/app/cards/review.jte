@@ -1,8 +1,8 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.cards.ReviewView
-@param Chrome chrome
-@param ReviewView view
+@import onsite.app.cards.CardReviewView
+@param PageLayout chrome
+@param CardReviewView view
 @template.web.layout(chrome = chrome, script = "review.js", content = @`
 <div class="page narrow sections">
   <header>

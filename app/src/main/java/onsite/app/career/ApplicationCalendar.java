@@ -2,18 +2,18 @@ package onsite.app.career;
 
 import java.time.Instant;
 import onsite.app.web.CalendarFile;
+import onsite.career.application.ApplicationBoard;
 import onsite.career.application.Appointment;
-import onsite.career.application.Board;
 import onsite.career.application.FollowUp;
-import onsite.career.application.Tracked;
+import onsite.career.application.TrackedApplication;
 
 /// Exports each application's upcoming events as iCalendar.
 final class ApplicationCalendar {
     private ApplicationCalendar() {}
 
-    static String of(Board board, int revision, Instant now) {
+    static String of(ApplicationBoard board, int revision, Instant now) {
         var calendar = new CalendarFile("Applications", revision, now);
-        for (Tracked application : board.all()) {
+        for (TrackedApplication application : board.all()) {
             for (var event : board.events(application).entrySet()) {
                 int number = event.getKey();
                 FollowUp next = event.getValue();
@@ -34,7 +34,7 @@ final class ApplicationCalendar {
     }
 
     /// Words the description as of the event's date, when "tomorrow" has become "today".
-    private static String whyOnItsDay(Board board, FollowUp next) {
+    private static String whyOnItsDay(ApplicationBoard board, FollowUp next) {
         return board.on(next.on()).followUps(next.application()).stream()
                 .filter(each ->
                         each.title().equals(next.title()) && each.appointment().equals(next.appointment()))

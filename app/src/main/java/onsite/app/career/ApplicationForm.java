@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.store.Applications;
+import onsite.app.store.ApplicationStore;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
+import onsite.app.web.FormParams;
 import onsite.career.application.Application;
 import onsite.career.application.Appointment;
 import onsite.career.application.Appointment.Kind;
-import onsite.career.application.Dates;
-import onsite.career.typed.Reading;
-import onsite.career.typed.Typed;
+import onsite.career.application.DateLabels;
+import onsite.career.typed.InputParser;
+import onsite.career.typed.ParseResult;
 import onsite.exercise.Identified;
 
 /// An application's form values and validation errors. The second date's field names end in 2, and so on.
@@ -87,7 +87,7 @@ public final class ApplicationForm extends Form {
     }
 
     static ApplicationForm typed(Context context, String... fields) {
-        return typed(Forms.typed(context, List.of(fields), Integer.MAX_VALUE));
+        return typed(FormParams.typed(context, List.of(fields), Integer.MAX_VALUE));
     }
 
     /// Reports values that are too long, without truncating them.
@@ -95,9 +95,9 @@ public final class ApplicationForm extends Form {
         var form = new ApplicationForm(values);
         values.forEach((field, value) -> {
             int max = switch (field) {
-                case NOTES -> Applications.NOTES_MAX;
+                case NOTES -> ApplicationStore.NOTES_MAX;
                 case LINK -> LINK_MAX;
-                default -> Applications.LINE_MAX;
+                default -> ApplicationStore.LINE_MAX;
             };
             if (value.length() > max) {
                 form.complain(
@@ -126,10 +126,10 @@ public final class ApplicationForm extends Form {
         require(ON, advice);
         return read(
                 ON,
-                text -> Typed.pastDate(text, today)
+                text -> InputParser.pastDate(text, today)
                         .then(day -> day.isAfter(today)
-                                ? Reading.refuse(Dates.full(day) + " is in the future. " + advice)
-                                : Reading.of(day)));
+                                ? ParseResult.refuse(DateLabels.full(day) + " is in the future. " + advice)
+                                : ParseResult.of(day)));
     }
 
     public boolean isWrong(String... fields) {
@@ -189,8 +189,8 @@ public final class ApplicationForm extends Form {
 
     private Optional<Appointment> appointment(String row, ApplicationForm saved, LocalDate today) {
         Optional<Kind> kind = Identified.of(Kind.class, value(KIND + row));
-        Optional<LocalDate> date = read(DATE + row, text -> Typed.date(text, today));
-        Optional<LocalTime> time = read(TIME + row, Typed::time);
+        Optional<LocalDate> date = read(DATE + row, text -> InputParser.date(text, today));
+        Optional<LocalTime> time = read(TIME + row, InputParser::time);
         if (kind.isPresent()) {
             require(DATE + row, "Enter the date, or choose \"Nothing planned\".");
         } else if (Stream.of(DATE + row, TIME + row, WORDS + row)
@@ -203,10 +203,10 @@ public final class ApplicationForm extends Form {
         return kind.flatMap(what -> date.map(day -> new Appointment(what, day, time, value(WORDS + row))));
     }
 
-    static Reading<String> link(String text) {
+    static ParseResult<String> link(String text) {
         String link = text.contains(":/") ? text : "https://" + text;
         return Application.isLink(link)
-                ? Reading.of(link)
-                : Reading.refuse("This isn't a link. Paste the address of the job posting.");
+                ? ParseResult.of(link)
+                : ParseResult.refuse("This isn't a link. Paste the address of the job posting.");
     }
 }

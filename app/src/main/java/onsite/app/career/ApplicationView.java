@@ -6,9 +6,9 @@ import java.util.Optional;
 import onsite.app.web.Form;
 import onsite.career.application.Application;
 import onsite.career.application.Email;
+import onsite.career.application.EmailType;
+import onsite.career.application.EmailWriter;
 import onsite.career.application.FollowUp;
-import onsite.career.application.Letter;
-import onsite.career.application.Letters;
 
 /// View model of one application.
 ///
@@ -27,7 +27,7 @@ public record ApplicationView(
         String when,
         Optional<Action> action,
         ApplicationForm form,
-        List<Letter> letters,
+        List<EmailType> letters,
         List<Event> history,
         ApplicationForm since,
         long lastChange,
@@ -46,12 +46,12 @@ public record ApplicationView(
     ///
     /// @param sender the candidate's name; empty if nobody entered it
     /// @param signature the form that asks for it
-    public record Writing(
-            String id, String company, Letter letter, Email email, String sender, Form signature, String title) {
+    public record EmailDraft(
+            String id, String company, EmailType letter, Email email, String sender, Form signature, String title) {
 
         /// Whether the candidate has to fill in something besides their name.
         public boolean hasGaps() {
-            return email.text().replace(Letters.NO_SENDER, "").contains("[");
+            return email.text().replace(EmailWriter.NO_SENDER, "").contains("[");
         }
     }
 }

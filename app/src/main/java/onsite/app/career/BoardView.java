@@ -2,8 +2,8 @@ package onsite.app.career;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.career.application.Odds;
 import onsite.career.application.Stage;
+import onsite.career.application.StagePassRate;
 import onsite.exercise.interview.HiringProcess;
 
 /// View model of the application board, with follow-ups and pass rates.
@@ -63,7 +63,7 @@ public record BoardView(
 
     /// @param to the next stage
     /// @param typical the usual odds, from 0 to 1
-    public record Chance(Odds own, Stage to, Optional<Double> typical) {
+    public record Chance(StagePassRate own, Stage to, Optional<Double> typical) {
         /// Such as `3 of 4`.
         public String count() {
             return (own.passed() == 0 ? "None" : own.passed()) + " of " + own.decided();
@@ -74,7 +74,7 @@ public record BoardView(
         }
 
         public String words() {
-            return own.likely()
+            return own.confidenceInterval()
                             .map(likely -> "Your real odds are probably between "
                                     + percent(likely.low())
                                     + " and "

@@ -1,10 +1,10 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.career.ApplicationView
 @import onsite.career.application.Appointment
-@import onsite.career.application.Letters
+@import onsite.career.application.EmailWriter
 @import onsite.career.application.Stage
-@param Chrome chrome
+@param PageLayout chrome
 @param ApplicationView view
 !{var now = view.now(); var form = view.form(); var page = "/applications/" + view.id();}
 @template.web.layout(chrome = chrome, script = "unsaved.js", content = @`
@@ -66,7 +66,7 @@
   <aside aria-label="Emails and history">
     @if(!view.letters().isEmpty())
     <h2>Emails</h2>
-    <ul class="shortcuts">@for(var letter : view.letters())<li><a href="${page}/write/${letter.id()}">${Letters.title(letter, now)}</a></li>@endfor</ul>
+    <ul class="shortcuts">@for(var letter : view.letters())<li><a href="${page}/write/${letter.id()}">${EmailWriter.title(letter, now)}</a></li>@endfor</ul>
     @endif
     <h2 id="history">History</h2>
     <dl class="pairs">@for(var event : view.history())<div><dt>${event.date()}</dt><dd>${event.what()}</dd></div>@endfor</dl>

@@ -1,10 +1,10 @@
 @import java.util.Locale
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.web.Sketch
-@import onsite.app.text.Words
+@import onsite.app.web.ExerciseThumbnail
+@import onsite.app.text.HumanFormat
 @import onsite.app.career.BoardView
-@param Chrome chrome
+@param PageLayout chrome
 @param BoardView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page jobs">
@@ -23,15 +23,15 @@
   </div>
   <div id="next-step">
     @if(view.next().isEmpty())
-    @template.web.panel(eyebrow = "No applications yet", title = "Where did you apply?", text = "Onsite reminds you when to follow up, and writes the emails for you.", sketch = Sketch.named("letter"), actions = @`@template.career.adding(view = view)`)
+    @template.web.panel(eyebrow = "No applications yet", title = "Where did you apply?", text = "Onsite reminds you when to follow up, and writes the emails for you.", sketch = ExerciseThumbnail.named("letter"), actions = @`@template.career.adding(view = view)`)
     @else
     !{var next = view.next().get();}
-    @template.web.panel(eyebrow = next.eyebrow(), note = next.aside(), title = next.title(), text = next.text(), sketch = Sketch.named(next.sketch()), actions = @`<a class="button primary big" href="${next.address()}">${next.button()}</a>@if(!next.other().isEmpty()) <a class="or" href="${next.otherAddress()}">${next.other()}</a>@endif`)
+    @template.web.panel(eyebrow = next.eyebrow(), note = next.aside(), title = next.title(), text = next.text(), sketch = ExerciseThumbnail.named(next.sketch()), actions = @`<a class="button primary big" href="${next.address()}">${next.button()}</a>@if(!next.other().isEmpty()) <a class="or" href="${next.otherAddress()}">${next.other()}</a>@endif`)
     @endif
   </div>
   <div id="board">
     @if(view.next().isPresent())
-    <div class="list-head"><h2 id="board-title" tabindex="-1">${view.open() == 0 ? "Your applications" : Words.count(view.open(), "open application", "open applications")}</h2><a href="/applications.ics">Download calendar</a></div>
+    <div class="list-head"><h2 id="board-title" tabindex="-1">${view.open() == 0 ? "Your applications" : HumanFormat.count(view.open(), "open application", "open applications")}</h2><a href="/applications.ics">Download calendar</a></div>
     <div class="board">
       @for(var column : view.columns())
       <section aria-labelledby="stage-${column.stage().id()}">

@@ -1,16 +1,16 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.web.Sketch
-@import onsite.app.career.DayView
-@param Chrome chrome
-@param DayView view
+@import onsite.app.web.ExerciseThumbnail
+@import onsite.app.career.InterviewDayView
+@param PageLayout chrome
+@param InterviewDayView view
 !{var day = view.day(); var breath = day.breathing();}
 @template.web.layout(chrome = chrome, script = "breathing.js", content = @`
 <div class="page beside jobs">
   @template.career.tabs(current = "/day")
   <div class="whole breathing" data-in="${breath.in()}" data-hold="${breath.hold()}" data-out="${breath.out()}" data-empty="${breath.holdEmpty()}" data-rounds="${breath.rounds()}">
     <h1 class="unseen">Interview day</h1>
-    @template.web.panel(eyebrow = view.interview(), note = view.when(), title = "Breathe first", text = view.instructions(), sketch = Sketch.named("breath"), actions = @`<button type="button" class="primary big" data-do="breathe" hidden>Start</button><progress max="100" value="0" aria-label="This breath" hidden></progress>`)
+    @template.web.panel(eyebrow = view.interview(), note = view.when(), title = "Breathe first", text = view.instructions(), sketch = ExerciseThumbnail.named("breath"), actions = @`<button type="button" class="primary big" data-do="breathe" hidden>Start</button><progress max="100" value="0" aria-label="This breath" hidden></progress>`)
   </div>
   <section aria-labelledby="lists">
     <div class="list-head"><h2 id="lists">Checklists</h2></div>

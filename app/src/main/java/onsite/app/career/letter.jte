@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.career.ApplicationView
-@param Chrome chrome
-@param ApplicationView.Writing view
+@param PageLayout chrome
+@param ApplicationView.EmailDraft view
 !{var page = "/applications/" + view.id(); var here = page + "/write/" + view.letter().id();}
 @template.web.layout(chrome = chrome, script = "unsaved.js", content = @`
 <div class="page beside jobs">

@@ -1,8 +1,8 @@
-@import onsite.app.career.Column
-@import onsite.app.career.Status
-@import onsite.app.text.Words
-@param onsite.app.career.TablePages.View view
-@param onsite.app.career.ApplicationTable table
+@import onsite.app.career.ImportColumn
+@import onsite.app.career.ApplicationStatus
+@import onsite.app.text.HumanFormat
+@param onsite.app.career.ApplicationImportPages.View view
+@param onsite.app.career.ApplicationImport table
 !{int shown = 50;}
 @if(view.isOutdated())<p class="notice warn" role="status">Nothing was added yet, because you changed something. Check this preview first.</p>@endif
 @if(table.refusal().isPresent())<p class="complaint" role="alert">${table.refusal().get()}</p>@endif
@@ -15,7 +15,7 @@
   !{var column = columns.get(i);}
   <div class="field">
     <label for="column-${i}">${column.name()}</label>
-    <select id="column-${i}" name="column:${column.name()}">@for(var each : Column.values())<option value="${each.id()}" selected="${each == column.column()}">${each.label()}</option>@endfor</select>
+    <select id="column-${i}" name="column:${column.name()}">@for(var each : ImportColumn.values())<option value="${each.id()}" selected="${each == column.column()}">${each.label()}</option>@endfor</select>
     <p class="hint-line">${column.example()}</p>
   </div>
   @endfor
@@ -30,8 +30,8 @@
   !{var status = statuses.get(i);}
   <div class="field">
     <label for="status-${i}">${status.text()}</label>
-    <select id="status-${i}" name="status:${status.text()}" aria-invalid="${status.id().isEmpty() ? "true" : null}">@if(status.id().isEmpty())<option value="">Choose…</option>@endif@for(var each : Status.ALL)<option value="${each.id()}" selected="${each.id().equals(status.id())}">${each.label()}</option>@endfor<option value="skip" selected="${status.id().equals("skip")}">Leave out</option></select>
-    <p class="hint-line">${Words.count(status.lines(), "line", "lines")}</p>
+    <select id="status-${i}" name="status:${status.text()}" aria-invalid="${status.id().isEmpty() ? "true" : null}">@if(status.id().isEmpty())<option value="">Choose…</option>@endif@for(var each : ApplicationStatus.ALL)<option value="${each.id()}" selected="${each.id().equals(status.id())}">${each.label()}</option>@endfor<option value="skip" selected="${status.id().equals("skip")}">Leave out</option></select>
+    <p class="hint-line">${HumanFormat.count(status.lines(), "line", "lines")}</p>
   </div>
   @endfor
 </div>
@@ -44,7 +44,7 @@
   <thead><tr><th scope="col">Company</th><th scope="col">Role</th><th scope="col">Status</th><th scope="col">Date</th><th scope="col">Interview or deadline</th></tr></thead>
   <tbody>@for(var each : table.listed().stream().limit(shown).toList())
     !{var it = each.application();}
-    <tr><td>${it.company()}</td><td>${it.role()}</td><td>${new Status(it.stage(), it.outcome()).label()}</td><td>${each.on().toString()}</td><td>${it.next().map(next -> next.date() + next.time().map(time -> " " + time).orElse("")).orElse("")}</td></tr>
+    <tr><td>${it.company()}</td><td>${it.role()}</td><td>${new ApplicationStatus(it.stage(), it.outcome()).label()}</td><td>${each.on().toString()}</td><td>${it.next().map(next -> next.date() + next.time().map(time -> " " + time).orElse("")).orElse("")}</td></tr>
   @endfor</tbody>
 </table></div>
 @if(table.listed().size() > shown)<p class="hint-line">And ${table.listed().size() - shown} more.</p>@endif

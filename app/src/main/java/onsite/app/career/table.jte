@@ -1,7 +1,7 @@
-@import onsite.app.career.ApplicationTable
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param onsite.app.career.TablePages.View view
+@import onsite.app.career.ApplicationImport
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param onsite.app.career.ApplicationImportPages.View view
 @template.web.layout(chrome = chrome, script = "pasting.js", content = @`
 <div class="page narrow sections">
   <header>
@@ -15,9 +15,9 @@
       <label for="table">Your applications</label>
       <textarea id="table" name="table" rows="${view.read().isEmpty() ? 10 : 4}" wrap="off" spellcheck="false" aria-describedby="columns" placeholder="Company, Role, Applied, Stage&#10;Stripe, Backend Engineer, Mar 5, Phone screen">
 ${view.table()}</textarea>
-      <p class="hint-line" id="columns">Up to ${ApplicationTable.SIZE.words()} and ${String.format(java.util.Locale.US, "%,d", ApplicationTable.ROWS_MAX)} rows. You'll see how Onsite read them before it adds anything.</p>
+      <p class="hint-line" id="columns">Up to ${ApplicationImport.SIZE.words()} and ${String.format(java.util.Locale.US, "%,d", ApplicationImport.ROWS_MAX)} rows. You'll see how Onsite read them before it adds anything.</p>
     </div>
-    <div class="field" hidden><label for="file">Or choose a file</label><input type="file" id="file" accept=".csv,.tsv,.txt,.md" data-bytes-max="${ApplicationTable.SIZE.bytes()}" data-too-large="${ApplicationTable.SIZE.refusal("This")}"></div>
+    <div class="field" hidden><label for="file">Or choose a file</label><input type="file" id="file" accept=".csv,.tsv,.txt,.md" data-bytes-max="${ApplicationImport.SIZE.bytes()}" data-too-large="${ApplicationImport.SIZE.refusal("This")}"></div>
     <p class="complaint" id="trouble" role="alert" hidden></p>
     <div class="row"><button name="preview" value="1" class="${view.done().isEmpty() && view.read().isEmpty() ? "primary " : ""}big">Preview</button></div>
     <div id="preview" class="stack">@if(view.read().isPresent())@template.career.preview(view = view, table = view.read().get())@endif</div>

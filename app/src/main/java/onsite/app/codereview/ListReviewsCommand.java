@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
-import onsite.app.codereview.Specimen.Flaw;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.codereview.ReviewProgram.Flaw;
+import onsite.app.command.CommandContext;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.catalog.snapshot.Content;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Problem;
 import onsite.judge.Judge;
 import picocli.CommandLine.Command;
@@ -30,49 +30,49 @@ public final class ListReviewsCommand implements Callable<Integer> {
     private static final String HEAD =
             "# Written by `onsite content reviews`: a program, and an input that it fails on or how its time grows.";
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(paramLabel = "SLUG", description = "Only these problems.")
     private List<String> slugs = new ArrayList<>();
 
-    public ListReviewsCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public ListReviewsCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        Content content = surroundings.everything();
+        Content content = context.loadContent();
         List<Problem> problems = content.catalog().problems().values().stream()
                 .filter(it -> slugs.isEmpty() || slugs.contains(it.slug().text()))
                 .toList();
         for (String slug : slugs) {
             if (problems.stream().noneMatch(it -> it.slug().text().equals(slug))) {
-                throw new BadInput("There's no problem called " + Wording.quoted(slug) + ".");
+                throw new BadInputException("There's no problem called " + ErrorText.quoted(slug) + ".");
             }
         }
-        SortedMap<String, String> rows = Pool.listed(content.root());
-        try (SharedWorkshop shared = surroundings.workshop()) {
+        SortedMap<String, String> rows = ReviewProgramPool.listed(content.root());
+        try (SharedProgramRunner shared = context.programRunner()) {
             for (Problem problem : problems) {
                 list(shared.judge(), problem, rows);
                 List<String> lines = new ArrayList<>(List.of(HEAD));
                 rows.forEach((key, evidence) -> lines.add(key + "\t" + evidence));
-                Files.write(content.root().resolve(Pool.FILE), lines);
+                Files.write(content.root().resolve(ReviewProgramPool.FILE), lines);
             }
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     private void list(Judge judge, Problem problem, SortedMap<String, String> rows) throws InterruptedException {
         Map<String, String> known = Map.copyOf(rows);
         rows.keySet().removeIf(key -> key.startsWith(problem.id().text() + "/"));
         int before = rows.size();
-        List<Specimen> flawed = ReviewRule.readable(problem).stream()
+        List<ReviewProgram> flawed = ReviewProgramFilter.readable(problem).stream()
                 .filter(it -> it.flaw() != Flaw.NONE)
                 .toList();
-        for (Specimen each : flawed) {
-            ReviewRule.evidence(judge, problem, each, Optional.ofNullable(known.get(each.key())))
+        for (ReviewProgram each : flawed) {
+            ReviewProgramFilter.evidence(judge, problem, each, Optional.ofNullable(known.get(each.key())))
                     .ifPresent(it -> rows.put(each.key(), it));
         }
-        surroundings.terminal().out().printf("%s: %d of %d%n", problem.slug(), rows.size() - before, flawed.size());
+        context.terminal().out().printf("%s: %d of %d%n", problem.slug(), rows.size() - before, flawed.size());
     }
 }

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.codereview.Review.Claim;
+import onsite.app.codereview.ProgramReview.Claim;
 import onsite.app.codereview.ReviewRound.Step;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundItem;
-import onsite.app.store.Done;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.store.PracticeEntry;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
 import onsite.exercise.Growth;
 import onsite.exercise.Identified;
 import onsite.exercise.Problem;
@@ -26,18 +26,18 @@ final class ReviewActions {
     /// Caps practice time, so that a round left open doesn't count as hours.
     private static final int MINUTES_MAX = 30;
 
-    private final House house;
-    private final ReviewPages pages;
+    private final AppContext app;
+    private final CodeReviewPages pages;
 
-    private record Turn(Context context, Visit visit, ReviewRound round, Review review) {}
+    private record Turn(Context context, UserContext user, ReviewRound round, ProgramReview review) {}
 
     private interface Action {
         /// @return the form that stays open; empty for none
         String act(Turn turn);
     }
 
-    ReviewActions(House house, ReviewPages pages) {
-        this.house = house;
+    ReviewActions(AppContext app, CodeReviewPages pages) {
+        this.app = app;
         this.pages = pages;
     }
 
@@ -54,51 +54,51 @@ final class ReviewActions {
     /// @param form the form to show again, with the typed text, if the action rejects it
     private void add(RoutesConfig routes, String path, String form, Action action) {
         routes.post(path, context -> {
-            Visit visit = house.visit(context);
-            ReviewRound round = ReviewPages.round(visit, context);
-            boolean isCurrent = Forms.field(context, "number").equals(String.valueOf(round.number()));
+            UserContext user = app.user(context);
+            ReviewRound round = CodeReviewPages.round(user, context);
+            boolean isCurrent = FormParams.field(context, "number").equals(String.valueOf(round.number()));
             try {
                 String open = round.current()
                         .filter(_ -> isCurrent)
-                        .map(it -> action.act(new Turn(context, visit, round, it)))
+                        .map(it -> action.act(new Turn(context, user, round, it)))
                         .orElse("");
                 context.redirect(round.address() + (open.isEmpty() ? "" : "?open=" + open), HttpStatus.SEE_OTHER);
-            } catch (Refusal refusal) {
-                pages.show(context, form, Forms.field(context, "text"), String.valueOf(refusal.getMessage()));
+            } catch (HttpErrorException refusal) {
+                pages.show(context, form, FormParams.field(context, "text"), String.valueOf(refusal.getMessage()));
                 context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             }
         });
     }
 
     private void add(Turn turn, Step step, Map<String, String> fields) {
-        ReviewPages.log(turn.visit())
+        CodeReviewPages.log(turn.user())
                 .say(
                         turn.round().talk().id(),
                         turn.round().talk().said().size(),
-                        ReviewPages.said(step, fields, house.now()));
+                        CodeReviewPages.said(step, fields, app.now()));
     }
 
     private Optional<Problem> problem(Turn turn) {
-        return house.catalog().problem(turn.review().program().exercise());
+        return app.catalog().problem(turn.review().program().exercise());
     }
 
-    private Proofs proofs(Turn turn) {
-        Specimen program = turn.review().program();
-        return new Proofs(program, house.submissions().grader(program.exercise()));
+    private ClaimVerifier proofs(Turn turn) {
+        ReviewProgram program = turn.review().program();
+        return new ClaimVerifier(program, app.submissions().grader(program.exercise()));
     }
 
     private String answer(Turn turn) {
         Optional<Problem> problem = problem(turn);
         // Only an input or a fix proves that a program is wrong.
-        Claim claim = Identified.of(Claim.class, Forms.field(turn.context(), "claim"))
+        Claim claim = Identified.of(Claim.class, FormParams.field(turn.context(), "claim"))
                 .filter(it -> it != (problem.isEmpty() ? Claim.SLOW : Claim.WRONG))
                 .map(it -> it == Claim.WRONG ? Claim.SUSPECT : it)
-                .orElseThrow(() -> new Refusal(422, "No such answer", "Choose one of the answers."));
+                .orElseThrow(() -> new HttpErrorException(422, "No such answer", "Choose one of the answers."));
         if (turn.review().outcome().isEmpty()) {
             var fields = new HashMap<>(proofs(turn).ofFlaw(problem));
             if (claim == Claim.SLOW) {
-                Growth growth = Growth.of(Forms.field(turn.context(), "growth"))
-                        .orElseThrow(() -> new Refusal(422, "No complexity", "Say how its time grows."));
+                Growth growth = Growth.of(FormParams.field(turn.context(), "growth"))
+                        .orElseThrow(() -> new HttpErrorException(422, "No complexity", "Say how its time grows."));
                 fields.put("growth", growth.notation());
             }
             answer(turn, claim, fields);
@@ -119,8 +119,8 @@ final class ReviewActions {
         if (problem.isEmpty() || turn.review().outcome().isPresent()) {
             return "";
         }
-        String typed = Forms.text(turn.context(), "text", TEXT_MAX);
-        Map<String, String> run = proofs(turn).onTyped(problem.get(), house.inputCheck(), typed);
+        String typed = FormParams.text(turn.context(), "text", TEXT_MAX);
+        Map<String, String> run = proofs(turn).onTyped(problem.get(), app.inputCheck(), typed);
         if (run.getOrDefault("fails", "").isEmpty()) {
             add(turn, Step.TRY, run);
             return "wrong";
@@ -135,15 +135,15 @@ final class ReviewActions {
         if (isProof && problem(turn).isPresent()) {
             return "";
         }
-        String source = Forms.text(turn.context(), "text", TEXT_MAX).replace("\r\n", "\n");
+        String source = FormParams.text(turn.context(), "text", TEXT_MAX).replace("\r\n", "\n");
         if (isProof && source.strip().equals(turn.review().program().source().strip())) {
-            throw new Refusal(422, "No fix", "You haven't changed the code yet.");
+            throw new HttpErrorException(422, "No fix", "You haven't changed the code yet.");
         }
         Map<String, String> run = proofs(turn).ofRepair(problem(turn), source);
         boolean passes = run.getOrDefault("fails", "").isEmpty();
         if (isProof && passes) {
             var fields = new HashMap<>(proofs(turn).ofFlaw(Optional.empty()));
-            fields.put(Review.FIX, source);
+            fields.put(ProgramReview.FIX, source);
             answer(turn, Claim.WRONG, fields);
         } else {
             add(turn, Step.REPAIR, run);
@@ -163,7 +163,7 @@ final class ReviewActions {
     }
 
     private String end(Turn turn) {
-        ReviewPages.log(turn.visit()).finish(turn.round().talk(), () -> {
+        CodeReviewPages.log(turn.user()).finish(turn.round().talk(), () -> {
             add(turn, Step.END, Map.of());
             score(turn);
         });
@@ -172,20 +172,20 @@ final class ReviewActions {
 
     /// The round counts as practice unless there's too little to grade.
     private void score(Turn turn) {
-        Visit visit = turn.visit();
-        ReviewRound over = ReviewPages.round(visit, turn.context());
-        house.rooms()
-                .apply(visit.person())
+        UserContext user = turn.user();
+        ReviewRound over = CodeReviewPages.round(user, turn.context());
+        app.rooms()
+                .apply(user.person())
                 .leave(
                         over.begun("round"),
                         over.address(),
                         new RoundItem.Result(over.points(), over.vote(), String.join(" ", over.headline())));
         if (over.vote().isPresent()) {
             Duration spent = Duration.ofMinutes(Math.clamp(over.used().toMinutes(), 1, MINUTES_MAX));
-            visit.journal()
+            user.journal()
                     .done()
-                    .add(Done.rated(
-                            ReviewPages.exercise(visit, turn.context()).id(), over.rating(), spent, house.now()));
+                    .add(PracticeEntry.rated(
+                            CodeReviewPages.exercise(user, turn.context()).id(), over.rating(), spent, app.now()));
         }
     }
 }

@@ -2,11 +2,11 @@ package onsite.app.codereview;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.codereview.Review.Outcome;
-import onsite.app.practice.Exercises;
+import onsite.app.codereview.ProgramReview.Outcome;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 import onsite.exercise.Exercise;
 
 /// The view model of the debrief after a code review round.
@@ -14,14 +14,18 @@ import onsite.exercise.Exercise;
 /// @param onward the URL at which the mock round continues; empty if there is none
 public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<NextStep> next) {
 
-    public record Named(String name, Review review) {}
+    public record Named(String name, ProgramReview review) {}
 
     public ReviewDebrief {
         reviews = List.copyOf(reviews);
     }
 
     static ReviewDebrief of(
-            ReviewRound round, Exercise exercise, Exercises all, Optional<String> onward, Optional<NextStep> next) {
+            ReviewRound round,
+            Exercise exercise,
+            ExerciseRegistry all,
+            Optional<String> onward,
+            Optional<NextStep> next) {
         List<Named> reviews = round.answered().stream()
                 .map(it -> new Named(all.name(it.program().exercise()), it))
                 .toList();
@@ -34,21 +38,21 @@ public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<St
                         : DebriefView.result(round.points(), round.vote()),
                 "",
                 reviews.stream().map(ReviewDebrief::row).toList(),
-                List.of(new DebriefView.Link("Review five more", Exercises.address(exercise.id()), "")));
+                List.of(new DebriefView.Link("Review five more", ExerciseRegistry.address(exercise.id()), "")));
         return new ReviewDebrief(shared, reviews, onward, next);
     }
 
     private static DebriefView.Row row(Named named) {
-        Review review = named.review();
+        ProgramReview review = named.review();
         Outcome outcome = review.outcome().orElseThrow();
         String repair = review.isRepaired()
-                ? "\nYour repair changed " + Words.count(review.changedLines(), "line", "lines") + "."
+                ? "\nYour repair changed " + HumanFormat.count(review.changedLines(), "line", "lines") + "."
                 : "";
         return new DebriefView.Row(
                 named.name(),
                 outcome.isGood() ? 1 : 0,
                 1,
-                outcome.word() + ", " + Words.clock(review.took()),
+                outcome.word() + ", " + HumanFormat.clock(review.took()),
                 review.truth() + repair);
     }
 }

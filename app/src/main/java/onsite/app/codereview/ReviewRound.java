@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.codereview.Review.Outcome;
-import onsite.app.codereview.Specimen.Flaw;
-import onsite.app.store.TalkLog.Said;
-import onsite.app.store.TalkLog.Talk;
-import onsite.app.text.Words;
+import onsite.app.codereview.ProgramReview.Outcome;
+import onsite.app.codereview.ReviewProgram.Flaw;
+import onsite.app.store.ConversationLog.SessionEvent;
+import onsite.app.store.ConversationLog.StoredConversation;
+import onsite.app.text.HumanFormat;
 import onsite.coach.memory.Rating;
-import onsite.coach.mock.Score;
+import onsite.coach.mock.Scorecard;
 import onsite.exercise.Identified;
 import onsite.exercise.interview.Grade;
 
@@ -21,8 +21,8 @@ public final class ReviewRound {
     /// The field that names a [Step].
     static final String STEP = "do";
 
-    private final Talk talk;
-    private final List<Review> reviews = new ArrayList<>();
+    private final StoredConversation talk;
+    private final List<ProgramReview> reviews = new ArrayList<>();
     private int current;
     private boolean isOver;
     private Instant latest;
@@ -30,7 +30,7 @@ public final class ReviewRound {
     enum Step implements Identified {
         /// Fields: `slug`, `round`.
         BEGIN,
-        /// Has the fields of a [Specimen].
+        /// Has the fields of a [ReviewProgram].
         PROGRAM,
         /// An input that the program handled correctly.
         TRY,
@@ -41,17 +41,17 @@ public final class ReviewRound {
         END
     }
 
-    ReviewRound(Talk talk) {
+    ReviewRound(StoredConversation talk) {
         this.talk = talk;
         latest = talk.at();
         Instant shown = talk.at();
-        for (Said said : talk.said()) {
+        for (SessionEvent said : talk.said()) {
             Map<String, String> fields = said.fields();
             Step step = Identified.of(Step.class, fields.getOrDefault(STEP, "")).orElse(Step.BEGIN);
             Duration after = Duration.between(shown, said.at());
             switch (step) {
                 case BEGIN -> {}
-                case PROGRAM -> Specimen.of(fields).map(Review::new).ifPresent(reviews::add);
+                case PROGRAM -> ReviewProgram.of(fields).map(ProgramReview::new).ifPresent(reviews::add);
                 case TRY -> current().ifPresent(it -> it.tried(fields));
                 case ANSWER -> current().ifPresent(it -> it.answered(fields, after));
                 case REPAIR -> current().ifPresent(it -> it.repaired(fields));
@@ -65,7 +65,7 @@ public final class ReviewRound {
         }
     }
 
-    Talk talk() {
+    StoredConversation talk() {
         return talk;
     }
 
@@ -74,10 +74,11 @@ public final class ReviewRound {
     }
 
     public String address() {
-        return "/" + CodeReviews.KIND + "/" + begun("slug") + "/" + talk.id().text();
+        return "/" + CodeReviewFeature.KIND + "/" + begun("slug") + "/"
+                + talk.id().text();
     }
 
-    public List<Review> reviews() {
+    public List<ProgramReview> reviews() {
         return List.copyOf(reviews);
     }
 
@@ -87,7 +88,7 @@ public final class ReviewRound {
     }
 
     /// Empty once the round is over.
-    public Optional<Review> current() {
+    public Optional<ProgramReview> current() {
         return isOver || current >= reviews.size() ? Optional.empty() : Optional.of(reviews.get(current));
     }
 
@@ -95,7 +96,7 @@ public final class ReviewRound {
         return Duration.between(talk.at(), latest);
     }
 
-    List<Review> answered() {
+    List<ProgramReview> answered() {
         return reviews.stream().filter(it -> it.outcome().isPresent()).toList();
     }
 
@@ -111,12 +112,12 @@ public final class ReviewRound {
 
     /// Programs that were never answered earn nothing.
     int points() {
-        return Score.MOST * good() / Math.max(Pool.ROUND, reviews.size());
+        return Scorecard.MOST * good() / Math.max(ReviewProgramPool.ROUND, reviews.size());
     }
 
     /// The hiring vote. Empty if the candidate ended the round before the third answer.
     Optional<Grade> vote() {
-        return Optional.of(Score.vote(points(), true))
+        return Optional.of(Scorecard.vote(points(), true))
                 .filter(_ -> 2 * answered().size() > reviews.size());
     }
 
@@ -146,7 +147,7 @@ public final class ReviewRound {
         long wrong = missed(Flaw.WRONG);
         if (wrong + slow > 0) {
             String kind = slow == 0 ? "wrong" : wrong == 0 ? "slow" : "flawed";
-            lines.add(Words.capital(programs(wrong + slow, kind)) + " got past you.");
+            lines.add(HumanFormat.capitalize(programs(wrong + slow, kind)) + " got past you.");
         } else if (count(Outcome.ACCUSED) > 0) {
             lines.add("You sent back " + programs(count(Outcome.ACCUSED), "correct") + ".");
         } else if (count(Outcome.UNPROVEN) > 0) {

@@ -1,17 +1,17 @@
-@import onsite.app.codereview.ReviewView
-@import onsite.app.codereview.Specimen
-@import onsite.app.text.Words
+@import onsite.app.codereview.CodeReviewView
+@import onsite.app.codereview.ReviewProgram
+@import onsite.app.text.HumanFormat
 @import onsite.app.web.Icons
-@param ReviewView view
+@param CodeReviewView view
 @param boolean repairing
-!{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.round().address(); boolean repairable = review.program().flaw() != Specimen.Flaw.NONE && !review.isRepaired();}
+!{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.round().address(); boolean repairable = review.program().flaw() != ReviewProgram.Flaw.NONE && !review.isRepaired();}
 @if(review.isRepaired() && !review.isProvenByFix())
 <h2 class="verdict v-ac">${Icons.of("check")}Repaired</h2>
-<p>You changed ${Words.count(review.changedLines(), "line", "lines")}, and the judge accepts it.</p>
+<p>You changed ${HumanFormat.count(review.changedLines(), "line", "lines")}, and the judge accepts it.</p>
 @template.web.diff(diff = review.change(), label = "Your repair", caption = "The lines that you changed")
 @elseif(repairing && !review.repair("fails").isEmpty())
 <h2 class="verdict v-wa">${Icons.of("x")}${review.repair("verdict")}</h2>
-<p>${Words.capital(review.repair("message"))}</p>
+<p>${HumanFormat.capitalize(review.repair("message"))}</p>
 @if(!review.repair("input").isEmpty())<pre class="value">${review.repair("input")}</pre>@endif
 @else
 <h2 class="verdict ${outcome.isGood() ? "v-ac" : "v-wa"}">${Icons.of(outcome.isGood() ? "check" : "x")}${outcome.headline()}</h2>

@@ -1,6 +1,6 @@
-@import onsite.app.codereview.ReviewView
-@import onsite.app.text.Words
-@param ReviewView view
+@import onsite.app.codereview.CodeReviewView
+@import onsite.app.text.HumanFormat
+@param CodeReviewView view
 !{String address = view.round().address(); int number = view.round().number(); var tries = view.review().tries();}
 <h2 class="title">Is it done?</h2>
 <form method="post" action="${address}/answer" class="answers" id="answer">
@@ -32,6 +32,6 @@
 <form method="post" action="${address}/answer" class="stack">
   <input type="hidden" name="number" value="${number}"><input type="hidden" name="claim" value="slow">
   <p id="growth">${view.growthQuestion()}</p>
-  <div class="row" role="group" aria-labelledby="growth">@for(var growth : ReviewView.GROWTHS)<button name="growth" value="${growth.notation()}" autofocus="${growth.equals(ReviewView.GROWTHS.getFirst())}">O(${Words.growth(growth)})</button>@endfor</div>
+  <div class="row" role="group" aria-labelledby="growth">@for(var growth : CodeReviewView.GROWTHS)<button name="growth" value="${growth.notation()}" autofocus="${growth.equals(CodeReviewView.GROWTHS.getFirst())}">O(${HumanFormat.growth(growth)})</button>@endfor</div>
 </form>
 @endif

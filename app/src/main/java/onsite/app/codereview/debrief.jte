@@ -1,6 +1,6 @@
 @import onsite.app.codereview.ReviewDebrief
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param ReviewDebrief view
 @template.rounds.debrief(chrome = chrome, view = view.shared(), next = @`
   @if(view.onward().isPresent())@template.rounds.onward(address = view.onward().get())@elseif(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "small")@endif

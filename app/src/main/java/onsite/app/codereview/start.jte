@@ -1,7 +1,7 @@
-@import onsite.app.codereview.StartView
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param StartView view
+@import onsite.app.codereview.CodeReviewStartView
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param CodeReviewStartView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section class="next" aria-labelledby="next">
@@ -17,7 +17,7 @@
         @endfor
       </form>
     </div>
-    @template.web.sketch(sketch = onsite.app.web.Sketch.of(view.exercise()))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.of(view.exercise()))
   </section>
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>

@@ -4,19 +4,19 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Progress;
-import onsite.app.web.Json;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.SubmissionProgress;
+import onsite.app.web.JsonResponses;
 import onsite.app.web.Routes;
 import onsite.exercise.Problem;
 
 /// The API routes that list problems and return one problem.
 public final class CatalogRoutes implements Routes {
-    private final House house;
+    private final AppContext app;
 
-    public CatalogRoutes(House house) {
-        this.house = house;
+    public CatalogRoutes(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -26,13 +26,14 @@ public final class CatalogRoutes implements Routes {
     }
 
     private void list(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         String topic = context.queryParam("topic");
         String difficulty = context.queryParam("difficulty");
         String state = context.queryParam("state");
-        Progress progress = Progress.of(visit.journal().history().standings());
+        SubmissionProgress progress =
+                SubmissionProgress.of(user.journal().history().standings());
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        for (Problem problem : house.catalog().problems().values()) {
+        for (Problem problem : app.catalog().problems().values()) {
             String reached = state(progress, problem);
             if ((topic == null || problem.topics().contains(topic))
                     && (difficulty == null || problem.difficulty().id().equals(difficulty))
@@ -40,17 +41,17 @@ public final class CatalogRoutes implements Routes {
                 list.add(ProblemJson.summary(problem).put("state", reached));
             }
         }
-        Json.answer(context, list);
+        JsonResponses.send(context, list);
     }
 
     private void get(Context context) {
-        Visit visit = house.visit(context);
-        Problem problem = visit.lookup().problem(context);
-        String reached = state(Progress.of(visit.journal().history().standings()), problem);
-        Json.answer(context, ProblemJson.whole(problem).put("state", reached));
+        UserContext user = app.user(context);
+        Problem problem = user.lookup().problem(context);
+        String reached = state(SubmissionProgress.of(user.journal().history().standings()), problem);
+        JsonResponses.send(context, ProblemJson.whole(problem).put("state", reached));
     }
 
-    private static String state(Progress progress, Problem problem) {
+    private static String state(SubmissionProgress progress, Problem problem) {
         return switch (progress.with(problem.slug()).state()) {
             case NEW -> "untouched";
             case TRIED -> "attempted";

@@ -12,27 +12,27 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import onsite.app.command.CommandContext;
 import onsite.app.command.CommandOutput;
 import onsite.app.command.CommandRequest;
 import onsite.app.command.RunningServer;
-import onsite.app.command.Surroundings;
-import onsite.app.desk.House;
-import onsite.app.store.Home;
+import onsite.app.context.AppContext;
+import onsite.app.store.DataFolder;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.Languages;
+import onsite.app.submissions.LanguageLookup;
 import onsite.app.submissions.SubmissionEvent;
-import onsite.app.submissions.Submissions;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.submissions.SubmissionService;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
-import onsite.app.web.Access;
-import onsite.app.web.Body;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.RequestBody;
+import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
 import onsite.exercise.Verdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,19 +46,19 @@ public final class CommandRoutes implements Routes {
     private static final Logger log = LoggerFactory.getLogger(CommandRoutes.class);
     private static final int HEARTBEAT_SECONDS = 15;
 
-    private final House house;
-    private final Surroundings surroundings;
-    private final Home home;
+    private final AppContext app;
+    private final CommandContext surroundings;
+    private final DataFolder home;
 
-    public CommandRoutes(House house, Surroundings surroundings, Home home) {
-        this.house = house;
+    public CommandRoutes(AppContext app, CommandContext surroundings, DataFolder home) {
+        this.app = app;
         this.surroundings = surroundings;
         this.home = home;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.post(CommandRequest.PATH, this::serve, Access.OWN_COMPUTER);
+        routes.post(CommandRequest.PATH, this::serve, RouteAccess.OWN_COMPUTER);
     }
 
     private void serve(Context context) throws IOException, InterruptedException {
@@ -69,21 +69,21 @@ public final class CommandRoutes implements Routes {
         var output = new CommandOutput(context.res().getOutputStream());
         try {
             output.exit(run(request, self, output));
-        } catch (BadInput | Refusal | CommandLine.ParameterException | InvalidPathException e) {
+        } catch (BadInputException | HttpErrorException | CommandLine.ParameterException | InvalidPathException e) {
             log.debug("the command line has to run {} itself", request.words(), e);
         }
     }
 
     private static CommandRequest request(Context context) {
         try {
-            return CommandRequest.read(Body.bytes(context, Body.BYTES_MAX));
+            return CommandRequest.read(RequestBody.bytes(context, RequestBody.BYTES_MAX));
         } catch (IOException _) {
             throw refusal();
         }
     }
 
-    private static Refusal refusal() {
-        return new Refusal(
+    private static HttpErrorException refusal() {
+        return new HttpErrorException(
                 403,
                 "Not the command line",
                 "Only Onsite's own command line can use this route. Use /api/v1/judgements.");
@@ -91,7 +91,7 @@ public final class CommandRoutes implements Routes {
 
     /// @return the exit code
     private int run(CommandRequest request, RunningServer self, CommandOutput output) throws InterruptedException {
-        var client = new Surroundings(
+        var client = new CommandContext(
                 new Terminal(output.out(), output.err(), request.paint(), request.lively()),
                 surroundings.environment(),
                 surroundings.userHome(),
@@ -100,19 +100,19 @@ public final class CommandRoutes implements Routes {
                 surroundings.clock(),
                 surroundings.features());
         if (request.words().getFirst().equals("prepare")) {
-            parsed(new PrepareCommand(client), request.words()).begin(house.submissions());
-            return Exit.DONE;
+            parsed(new PrepareCommand(client), request.words()).begin(app.submissions());
+            return ExitCode.DONE;
         }
         JudgeTask task = task(client, request);
         if (!hasSameExercise(task, client.content(), self)) {
-            throw new BadInput("The server has read another version of this exercise.");
+            throw new BadInputException("The server has read another version of this exercise.");
         }
         Language language = task.submission().language();
-        Languages.require(house.toolchains().apply(language), language, BadInput::new);
+        LanguageLookup.require(app.toolchains().apply(language), language, BadInputException::new);
         return task.run((_, _, progress) -> judge(task, progress, output), client.terminal());
     }
 
-    private static JudgeTask task(Surroundings client, CommandRequest request) {
+    private static JudgeTask task(CommandContext client, CommandRequest request) {
         List<String> words = request.words();
         UnaryOperator<Path> locate = path -> locate(request.directory(), path);
         return switch (words.getFirst()) {
@@ -120,15 +120,15 @@ public final class CommandRoutes implements Routes {
                 JudgeCommand.ofPlain(client, words.toArray(String[]::new))
                         .orElseGet(() -> parsed(new JudgeCommand(client), words))
                         .task(locate)
-                        .orElseThrow(() -> new BadInput("No server knows Kattis packages."));
+                        .orElseThrow(() -> new BadInputException("No server knows Kattis packages."));
             case "watch" -> parsed(new WatchCommand(client), words).task(locate);
-            default -> throw new BadInput("The server doesn't run this command.");
+            default -> throw new BadInputException("The server doesn't run this command.");
         };
     }
 
     private static <T> T parsed(T command, List<String> words) {
         if (words.stream().anyMatch(word -> word.startsWith("@"))) {
-            throw new BadInput("The server doesn't read files of arguments.");
+            throw new BadInputException("The server doesn't read files of arguments.");
         }
         new CommandLine(command).parseArgs(words.stream().skip(1).toArray(String[]::new));
         return command;
@@ -140,24 +140,25 @@ public final class CommandRoutes implements Routes {
         Path plain = path.normalize();
         boolean perProcess = plain.startsWith("/proc") || (plain.startsWith("/dev") && !plain.startsWith("/dev/shm"));
         if (perProcess || !(Files.isRegularFile(path) || Files.isDirectory(path))) {
-            throw new BadInput("The server can't read " + given + ".");
+            throw new BadInputException("The server can't read " + given + ".");
         }
         return path;
     }
 
-    /// Whether the server has loaded the same version of the exercise as the client. The task's problem is freshly read
-    /// from disk; other exercises have no version, so the content folder is compared.
+    /// Whether the server has loaded the same version of the exercise as the client. The task's problem is freshly
+    /// read from disk; other exercises have no version, so the content folder is compared.
     private boolean hasSameExercise(JudgeTask task, Path content, RunningServer self) {
         if (task.problem().isEmpty()) {
-            return content.equals(house.content().root()) && self.hasRead(content);
+            return content.equals(app.content().root()) && self.hasRead(content);
         }
-        Optional<Problem> known = house.catalog().problem(task.submission().exercise());
+        Optional<Problem> known = app.catalog().problem(task.submission().exercise());
         return known.map(Problem::version).equals(task.problem().map(Problem::version));
     }
 
     /// The judging thread only writes to a queue, so a slow client can't block it.
-    private Judgement judge(JudgeTask task, Progress progress, CommandOutput output) throws InterruptedException {
-        Submissions submissions = house.submissions();
+    private Judgement judge(JudgeTask task, JudgingListener progress, CommandOutput output)
+            throws InterruptedException {
+        SubmissionService submissions = app.submissions();
         SubmissionId id = submissions.nextId();
         BlockingQueue<SubmissionEvent> events = new LinkedBlockingQueue<>();
         try (var _ = task.explain()
@@ -177,7 +178,7 @@ public final class CommandRoutes implements Routes {
     }
 
     /// @return the complete judgement, after the last event
-    private static Optional<Judgement> tell(Progress progress, SubmissionEvent event) {
+    private static Optional<Judgement> tell(JudgingListener progress, SubmissionEvent event) {
         switch (event) {
             case SubmissionEvent.Queued(int ahead) -> progress.queued(ahead);
             case SubmissionEvent.Compiling() -> progress.compiling();
@@ -192,11 +193,11 @@ public final class CommandRoutes implements Routes {
             case SubmissionEvent.Explaining(var verdict) -> progress.explaining(verdict);
             case SubmissionEvent.Judged(var judgement) -> {
                 if (judgement.verdict() == Verdict.JUDGE_ERROR) {
-                    throw new BadInput("The server's judge failed.");
+                    throw new BadInputException("The server's judge failed.");
                 }
                 return Optional.of(judgement);
             }
-            case SubmissionEvent.Postponed() -> throw new BadInput("The server is shutting down.");
+            case SubmissionEvent.Postponed() -> throw new BadInputException("The server is shutting down.");
         }
         return Optional.empty();
     }

@@ -3,12 +3,12 @@ package onsite.app.coding;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.store.Editor;
-import onsite.app.submissions.DraftExchange;
-import onsite.app.submissions.Lookup;
-import onsite.app.web.Body;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.store.DraftKey;
+import onsite.app.submissions.DraftRequestHandler;
+import onsite.app.submissions.RequestLookup;
+import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 
@@ -16,10 +16,10 @@ import onsite.exercise.ExerciseId;
 public final class DraftRoutes implements Routes {
     private static final String PATH = "/api/v1/drafts/{slug}/{language}";
 
-    private final House house;
+    private final AppContext app;
 
-    public DraftRoutes(House house) {
-        this.house = house;
+    public DraftRoutes(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -30,31 +30,32 @@ public final class DraftRoutes implements Routes {
     }
 
     private void put(Context context) {
-        Visit visit = house.visit(context);
-        Editor editor = editor(visit, context);
-        ObjectNode body = DraftExchange.body(context);
-        visit.drafts().put(context, editor, body);
-        ExerciseId exercise = exercise(visit, context);
+        UserContext user = app.user(context);
+        DraftKey editor = editor(user, context);
+        ObjectNode body = DraftRequestHandler.body(context);
+        user.drafts().put(context, editor, body);
+        ExerciseId exercise = exercise(user, context);
         if (exercise.is(ExerciseId.PROBLEM)) {
-            house.submissions().prepare(visit.person(), exercise.slug(), editor.language(), Body.text(body, "source"));
+            app.submissions()
+                    .prepare(user.person(), exercise.slug(), editor.language(), RequestBody.text(body, "source"));
         }
     }
 
     private void get(Context context) {
-        Visit visit = house.visit(context);
-        visit.drafts().get(context, editor(visit, context));
+        UserContext user = app.user(context);
+        user.drafts().get(context, editor(user, context));
     }
 
     private void earlier(Context context) {
-        Visit visit = house.visit(context);
-        visit.drafts().earlier(context, editor(visit, context), exercise(visit, context));
+        UserContext user = app.user(context);
+        user.drafts().earlier(context, editor(user, context), exercise(user, context));
     }
 
-    private static ExerciseId exercise(Visit visit, Context context) {
-        return visit.lookup().exercise(context.pathParam("slug"));
+    private static ExerciseId exercise(UserContext user, Context context) {
+        return user.lookup().exercise(context.pathParam("slug"));
     }
 
-    private static Editor editor(Visit visit, Context context) {
-        return Editor.at(exercise(visit, context).shortText(), Lookup.language(context.pathParam("language")));
+    private static DraftKey editor(UserContext user, Context context) {
+        return DraftKey.at(exercise(user, context).shortText(), RequestLookup.language(context.pathParam("language")));
     }
 }

@@ -10,11 +10,11 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import onsite.app.command.CommandContext;
 import onsite.app.command.SourceFile;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.Languages;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.submissions.LanguageLookup;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.exercise.Growth;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -36,7 +36,7 @@ public final class JudgeCommand implements Callable<Integer> {
     /// Matches an argument that isn't an option or an `@file`, and is a valid path on every OS.
     private static final Pattern PLAIN = Pattern.compile("[\\w./][ -~]*");
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(
             paramLabel = "FILE",
@@ -47,7 +47,7 @@ public final class JudgeCommand implements Callable<Integer> {
     @ArgGroup
     private @Nullable Where where;
 
-    @Option(names = "--stage", paramLabel = "N", description = OtherExercise.STAGE_HELP)
+    @Option(names = "--stage", paramLabel = "N", description = ExerciseArgument.STAGE_HELP)
     private @Nullable Integer stage;
 
     @Option(names = "--lang", paramLabel = "L", description = "java, python or go")
@@ -89,8 +89,8 @@ public final class JudgeCommand implements Callable<Integer> {
         private @Nullable Path directory;
     }
 
-    public JudgeCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public JudgeCommand(CommandContext context) {
+        this.context = context;
     }
 
     /// Parses common command lines without picocli, whose class files are too old for the JVM's AOT cache and would
@@ -98,12 +98,12 @@ public final class JudgeCommand implements Callable<Integer> {
     ///
     /// @return empty unless the arguments are `judge` with only files, `--problem`, `--lang`, `--json` and
     ///     `--no-explain`
-    public static Optional<JudgeCommand> ofPlain(Surroundings surroundings, String... words) {
+    public static Optional<JudgeCommand> ofPlain(CommandContext context, String... words) {
         var left = new ArrayDeque<>(List.of(words));
         if (!"judge".equals(left.poll())) {
             return Optional.empty();
         }
-        var command = new JudgeCommand(surroundings);
+        var command = new JudgeCommand(context);
         while (!left.isEmpty()) {
             String word = left.remove();
             boolean hasValue = !left.isEmpty() && isValue(left.element());
@@ -134,12 +134,12 @@ public final class JudgeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Optional<JudgeTask> task = task();
         if (task.isEmpty()) {
-            var judge = new PackageJudge(surroundings, kattis().orElseThrow());
-            return Exit.of(judge.print(new SubmittedFiles(files, language), json));
+            var judge = new KattisPackageJudge(context, kattis().orElseThrow());
+            return ExitCode.of(judge.print(new SubmittedFiles(files, language), json));
         }
         Language spoken = task.get().submission().language();
-        try (var judge = new OwnJudge(surroundings, surroundings.workshopForOneIn(spoken))) {
-            return judge.run(task.get(), surroundings.terminal());
+        try (var judge = new InProcessJudge(context, context.runnerForOneSubmission(spoken))) {
+            return judge.run(task.get(), context.terminal());
         }
     }
 
@@ -154,21 +154,21 @@ public final class JudgeCommand implements Callable<Integer> {
 
     /// Empty for a Kattis package.
     private Optional<JudgeTask> task() {
-        Optional<OtherExercise> other = other();
+        Optional<ExerciseArgument> other = other();
         if (other.isPresent()) {
-            Submission submission =
-                    new SubmittedFiles(files, language).to(other.get());
+            Submission submission = new SubmittedFiles(files, language).to(other.get());
             return Optional.of(new JudgeTask(Optional.empty(), other.get().text(), submission, json, !verdictOnly));
         }
         Optional<Growth> stated = stated();
         if (kattis().isPresent()) {
             if (stated.isPresent()) {
-                throw new BadInput("--complexity is for problems with tests of growing size, not for Kattis packages.");
+                throw new BadInputException(
+                        "--complexity is for problems with tests of growing size, not for Kattis packages.");
             }
             return Optional.empty();
         }
         if (files.size() > 1) {
-            throw new BadInput("Name one file. A solution to this problem is a single file.");
+            throw new BadInputException("Name one file. A solution to this problem is a single file.");
         }
         Path file = SubmittedFiles.onlySource(files.getFirst());
         SourceFile source = SourceFile.read(file);
@@ -178,16 +178,17 @@ public final class JudgeCommand implements Callable<Integer> {
         return Optional.of(new JudgeTask(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
     }
 
-    private Optional<OtherExercise> other() {
+    private Optional<ExerciseArgument> other() {
         if (where != null && where.directory != null && stage == null) {
             return Optional.empty();
         }
         String name = where == null || where.problem == null ? "" : where.problem;
-        return OtherExercise.find(surroundings, name, files.getFirst(), stage);
+        return ExerciseArgument.find(context, name, files.getFirst(), stage);
     }
 
     private Optional<Growth> stated() {
-        return Optional.ofNullable(complexity).map(notation -> Languages.complexity(notation, BadInput::new));
+        return Optional.ofNullable(complexity)
+                .map(notation -> LanguageLookup.complexity(notation, BadInputException::new));
     }
 
     /// The folder of the Kattis package that `--package` names, or that contains the file.
@@ -201,7 +202,7 @@ public final class JudgeCommand implements Callable<Integer> {
     }
 
     private Problem problem(Path file) {
-        var finder = new ProblemFinder(surroundings);
+        var finder = new ProblemFinder(context);
         if (where != null && where.problem != null) {
             return finder.bySlug(where.problem);
         }

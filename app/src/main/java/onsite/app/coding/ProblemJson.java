@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.stream.Stream;
-import onsite.catalog.Notation;
+import onsite.catalog.InputNotation;
 import onsite.exercise.Complexity;
 import onsite.exercise.Example;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
-import onsite.workshop.language.Starters;
+import onsite.workshop.language.StarterCode;
 
 /// The JSON form of a problem, for `problems --json` and the API.
 public final class ProblemJson {
@@ -47,7 +47,7 @@ public final class ProblemJson {
         json.set("limits", limits(problem.limits()));
         ObjectNode starters = json.putObject("starters");
         for (Language language : Language.values()) {
-            starters.put(language.id(), Starters.of(problem.signature(), language));
+            starters.put(language.id(), StarterCode.of(problem.signature(), language));
         }
         return json;
     }
@@ -71,8 +71,8 @@ public final class ProblemJson {
     private static ObjectNode example(Problem problem, Example example) {
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("input", Notation.showInput(problem.signature(), example.input()))
-                .put("answer", Notation.showAnswer(problem.signature(), example.input(), example.answer()))
+                .put("input", InputNotation.showInput(problem.signature(), example.input()))
+                .put("answer", InputNotation.showAnswer(problem.signature(), example.input(), example.answer()))
                 .put("explanation", example.explanation());
     }
 

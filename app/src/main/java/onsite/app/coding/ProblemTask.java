@@ -1,27 +1,27 @@
 package onsite.app.coding;
 
-import onsite.catalog.Catalog;
-import onsite.app.editor.Guidance;
-import onsite.app.editor.EditorRequest;
-import onsite.app.editor.CodeTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import onsite.app.editor.CodeTask;
+import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
-import onsite.app.editor.InterviewView;
-import onsite.app.submissions.ResultView;
-import onsite.app.submissions.Statement;
-import onsite.app.text.Words;
+import onsite.app.editor.InterviewTabView;
+import onsite.app.editor.StageGuidance;
+import onsite.app.submissions.ProblemStatement;
+import onsite.app.submissions.SubmissionResultView;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
+import onsite.catalog.Catalog;
 import onsite.catalog.guide.CompanyTags;
-import onsite.exercise.Interview;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
-import onsite.workshop.language.Starters;
+import onsite.workshop.language.StarterCode;
 
 /// Adapts coding problems to the shared editor.
 final class ProblemTask implements CodeTask<Problem> {
@@ -31,10 +31,10 @@ final class ProblemTask implements CodeTask<Problem> {
 
     private static ProblemView view(EditorRequest<Problem> request) {
         Problem problem = request.exercise();
-        Catalog catalog = request.house().catalog();
+        Catalog catalog = request.app().catalog();
         return new ProblemView(
                 problem,
-                Statement.of(problem),
+                ProblemStatement.of(problem),
                 limits(problem.limits()),
                 companies(catalog, problem),
                 problem.followUpTo().flatMap(catalog::problem),
@@ -54,21 +54,21 @@ final class ProblemTask implements CodeTask<Problem> {
 
     @Override
     public Optional<String> starter(Problem problem, int stage, Language language) {
-        return Optional.of(Starters.of(problem.signature(), language));
+        return Optional.of(StarterCode.of(problem.signature(), language));
     }
 
     @Override
-    public Optional<Guidance> guidance(Problem problem, int stage) {
-        Interview interview = problem.interview();
-        List<Guidance.Question> questions = new ArrayList<>();
-        for (Interview.Question each : interview.clarifications()) {
-            questions.add(new Guidance.Question(questions.size(), each.question(), each.answer()));
+    public Optional<StageGuidance> guidance(Problem problem, int stage) {
+        InterviewerNotes interview = problem.interview();
+        List<StageGuidance.Question> questions = new ArrayList<>();
+        for (InterviewerNotes.Question each : interview.clarifications()) {
+            questions.add(new StageGuidance.Question(questions.size(), each.question(), each.answer()));
         }
-        return Optional.of(new Guidance(
+        return Optional.of(new StageGuidance(
                 questions,
-                Guidance.numbered(0, interview.hints()),
+                StageGuidance.numbered(0, interview.hints()),
                 interview.followUps().stream()
-                        .map(each -> new InterviewView.FollowUp(each.question(), Markdown.render(each.answer())))
+                        .map(each -> new InterviewTabView.FollowUp(each.question(), Markdown.render(each.answer())))
                         .toList(),
                 Optional.of("/interview/" + problem.slug())));
     }
@@ -110,9 +110,9 @@ final class ProblemTask implements CodeTask<Problem> {
         return companies;
     }
 
-    private static List<ResultView.Fact> limits(Limits limits) {
+    private static List<SubmissionResultView.Fact> limits(Limits limits) {
         return List.of(
-                new ResultView.Fact(
+                new SubmissionResultView.Fact(
                         "CPU time",
                         String.format(
                                 Locale.ROOT,
@@ -120,9 +120,9 @@ final class ProblemTask implements CodeTask<Problem> {
                                 limits.factor() == Math.rint(limits.factor())
                                         ? String.valueOf((long) limits.factor())
                                         : String.valueOf(limits.factor()),
-                                Words.seconds(limits.cpuMin()),
-                                Words.seconds(limits.cpuMax()))),
-                new ResultView.Fact("Memory", Words.bytes(limits.memoryBytes())),
-                new ResultView.Fact("Printed output", Words.bytes(limits.outputBytes())));
+                                HumanFormat.seconds(limits.cpuMin()),
+                                HumanFormat.seconds(limits.cpuMax()))),
+                new SubmissionResultView.Fact("Memory", HumanFormat.bytes(limits.memoryBytes())),
+                new SubmissionResultView.Fact("Printed output", HumanFormat.bytes(limits.outputBytes())));
     }
 }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.submissions.InputHelp;
-import onsite.app.submissions.ResultView;
-import onsite.app.submissions.Statement;
-import onsite.app.text.Words;
+import onsite.app.submissions.ProblemStatement;
+import onsite.app.submissions.SubmissionResultView;
+import onsite.app.text.HumanFormat;
 import onsite.exercise.Growth;
 import onsite.exercise.Problem;
 
@@ -18,8 +18,8 @@ import onsite.exercise.Problem;
 /// @param language the editor's initial language
 public record ProblemView(
         Problem problem,
-        Statement statement,
-        List<ResultView.Fact> limits,
+        ProblemStatement statement,
+        List<SubmissionResultView.Fact> limits,
         List<Company> companies,
         Optional<Problem> known,
         List<Problem> followUps,
@@ -30,10 +30,10 @@ public record ProblemView(
     public record Company(String name, String address, String about) {}
 
     /// A time complexity that the candidate can claim.
-    public record Stateable(String notation, String words) {
-        public static List<Stateable> all() {
+    public record ComplexityOption(String notation, String words) {
+        public static List<ComplexityOption> all() {
             return Stream.of(Growth.values())
-                    .map(growth -> new Stateable(growth.notation(), Words.growth(growth)))
+                    .map(growth -> new ComplexityOption(growth.notation(), HumanFormat.growth(growth)))
                     .toList();
         }
     }
@@ -56,10 +56,10 @@ public record ProblemView(
         return InputHelp.of(problem.signature());
     }
 
-    public List<Statement.Block.Sample> samples() {
+    public List<ProblemStatement.Block.Sample> samples() {
         return statement.blocks().stream()
-                .filter(Statement.Block.Sample.class::isInstance)
-                .map(Statement.Block.Sample.class::cast)
+                .filter(ProblemStatement.Block.Sample.class::isInstance)
+                .map(ProblemStatement.Block.Sample.class::cast)
                 .toList();
     }
 }

@@ -8,16 +8,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
-import onsite.app.command.Surroundings;
-import onsite.app.desk.Feature;
+import onsite.app.command.CommandContext;
+import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseSearch;
-import onsite.app.practice.KnownList;
-import onsite.app.practice.Progress;
+import onsite.app.practice.SubmissionProgress;
+import onsite.app.practice.WellKnownList;
 import onsite.app.store.Store;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.Text;
+import onsite.app.text.TextLayout;
 import onsite.catalog.Catalog;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Difficulty;
@@ -34,7 +34,7 @@ public final class ProblemsCommand implements Callable<Integer> {
     private static final int SLUG_WIDTH = 34;
     private static final int DIFFICULTY_WIDTH = 8;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(
             paramLabel = "WORD",
@@ -54,24 +54,24 @@ public final class ProblemsCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON list")
     private boolean json;
 
-    public ProblemsCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public ProblemsCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
         if (!difficulty.isEmpty() && Difficulty.of(difficulty).isEmpty()) {
-            throw new BadInput("'" + difficulty + "' isn't a difficulty. Use easy, medium or hard.");
+            throw new BadInputException("'" + difficulty + "' isn't a difficulty. Use easy, medium or hard.");
         }
-        Content content = surroundings.everything();
+        Content content = context.loadContent();
         Catalog catalog = content.catalog();
         SortedSet<String> topics = new TreeSet<>();
         catalog.problems().values().forEach(problem -> topics.addAll(problem.topics()));
         if (!topic.isEmpty() && !topics.contains(topic)) {
-            throw new BadInput(
+            throw new BadInputException(
                     "No problem has the topic '%s'. Use one of %s.".formatted(topic, String.join(", ", topics)));
         }
-        Optional<KnownList> list = KnownList.named(KnownList.of(content), String.join(" ", words));
+        Optional<WellKnownList> list = WellKnownList.named(WellKnownList.of(content), String.join(" ", words));
         boolean searches = !words.isEmpty() && list.isEmpty();
         List<Exercise> found = searches ? find(content) : List.of();
         List<Problem> chosen = (!searches
@@ -93,35 +93,33 @@ public final class ProblemsCommand implements Callable<Integer> {
                     .forEach(this::print);
         }
         if (!catalog.packageDiagnostics().isEmpty()) {
-            surroundings
-                    .terminal()
+            context.terminal()
                     .err()
                     .println(
                             "Some problems are missing because of mistakes in their files. To see the mistakes, run ./onsite content check.");
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     private List<Exercise> find(Content content) {
-        try (Store store = Store.open(surroundings.home().database())) {
+        try (Store store = Store.open(context.home().database())) {
             return ExerciseSearch.find(
-                    Feature.exercises(surroundings.features(), content, store.journal()), String.join(" ", words));
+                    Feature.exercises(context.features(), content, store.journal()), String.join(" ", words));
         }
     }
 
     /// Prints an exercise of another type, below the problems.
     private void print(Exercise exercise) {
-        String id = Text.padded(exercise.id().text(), SLUG_WIDTH) + " ";
-        surroundings
-                .terminal()
+        String id = TextLayout.padded(exercise.id().text(), SLUG_WIDTH) + " ";
+        context.terminal()
                 .out()
-                .println(id + Text.cut(exercise.name(), Math.max(10, Terminal.WIDTH - id.length())));
+                .println(id + TextLayout.cut(exercise.name(), Math.max(10, Terminal.WIDTH - id.length())));
     }
 
     private List<Problem> anyOf(List<Problem> problems) {
-        Progress progress;
-        try (Store store = Store.open(surroundings.home().database())) {
-            progress = Progress.of(store.journal().history().standings());
+        SubmissionProgress progress;
+        try (Store store = Store.open(context.home().database())) {
+            progress = SubmissionProgress.of(store.journal().history().standings());
         }
         List<Problem> unsolved = problems.stream()
                 .filter(problem -> !progress.solved(problem.slug()))
@@ -133,7 +131,7 @@ public final class ProblemsCommand implements Callable<Integer> {
     }
 
     private void print(List<Problem> problems) {
-        var terminal = surroundings.terminal();
+        var terminal = context.terminal();
         if (json) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
             problems.forEach(problem -> list.add(ProblemJson.summary(problem)));
@@ -141,11 +139,11 @@ public final class ProblemsCommand implements Callable<Integer> {
             return;
         }
         for (Problem problem : problems) {
-            String start = Text.padded(problem.slug().text(), SLUG_WIDTH)
+            String start = TextLayout.padded(problem.slug().text(), SLUG_WIDTH)
                     + " "
-                    + Text.padded(problem.difficulty().id(), DIFFICULTY_WIDTH);
+                    + TextLayout.padded(problem.difficulty().id(), DIFFICULTY_WIDTH);
             String topics =
-                    Text.cut(String.join(", ", problem.topics()), Math.max(10, Terminal.WIDTH - start.length()));
+                    TextLayout.cut(String.join(", ", problem.topics()), Math.max(10, Terminal.WIDTH - start.length()));
             terminal.out().println((start + terminal.paint().faint(topics)).stripTrailing());
         }
         terminal.out().println(problems.size() == 1 ? "1 problem" : problems.size() + " problems");

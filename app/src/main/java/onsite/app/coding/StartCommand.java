@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import onsite.app.command.CommandContext;
 import onsite.app.command.ProblemPreparation;
-import onsite.app.command.Surroundings;
-import onsite.app.desk.InTerminal;
-import onsite.app.submissions.Languages;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.context.TerminalExercise;
+import onsite.app.submissions.LanguageLookup;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.workshop.language.Starters;
+import onsite.workshop.language.StarterCode;
 import onsite.workshop.sandbox.ShellQuoting;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         name = "start",
         description = "Creates starter code for a problem, a lab, an object design, a bug squash or an assisted round.")
 public final class StartCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -55,15 +55,15 @@ public final class StartCommand implements Callable<Integer> {
             description = "of an object design: adds its task and the interviewer's files to your folder")
     private int stage = 1;
 
-    public StartCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public StartCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Optional<OtherExercise> other = OtherExercise.named(surroundings, slug);
+        Optional<ExerciseArgument> other = ExerciseArgument.named(context, slug);
         if (other.isPresent()) {
-            InTerminal exercise = other.get().text().orElseThrow(this::unknown);
+            TerminalExercise exercise = other.get().text().orElseThrow(this::unknown);
             if (stage == 1) {
                 start(exercise, spoken(exercise.language()));
             } else {
@@ -73,11 +73,11 @@ public final class StartCommand implements Callable<Integer> {
             throw withoutHandout();
         } else {
             Language spoken = spoken(Optional.empty());
-            Problem problem = new ProblemFinder(surroundings).bySlug(slug);
+            Problem problem = new ProblemFinder(context).bySlug(slug);
             start(problem, spoken);
-            new ProblemPreparation(List.of(problem.slug()), spoken).begin(surroundings);
+            new ProblemPreparation(List.of(problem.slug()), spoken).begin(context);
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     /// @param only the exercise's language, if it has just one
@@ -86,24 +86,25 @@ public final class StartCommand implements Callable<Integer> {
             return only.orElseThrow(() -> new ParameterException(
                     Objects.requireNonNull(spec).commandLine(), "Missing required option: '--lang=L'"));
         }
-        Language named = Languages.named(language, BadInput::new);
+        Language named = LanguageLookup.named(language, BadInputException::new);
         if (only.isPresent() && only.get() != named) {
-            throw new BadInput(slug + " is in " + only.get().label() + ". Leave out --lang.");
+            throw new BadInputException(slug + " is in " + only.get().label() + ". Leave out --lang.");
         }
         return named;
     }
 
-    private BadInput unknown() {
-        return new BadInput("Onsite has no starter code for " + slug + ". To search all exercises, run ./onsite problems WORDS.");
+    private BadInputException unknown() {
+        return new BadInputException(
+                "Onsite has no starter code for " + slug + ". To search all exercises, run ./onsite problems WORDS.");
     }
 
     private void start(Problem problem, Language spoken) {
         Path file = folder(slug).resolve(spoken.fileName());
-        write(file, Starters.of(problem.signature(), spoken));
+        write(file, StarterCode.of(problem.signature(), spoken));
         tell(file, problem.name(), spoken, judging(file, isFoundFromFolder(slug) ? "" : "--problem " + slug + " "));
     }
 
-    private void start(InTerminal exercise, Language spoken) {
+    private void start(TerminalExercise exercise, Language spoken) {
         String name = exercise.id().slug().text();
         Path folder = folder(name);
         SortedMap<String, String> files = exercise.starter(spoken);
@@ -122,29 +123,28 @@ public final class StartCommand implements Callable<Integer> {
                 exercise.name(),
                 spoken,
                 own.isEmpty() ? judging(file, which + (exercise.stages() > 1 ? "--stage 1 " : "")) : own);
-        surroundings.terminal().out().println();
-        surroundings
-                .terminal()
+        context.terminal().out().println();
+        context.terminal()
                 .out()
                 .println("Read the task: " + (files.containsKey(task.toString()) ? folder.resolve(task) : task));
     }
 
-    private BadInput withoutHandout() {
-        return new BadInput("Only object designs get new files at later stages. Leave out --stage.");
+    private BadInputException withoutHandout() {
+        return new BadInputException("Only object designs get new files at later stages. Leave out --stage.");
     }
 
     /// Adds a later stage's files. Only overwrites unmodified files from an earlier stage.
-    private void advance(InTerminal exercise, Language spoken) {
+    private void advance(TerminalExercise exercise, Language spoken) {
         SortedMap<String, String> first = exercise.handout(spoken, 1);
         if (first.isEmpty()) {
             throw withoutHandout();
         }
-        OtherExercise.at(exercise, stage);
+        ExerciseArgument.at(exercise, stage);
         String name = exercise.id().slug().text();
         Path folder = folder(name);
         if (first.keySet().stream()
                 .noneMatch(each -> each.endsWith("." + spoken.extension()) && Files.exists(folder.resolve(each)))) {
-            throw new BadInput(
+            throw new BadInputException(
                     "There's no earlier stage in %s in %s. Name your folder with --dir, or leave out --stage to begin."
                             .formatted(spoken.label(), folder));
         }
@@ -153,18 +153,19 @@ public final class StartCommand implements Callable<Integer> {
             for (String each : files.keySet()) {
                 Path file = folder.resolve(each);
                 if (Files.exists(file) && !isHandedOut(exercise, spoken, each, Files.readString(file))) {
-                    throw new BadInput("Stage %d would replace %s, which you wrote or changed. Move it away first."
-                            .formatted(stage, file));
+                    throw new BadInputException(
+                            "Stage %d would replace %s, which you wrote or changed. Move it away first."
+                                    .formatted(stage, file));
                 }
             }
             for (var each : files.entrySet()) {
                 Files.writeString(folder.resolve(each.getKey()), each.getValue());
             }
         } catch (IOException e) {
-            throw new BadInput(folder + " can't be updated: " + e.getMessage() + ".", e);
+            throw new BadInputException(folder + " can't be updated: " + e.getMessage() + ".", e);
         }
         String which = isFoundFromFolder(name) ? "" : "--problem " + exercise.id() + " ";
-        var out = surroundings.terminal().out();
+        var out = context.terminal().out();
         out.println("Updated the interviewer's files in %s for stage %d.".formatted(folder, stage));
         out.println();
         out.println("  ./onsite judge %s--stage %d %s    judges it"
@@ -173,7 +174,7 @@ public final class StartCommand implements Callable<Integer> {
         out.println("Read the task: " + folder.resolve(exercise.statement(stage)));
     }
 
-    private static boolean isHandedOut(InTerminal exercise, Language spoken, String name, String text) {
+    private static boolean isHandedOut(TerminalExercise exercise, Language spoken, String name, String text) {
         return IntStream.rangeClosed(1, exercise.stages())
                 .anyMatch(number -> text.equals(exercise.handout(spoken, number).get(name)));
     }
@@ -196,14 +197,15 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     private void tell(Path file, String name, Language spoken, List<String> commands) {
-        var out = surroundings.terminal().out();
+        var out = context.terminal().out();
         out.println("Wrote %s: starter code for %s in %s.".formatted(file, name, spoken.label()));
         out.println();
         commands.forEach(command -> out.println("  " + command));
     }
 
-    private static BadInput taken(String file) {
-        return new BadInput(file + " already exists. Choose another folder with --dir, or move the file away.");
+    private static BadInputException taken(String file) {
+        return new BadInputException(
+                file + " already exists. Choose another folder with --dir, or move the file away.");
     }
 
     private static void write(Path file, String text) {
@@ -216,7 +218,7 @@ public final class StartCommand implements Callable<Integer> {
         } catch (FileAlreadyExistsException e) {
             throw taken(e.getFile());
         } catch (IOException e) {
-            throw new BadInput(file + " can't be written: " + e.getMessage() + ".", e);
+            throw new BadInputException(file + " can't be written: " + e.getMessage() + ".", e);
         }
     }
 }

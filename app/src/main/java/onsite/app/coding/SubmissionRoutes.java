@@ -6,124 +6,125 @@ import io.javalin.http.Context;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.EventStream;
-import onsite.app.submissions.InputCheck;
-import onsite.app.submissions.Submissions;
+import onsite.app.submissions.CustomInputValidator;
+import onsite.app.submissions.SubmissionEventStream;
+import onsite.app.submissions.SubmissionService;
 import onsite.app.text.JudgementJson;
-import onsite.app.web.Access;
-import onsite.app.web.Body;
-import onsite.app.web.Json;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.JsonResponses;
+import onsite.app.web.RequestBody;
+import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 
 /// The API routes for submitting code, running it on samples or custom input, and streaming the verdict.
 public final class SubmissionRoutes implements Routes {
     private static final int INPUTS_MAX = 20;
 
-    private final House house;
-    private final Submissions submissions;
-    private final InputCheck inputCheck;
+    private final AppContext app;
+    private final SubmissionService submissions;
+    private final CustomInputValidator inputCheck;
     private final Path content;
 
-    public SubmissionRoutes(House house) {
-        this.house = house;
-        this.submissions = house.submissions();
-        this.inputCheck = house.inputCheck();
-        this.content = house.content().root();
+    public SubmissionRoutes(AppContext app) {
+        this.app = app;
+        this.submissions = app.submissions();
+        this.inputCheck = app.inputCheck();
+        this.content = app.content().root();
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.post("/api/v1/submissions", this::submit);
         routes.post("/api/v1/runs", this::run);
-        routes.post("/api/v1/judgements", this::judge, Access.OWN_COMPUTER);
+        routes.post("/api/v1/judgements", this::judge, RouteAccess.OWN_COMPUTER);
         routes.get("/api/v1/submissions/{id}", this::get);
         routes.get("/api/v1/submissions/{id}/events", this::follow);
     }
 
     private void submit(Context context) {
-        Visit visit = house.visit(context);
-        Submission submission = visit.lookup().submission(Body.json(context));
-        handIn(visit, context, submission, new Scope.All());
+        UserContext user = app.user(context);
+        Submission submission = user.lookup().submission(RequestBody.json(context));
+        handIn(user, context, submission, new TestScope.All());
     }
 
     /// Streams the events and stores nothing. `version` is the problem's, because its files may
     /// have changed since this server read them. For other exercises, it's the content folder.
     private void judge(Context context) throws InterruptedException {
-        Visit visit = house.visit(context);
-        ObjectNode body = Body.json(context);
-        Submission submission = visit.lookup().submission(body);
+        UserContext user = app.user(context);
+        ObjectNode body = RequestBody.json(context);
+        Submission submission = user.lookup().submission(body);
         String version = submission.exercise().is(ExerciseId.PROBLEM)
-                ? visit.lookup().problem(submission.exercise().slug().text()).version()
+                ? user.lookup().problem(submission.exercise().slug().text()).version()
                 : content.toString();
-        if (!version.equals(Body.text(body, "version"))) {
-            throw new Refusal(409, "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
+        if (!version.equals(RequestBody.text(body, "version"))) {
+            throw new HttpErrorException(
+                    409, "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
         }
         SubmissionId id = submissions.nextId();
-        new EventStream(context, id).follow(listener -> Optional.of(submissions.judge(id, submission, listener)));
+        new SubmissionEventStream(context, id)
+                .follow(listener -> Optional.of(submissions.judge(id, submission, listener)));
     }
 
     /// Runs the samples, or the custom `inputs` if there are any.
     private void run(Context context) {
-        Visit visit = house.visit(context);
-        ObjectNode body = Body.json(context);
-        Submission submission = visit.lookup().submission(body);
-        Scope scope = body.hasNonNull("inputs")
-                ? new Scope.Custom(inputs(visit, submission.exercise(), Body.text(body, "inputs")))
-                : new Scope.Samples();
-        handIn(visit, context, submission, scope);
+        UserContext user = app.user(context);
+        ObjectNode body = RequestBody.json(context);
+        Submission submission = user.lookup().submission(body);
+        TestScope scope = body.hasNonNull("inputs")
+                ? new TestScope.Custom(inputs(user, submission.exercise(), RequestBody.text(body, "inputs")))
+                : new TestScope.Samples();
+        handIn(user, context, submission, scope);
     }
 
-    
-    private List<String> inputs(Visit visit, ExerciseId exercise, String text) {
+    private List<String> inputs(UserContext user, ExerciseId exercise, String text) {
         return submissions.grader(exercise).takesStandardInput()
                 ? List.of(text)
-                : inputCheck.inputs(visit.lookup().problem(exercise.slug().text()), text, INPUTS_MAX);
+                : inputCheck.inputs(user.lookup().problem(exercise.slug().text()), text, INPUTS_MAX);
     }
 
-    private void handIn(Visit visit, Context context, Submission submission, Scope scope) {
-        SubmissionId id = submissions.submit(visit.person(), submission, scope);
+    private void handIn(UserContext user, Context context, Submission submission, TestScope scope) {
+        SubmissionId id = submissions.submit(user.person(), submission, scope);
         String address = "/api/v1/submissions/" + id;
         context.header("Location", address);
         if ("false".equals(context.queryParam("wait"))) {
-            ObjectNode json = Json.object().put("id", id.text()).put("events", address + "/events");
-            Json.answer(context.status(202), json);
+            ObjectNode json = JsonResponses.object().put("id", id.text()).put("events", address + "/events");
+            JsonResponses.send(context.status(202), json);
             return;
         }
         Judgement judgement = submissions
                 .await(id)
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new HttpErrorException(
                         503,
                         "Postponed",
                         "Submission "
                                 + id
                                 + " is saved, but Onsite can't finish judging it"
                                 + " now. It will get its verdict later."));
-        Json.answer(context, JudgementJson.of(id.text(), judgement));
+        JsonResponses.send(context, JudgementJson.of(id.text(), judgement));
     }
 
     private void follow(Context context) throws InterruptedException {
-        Visit visit = house.visit(context);
-        SubmissionId id = visit.lookup().submission(context).id();
-        new EventStream(context, id).follow(submissions);
+        UserContext user = app.user(context);
+        SubmissionId id = user.lookup().submission(context).id();
+        new SubmissionEventStream(context, id).follow(submissions);
     }
 
     private void get(Context context) {
-        Visit visit = house.visit(context);
-        StoredSubmission stored = visit.lookup().submission(context);
+        UserContext user = app.user(context);
+        StoredSubmission stored = user.lookup().submission(context);
         Submission submission = stored.submission();
         ObjectNode json = stored.judged()
                 .filter(StoredSubmission.Judged::explained) // a waiting client gets the explanation too
                 .map(judged -> JudgementJson.of(stored.id().text(), judged.judgement()))
-                .orElseGet(() -> Json.object()
+                .orElseGet(() -> JsonResponses.object()
                         .put("id", stored.id().text())
                         .putNull("verdict")
                         .put("language", submission.language().id())
@@ -132,6 +133,6 @@ public final class SubmissionRoutes implements Routes {
         submission.statedTime().ifPresent(stated -> json.put("stated", stated.notation()));
         ObjectNode files = json.putObject("files");
         submission.files().forEach(files::put);
-        Json.answer(context, json);
+        JsonResponses.send(context, json);
     }
 }

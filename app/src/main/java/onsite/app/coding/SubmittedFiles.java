@@ -1,7 +1,5 @@
 package onsite.app.coding;
 
-import onsite.app.desk.InTerminal;
-import java.util.Set;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -10,12 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.app.command.SourceFile;
-import onsite.app.submissions.Languages;
-import onsite.app.terminal.BadInput;
+import onsite.app.context.TerminalExercise;
+import onsite.app.submissions.LanguageLookup;
+import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -30,19 +30,20 @@ record SubmittedFiles(List<Path> given, String named) {
     }
 
     /// For an exercise whose submissions can have several files.
-    Submission to(OtherExercise exercise) {
-        Set<String> extra = exercise.text().map(InTerminal::extraFiles).orElse(Set.of());
-        if (exercise.layout() == InTerminal.Layout.PROGRAM && given.size() == 1 && Files.isRegularFile(given.getFirst())) {
+    Submission to(ExerciseArgument exercise) {
+        Set<String> extra = exercise.text().map(TerminalExercise::extraFiles).orElse(Set.of());
+        if (exercise.layout() == TerminalExercise.Layout.PROGRAM
+                && given.size() == 1
+                && Files.isRegularFile(given.getFirst())) {
             // Naming one file submits its whole folder.
             return new SubmittedFiles(List.of(given.getFirst().toAbsolutePath().resolveSibling("")), named)
                     .to(exercise);
         }
-        SortedMap<String, String> texts =
-                texts(file -> isSource(name(file)) || extra.contains(name(file)));
+        SortedMap<String, String> texts = texts(file -> isSource(name(file)) || extra.contains(name(file)));
         String first = texts.keySet().stream()
                 .filter(name -> !extra.contains(name))
                 .findFirst()
-                .orElseThrow(() -> new BadInput("There's no source code in " + given.getFirst() + "."));
+                .orElseThrow(() -> new BadInputException("There's no source code in " + given.getFirst() + "."));
         return submission(exercise.id(), SourceFile.language(Path.of(first), named), texts);
     }
 
@@ -51,7 +52,6 @@ record SubmittedFiles(List<Path> given, String named) {
         List<Path> sources = Files.isDirectory(path) ? inside(path, file -> isSource(name(file))) : List.of();
         return sources.size() == 1 ? sources.getFirst() : path;
     }
-
 
     private static boolean isSource(String name) {
         return Language.ofFileName(name).isPresent() && !isLeftBehind(name);
@@ -67,7 +67,7 @@ record SubmittedFiles(List<Path> given, String named) {
         try {
             return new Submission(exercise, language, texts, Optional.empty());
         } catch (IllegalArgumentException e) {
-            throw new BadInput(e.getMessage() + ".", e);
+            throw new BadInputException(e.getMessage() + ".", e);
         }
     }
 
@@ -81,7 +81,7 @@ record SubmittedFiles(List<Path> given, String named) {
         for (Path path : given) {
             for (Path file : Files.isDirectory(path) ? inside(path, choice) : List.of(path)) {
                 if (texts.put(name(file), text(SourceFile.read(file))) != null) {
-                    throw new BadInput("Two files are called " + name(file) + ".");
+                    throw new BadInputException("Two files are called " + name(file) + ".");
                 }
             }
         }
@@ -93,14 +93,14 @@ record SubmittedFiles(List<Path> given, String named) {
             List<Path> kept = files.filter(choice::takes).sorted().toList();
             for (Path each : kept) {
                 if (Files.isDirectory(each)) {
-                    throw new BadInput(each
+                    throw new BadInputException(each
                             + " is a folder. Move its files into the folder of the submission, because"
                             + " Onsite doesn't read subfolders.");
                 }
             }
             return kept;
         } catch (IOException e) {
-            throw new BadInput(folder + " can't be read: " + e.getMessage() + ".", e);
+            throw new BadInputException(folder + " can't be read: " + e.getMessage() + ".", e);
         }
     }
 
@@ -120,13 +120,13 @@ record SubmittedFiles(List<Path> given, String named) {
                     .decode(file.bytes().duplicate())
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new BadInput(file.path() + " is binary: a submission is text in UTF-8.", e);
+            throw new BadInputException(file.path() + " is binary: a submission is text in UTF-8.", e);
         }
     }
 
     private Language languageFor(Map<String, String> files) {
         if (!named.isEmpty()) {
-            return Languages.named(named, BadInput::new);
+            return LanguageLookup.named(named, BadInputException::new);
         }
         List<Language> languages = files.keySet().stream()
                 .flatMap(name -> KattisPackage.languageOf(name).stream())
@@ -136,7 +136,7 @@ record SubmittedFiles(List<Path> given, String named) {
             files.keySet().forEach(SubmittedFiles::requireSupported);
         }
         if (languages.size() != 1) {
-            throw new BadInput("The language of "
+            throw new BadInputException("The language of "
                     + String.join(", ", files.keySet())
                     + " is unclear. Rename the files to end in .java, .py or .go, or add"
                     + " --lang.");
@@ -146,7 +146,7 @@ record SubmittedFiles(List<Path> given, String named) {
 
     private static void requireSupported(String name) {
         KattisPackage.unsupportedLanguageOf(name).ifPresent(language -> {
-            throw new BadInput(name + " is in " + language + ". Onsite supports Java, Python and Go.");
+            throw new BadInputException(name + " is in " + language + ". Onsite supports Java, Python and Go.");
         });
     }
 }

@@ -14,13 +14,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import onsite.app.command.CommandContext;
 import onsite.app.command.ProblemPreparation;
 import onsite.app.command.ServerClient;
 import onsite.app.command.SourceFile;
-import onsite.app.command.Surroundings;
-import onsite.app.desk.InTerminal;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.context.TerminalExercise;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
@@ -38,7 +38,7 @@ public final class WatchCommand implements Callable<Integer> {
     /// The debounce interval: an editor may save in several quick steps.
     private static final long QUIET_MILLIS = 60;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(paramLabel = "FILE", description = "the solution, or the folder of a bug squash or an object design")
     private Path file = Path.of("");
@@ -46,14 +46,14 @@ public final class WatchCommand implements Callable<Integer> {
     @Option(names = "--problem", paramLabel = "SLUG", description = "not needed for a file inside a package")
     private String slug = "";
 
-    @Option(names = "--stage", paramLabel = "N", description = OtherExercise.STAGE_HELP)
+    @Option(names = "--stage", paramLabel = "N", description = ExerciseArgument.STAGE_HELP)
     private @Nullable Integer stage;
 
     @Option(names = "--lang", paramLabel = "L", description = "java, python or go")
     private String language = "";
 
-    /// @param read throws a `BadInput` if the files can't be judged as they are
-    private record Watched(Supplier<Submission> read, Optional<Problem> problem, Optional<InTerminal> text) {
+    /// @param read throws a `BadInputException` if the files can't be judged as they are
+    private record Watched(Supplier<Submission> read, Optional<Problem> problem, Optional<TerminalExercise> text) {
         JudgeTask task(Submission submission) {
             return new JudgeTask(problem, text, submission, false, true);
         }
@@ -62,15 +62,15 @@ public final class WatchCommand implements Callable<Integer> {
     /// The result of reading the files: a submission, or an error message.
     private record Saved(Optional<Submission> submission, String trouble) {}
 
-    public WatchCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public WatchCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws IOException {
         Watched watched = watched();
         Path folder = Files.isDirectory(file) ? file : file.toAbsolutePath().resolveSibling("");
-        try (var judge = new OwnJudge(surroundings, surroundings.workshop());
+        try (var judge = new InProcessJudge(context, context.programRunner());
                 WatchService changes = FileSystems.getDefault().newWatchService()) {
             folder.register(
                     changes,
@@ -79,7 +79,7 @@ public final class WatchCommand implements Callable<Integer> {
                     StandardWatchEventKinds.ENTRY_MODIFY);
             Saved last = saved(watched);
             show(judge, watched, last);
-            surroundings.terminal().err().println("Watching " + file + ". Press Ctrl+C to stop.");
+            context.terminal().err().println("Watching " + file + ". Press Ctrl+C to stop.");
             watched.problem().ifPresent(problem -> prepare(judge, problem));
             while (true) {
                 awaitQuiet(changes);
@@ -89,20 +89,20 @@ public final class WatchCommand implements Callable<Integer> {
                 Saved now = saved(watched);
                 if (!now.equals(last)) {
                     last = now;
-                    surroundings.terminal().out().println();
+                    context.terminal().out().println();
                     show(judge, watched, now);
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Exit.DONE;
+            return ExitCode.DONE;
         }
     }
 
     /// Warms up for the next save: the file may have been empty, and a verdict doesn't prepare everything.
-    private void prepare(OwnJudge judge, Problem problem) {
+    private void prepare(InProcessJudge judge, Problem problem) {
         Language spoken = SourceFile.language(file, language);
-        if (!new ProblemPreparation(List.of(problem.slug()), spoken).beginOnServer(surroundings)) {
+        if (!new ProblemPreparation(List.of(problem.slug()), spoken).beginOnServer(context)) {
             judge.prepare(problem, spoken);
         }
     }
@@ -130,15 +130,11 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     private Watched watched() {
-        Optional<OtherExercise> other = OtherExercise.find(surroundings, slug, file, stage);
-        if (other.isPresent()
-                && other.get().layout() != InTerminal.Layout.FILE
-                && Files.exists(file)) {
+        Optional<ExerciseArgument> other = ExerciseArgument.find(context, slug, file, stage);
+        if (other.isPresent() && other.get().layout() != TerminalExercise.Layout.FILE && Files.exists(file)) {
             var files = new SubmittedFiles(List.of(file), language);
             return new Watched(
-                    () -> files.to(other.get()),
-                    Optional.empty(),
-                    other.get().text());
+                    () -> files.to(other.get()), Optional.empty(), other.get().text());
         }
         Language spoken = SourceFile.read(file).language(language);
         if (other.isPresent()) {
@@ -147,7 +143,7 @@ public final class WatchCommand implements Callable<Integer> {
                     Optional.empty(),
                     other.get().text());
         }
-        var finder = new ProblemFinder(surroundings);
+        var finder = new ProblemFinder(context);
         Problem problem = slug.isEmpty() ? finder.around(file) : finder.bySlug(slug);
         return new Watched(
                 () -> SourceFile.read(file).submission(problem.id(), spoken), Optional.of(problem), Optional.empty());
@@ -166,20 +162,20 @@ public final class WatchCommand implements Callable<Integer> {
     private static Saved saved(Watched watched) {
         try {
             return new Saved(Optional.of(watched.read().get()), "");
-        } catch (BadInput e) {
+        } catch (BadInputException e) {
             return new Saved(Optional.empty(), String.valueOf(e.getMessage()));
         }
     }
 
     /// Judges the saved files, or prints why they can't be judged (an empty file, for example).
-    private void show(OwnJudge judge, Watched watched, Saved saved) throws InterruptedException {
-        var out = surroundings.terminal().out();
+    private void show(InProcessJudge judge, Watched watched, Saved saved) throws InterruptedException {
+        var out = context.terminal().out();
         if (saved.submission().isPresent()) {
-            ServerClient.Reply reply = surroundings.server().run(words());
+            ServerClient.Reply reply = context.server().run(words());
             if (reply.exit().isEmpty()) {
                 judge.run(
                         watched.task(saved.submission().get()),
-                        surroundings.terminal().skipping(reply.lines()));
+                        context.terminal().skipping(reply.lines()));
             }
         } else {
             out.println(saved.trouble());

@@ -1,10 +1,10 @@
-@import onsite.app.submissions.Statement
-@param Statement statement
+@import onsite.app.submissions.ProblemStatement
+@param ProblemStatement statement
 @param boolean usable = false
 @for(var block : statement.blocks())
-  @if(block instanceof Statement.Block.Prose prose)
+  @if(block instanceof ProblemStatement.Block.Prose prose)
   <div class="prose">${prose.html()}</div>
-  @elseif(block instanceof Statement.Block.Sample sample)
+  @elseif(block instanceof ProblemStatement.Block.Sample sample)
   <section class="example" aria-label="Example ${sample.number()}">
     <header><h3>Example ${sample.number()}</h3>@if(usable)<button type="button" class="small plain muted" data-take="${sample.id()}" aria-label="Use as input: Example ${sample.number()}" title="Copy this input to the Your input tab">Use as input</button>@endif</header>
     <dl>

@@ -1,11 +1,11 @@
 /// Coding problems: solving them on a page, over the HTTP API ([SubmissionRoutes],
 /// [CatalogRoutes]), or on the command line.
 ///
-/// In: source code. Out: the verdict with its explanation, as a page, as text ([JudgementText]) or
+/// In: source code. Out: the verdict with its explanation, as a page, as text ([JudgementFormatter]) or
 /// as JSON. Scripts rely on the JSON of [onsite.app.text.JudgementJson]. `onsite.judge` decides the
 /// verdict and writes the sentence below it; `onsite.app.submissions` shows both on a page.
 ///
-/// A command line becomes a [JudgeTask], which the server ([CommandRoutes]) or [OwnJudge] runs.
+/// A command line becomes a [JudgeTask], which the server ([CommandRoutes]) or [InProcessJudge] runs.
 @NullMarked
 package onsite.app.coding;
 

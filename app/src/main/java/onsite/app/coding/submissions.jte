@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
-@import onsite.app.submissions.HistoryView
-@param Chrome chrome
-@param HistoryView view
+@import onsite.app.web.PageLayout
+@import onsite.app.submissions.SubmissionHistoryView
+@param PageLayout chrome
+@param SubmissionHistoryView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page">
   @template.practice.progress-tabs(current = "submissions")

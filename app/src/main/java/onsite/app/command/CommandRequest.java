@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.terminal.Paint;
+import onsite.app.terminal.TerminalColors;
 
 /// A command line for the running server. Only two processes of the same build exchange it, so its
 /// encoding is the one that's quickest to load.
@@ -19,7 +19,7 @@ import onsite.app.terminal.Paint;
 /// @param paint of the client's terminal
 /// @param lively see [onsite.app.terminal.Terminal#lively]
 public record CommandRequest(
-        String key, Path directory, Path content, Paint paint, boolean lively, List<String> words) {
+        String key, Path directory, Path content, TerminalColors paint, boolean lively, List<String> words) {
     public static final String PATH = "/api/v1/commands";
 
     public CommandRequest {
@@ -47,7 +47,7 @@ public record CommandRequest(
             String key = in.readUTF();
             Path directory = Path.of(in.readUTF());
             Path content = Path.of(in.readUTF());
-            Paint paint = Paint.valueOf(in.readUTF());
+            TerminalColors paint = TerminalColors.valueOf(in.readUTF());
             boolean lively = in.readBoolean();
             List<String> words = new ArrayList<>();
             do {

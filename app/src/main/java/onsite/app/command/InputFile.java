@@ -6,19 +6,19 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import onsite.app.terminal.BadInput;
+import onsite.app.terminal.BadInputException;
 import onsite.app.text.SizeLimit;
 
 /// Reads a file that a command was given. It may be a pipe.
 public final class InputFile {
     private InputFile() {}
 
-    /// @throws BadInput if it's missing, unreadable or too large
+    /// @throws BadInputException if it's missing, unreadable or too large
     public static byte[] read(Path file, SizeLimit limit) {
         try (InputStream in = Files.newInputStream(file)) {
             var bytes = new ByteArrayOutputStream();
             if (!limit.copy(in, bytes)) {
-                throw new BadInput(limit.refusal(file.toString()));
+                throw new BadInputException(limit.refusal(file.toString()));
             }
             return bytes.toByteArray();
         } catch (IOException e) {
@@ -26,8 +26,8 @@ public final class InputFile {
         }
     }
 
-    public static BadInput unreadable(Path file, IOException e) {
-        return new BadInput(
+    public static BadInputException unreadable(Path file, IOException e) {
+        return new BadInputException(
                 e instanceof NoSuchFileException
                         ? "There is no file " + file + "."
                         : file + " can't be read: " + e.getMessage() + ".",

@@ -20,15 +20,15 @@ public record ProblemPreparation(List<Slug> problems, Language language) {
 
     /// Uses the server, or else starts a process that outlives this one and ends when it's done.
     /// Returns immediately.
-    public void begin(Surroundings surroundings) {
-        if (!problems.isEmpty() && !beginOnServer(surroundings)) {
+    public void begin(CommandContext context) {
+        if (!problems.isEmpty() && !beginOnServer(context)) {
             beginInOwnProcess();
         }
     }
 
     /// @return false if there's no server
-    public boolean beginOnServer(Surroundings surroundings) {
-        return surroundings.server().run(words()).exit().isPresent();
+    public boolean beginOnServer(CommandContext context) {
+        return context.server().run(words()).exit().isPresent();
     }
 
     private void beginInOwnProcess() {

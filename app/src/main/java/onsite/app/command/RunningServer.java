@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import onsite.app.store.Home;
-import onsite.catalog.snapshot.Snapshot;
+import onsite.app.store.DataFolder;
+import onsite.catalog.snapshot.ContentSnapshot;
 
 /// A server that is using a data folder. It writes a file there that tells the CLI its port. The CLI ignores the stale
 /// file of a killed server.
@@ -42,7 +42,8 @@ public record RunningServer(int port, long pid, long started, String build, Stri
     private static final Duration DRIFT_MAX = Duration.ofSeconds(10);
 
     /// Writes the file that advertises this process's server.
-    public static RunningServer announce(Home home, int port, Map<String, String> environment) throws IOException {
+    public static RunningServer announce(DataFolder home, int port, Map<String, String> environment)
+            throws IOException {
         ProcessHandle self = ProcessHandle.current();
         String key = UUID.randomUUID().toString();
         var server = new RunningServer(port, self.pid(), started(self), build(environment), key);
@@ -58,22 +59,22 @@ public record RunningServer(int port, long pid, long started, String build, Stri
                 .formatted(port, pid, started, build, key);
     }
 
-    public void withdraw(Home home) throws IOException {
+    public void withdraw(DataFolder home) throws IOException {
         Files.deleteIfExists(file(home));
     }
 
     /// Finds a live server for this data folder from the same build.
-    public static Optional<RunningServer> find(Home home, Map<String, String> environment) {
+    public static Optional<RunningServer> find(DataFolder home, Map<String, String> environment) {
         return find(home, server -> server.build.equals(build(environment)));
     }
 
     /// Finds a live server for this data folder from any build.
-    public static Optional<RunningServer> any(Home home) {
+    public static Optional<RunningServer> any(DataFolder home) {
         return find(home, _ -> true);
     }
 
     /// Returns this process's server, if the key matches.
-    public static Optional<RunningServer> own(Home home, String key) {
+    public static Optional<RunningServer> own(DataFolder home, String key) {
         long self = ProcessHandle.current().pid();
         return find(home, server -> server.pid == self && !key.isEmpty() && server.has(key));
     }
@@ -82,7 +83,7 @@ public record RunningServer(int port, long pid, long started, String build, Stri
         return MessageDigest.isEqual(key.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Optional<RunningServer> find(Home home, Predicate<RunningServer> wanted) {
+    private static Optional<RunningServer> find(DataFolder home, Predicate<RunningServer> wanted) {
         try (Stream<Path> files = Files.list(home.directory())) {
             return files.filter(
                             file -> FILE.matcher(file.getFileName().toString()).matches())
@@ -96,7 +97,7 @@ public record RunningServer(int port, long pid, long started, String build, Stri
     }
 
     /// Named by port, which is unique. The next server on that port overwrites a stale file.
-    private Path file(Home home) {
+    private Path file(DataFolder home) {
         return home.directory().resolve("server-" + port + ".json");
     }
 
@@ -125,7 +126,7 @@ public record RunningServer(int port, long pid, long started, String build, Stri
 
     /// Whether the content folder is unchanged since this server started.
     public boolean hasRead(Path content) {
-        return Snapshot.isUnchangedSince(content, Instant.ofEpochMilli(started));
+        return ContentSnapshot.isUnchangedSince(content, Instant.ofEpochMilli(started));
     }
 
     private static long started(ProcessHandle process) {

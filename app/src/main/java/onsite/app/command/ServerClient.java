@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import onsite.app.store.Home;
+import onsite.app.store.DataFolder;
 import onsite.app.terminal.Terminal;
 import onsite.app.web.AccessToken;
 
@@ -42,7 +42,7 @@ public record ServerClient(Terminal terminal, Map<String, String> environment, P
 
     public Reply run(List<String> words) {
         try {
-            Home home = Home.at(environment, userHome);
+            DataFolder home = DataFolder.at(environment, userHome);
             Optional<RunningServer> server = RunningServer.find(home, environment);
             return server.isPresent() ? send(server.get(), home, words) : Reply.NONE;
         } catch (IOException | IllegalArgumentException e) {
@@ -50,7 +50,7 @@ public record ServerClient(Terminal terminal, Map<String, String> environment, P
         }
     }
 
-    private Reply send(RunningServer server, Home home, List<String> words) throws IOException {
+    private Reply send(RunningServer server, DataFolder home, List<String> words) throws IOException {
         Path directory = Path.of("").toAbsolutePath();
         var command = new CommandRequest(server.key(), directory, content, terminal.paint(), terminal.lively(), words);
         try (var socket = new Socket(Proxy.NO_PROXY)) {

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.app.submissions.Languages;
-import onsite.app.terminal.BadInput;
+import onsite.app.submissions.LanguageLookup;
+import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
@@ -20,15 +20,15 @@ import onsite.exercise.Submission;
 /// @param bytes raw; not yet validated as text
 public record SourceFile(Path path, ByteBuffer bytes) {
 
-    /// @throws BadInput when it is missing, too large or unreadable
+    /// @throws BadInputException when it is missing, too large or unreadable
     public static SourceFile read(Path path) {
         try {
             if (Files.isDirectory(path)) {
-                throw new BadInput(path + " is a folder. Name the file with your solution.");
+                throw new BadInputException(path + " is a folder. Name the file with your solution.");
             }
             long size = Files.size(path);
             if (size > Submission.SOURCE_BYTES_MAX) {
-                throw new BadInput(
+                throw new BadInputException(
                         "%s has %s bytes. The limit is %s.".formatted(path, size, Submission.SOURCE_BYTES_MAX));
             }
             return new SourceFile(path, ByteBuffer.wrap(Files.readAllBytes(path)));
@@ -37,13 +37,13 @@ public record SourceFile(Path path, ByteBuffer bytes) {
         }
     }
 
-    /// Wraps the file in a submission. A file name that is invalid, or doesn't match the language, is replaced by the
-    /// language's default.
+    /// Wraps the file in a submission. A file name that is invalid, or doesn't match the language, is replaced by
+    /// the language's default.
     ///
-    /// @throws BadInput if the file is empty, binary or not UTF-8
+    /// @throws BadInputException if the file is empty, binary or not UTF-8
     public Submission submission(ExerciseId exercise, Language language) {
         String given = String.valueOf(path.getFileName());
-        boolean kept = Submission.takesName(given)
+        boolean kept = Submission.isValidFileName(given)
                 && Language.ofFileName(given).filter(language::equals).isPresent();
         String name = kept ? given : language.fileName();
         try {
@@ -54,10 +54,10 @@ public record SourceFile(Path path, ByteBuffer bytes) {
             return new Submission(exercise, language, new TreeMap<>(Map.of(name, text)), Optional.empty());
         } catch (CharacterCodingException e) {
             String is = isBinary() ? " is binary" : " isn't in UTF-8";
-            throw new BadInput(path + is + ". A submission must be text in UTF-8.", e);
+            throw new BadInputException(path + is + ". A submission must be text in UTF-8.", e);
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
-            throw new BadInput(
+            throw new BadInputException(
                     message.startsWith(name)
                             ? given + message.substring(name.length()) + "."
                             : path + ": " + message + ".",
@@ -83,11 +83,11 @@ public record SourceFile(Path path, ByteBuffer bytes) {
 
     public static Language language(Path path, String named) {
         if (!named.isEmpty()) {
-            return Languages.named(named, BadInput::new);
+            return LanguageLookup.named(named, BadInputException::new);
         }
         String name = String.valueOf(path.getFileName());
         return Language.ofFileName(name)
-                .orElseThrow(() -> new BadInput(
+                .orElseThrow(() -> new BadInputException(
                         "Which language is " + name + "? Rename it to end in .java, .py or .go, or add --lang."));
     }
 }

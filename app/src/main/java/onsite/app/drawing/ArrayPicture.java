@@ -55,7 +55,7 @@ final class ArrayPicture {
             String style = cell.mark().style();
             if (!cell.isBlank()) {
                 shapes.add(new Shape.Box(x, 2, width, HEIGHT, style));
-                shapes.add(new Shape.Word(x + width / 2.0, 2 + HEIGHT / 2.0, cell.text(), style));
+                shapes.add(new Shape.Label(x + width / 2.0, 2 + HEIGHT / 2.0, cell.text(), style));
             }
         }
         int places = cells.size();
@@ -66,7 +66,7 @@ final class ArrayPicture {
             for (int row = 0; row < here.size(); row++) {
                 double x = 2 + i * (width + GAP) + width / 2.0;
                 double y = HEIGHT + 14 + row * LINE;
-                shapes.add(new Shape.Word(x, y, here.get(row).name, "note on"));
+                shapes.add(new Shape.Label(x, y, here.get(row).name, "note on"));
                 places = Math.max(places, i + 1);
             }
             rows = Math.max(rows, here.size());

@@ -29,7 +29,7 @@ public record Drawing(List<Step> steps) {
         return switch (kind) {
             case "array" ->
                 Optional.of(new Drawing(text.lines().map(ArrayPicture::step).toList()));
-            case "grid" -> Optional.of(steps(text, GridPicture::of));
+            case "grid" -> Optional.of(steps(text, GridBlockRenderer::of));
             case "tree" -> Optional.of(steps(text, TreePicture::of));
             case "graph" -> Optional.of(steps(text, GraphPicture::of));
             default -> Optional.empty();

@@ -79,9 +79,9 @@ final class GraphPicture {
         for (Node node : nodes.values()) {
             String style = node.cell.mark().style();
             shapes.add(new Shape.Circle(node.x, node.y, RADIUS, style));
-            shapes.add(new Shape.Word(node.x, node.y, node.cell.text(), style));
+            shapes.add(new Shape.Label(node.x, node.y, node.cell.text(), style));
             if (!node.cell.note().isEmpty()) {
-                shapes.add(new Shape.Word(node.x, node.y + RADIUS + 11, node.cell.note(), "note " + style));
+                shapes.add(new Shape.Label(node.x, node.y + RADIUS + 11, node.cell.note(), "note " + style));
             }
         }
         return new Picture(
@@ -130,7 +130,7 @@ final class GraphPicture {
         if (!edge.weight.isEmpty()) {
             double x = (from.x + to.x) / 4 + middleX / 2;
             double y = (from.y + to.y) / 4 + middleY / 2;
-            shapes.add(new Shape.Word(x, y, edge.weight, "weight " + edge.mark.style()));
+            shapes.add(new Shape.Label(x, y, edge.weight, "weight " + edge.mark.style()));
         }
     }
 

@@ -18,7 +18,7 @@ public record Picture(int width, int height, String description, List<Shape> sha
         record Line(String path, String style) implements Shape {}
 
         /// A text label, centered on `x` and `y`.
-        record Word(double x, double y, String text, String style) implements Shape {}
+        record Label(double x, double y, String text, String style) implements Shape {}
     }
 
     public Picture {

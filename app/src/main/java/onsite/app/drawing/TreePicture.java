@@ -88,9 +88,9 @@ final class TreePicture {
         }
         String style = node.cell.mark().style();
         nodes.add(new Shape.Circle(here.x, here.y, RADIUS, style));
-        nodes.add(new Shape.Word(here.x, here.y, node.cell.text(), style));
+        nodes.add(new Shape.Label(here.x, here.y, node.cell.text(), style));
         if (!node.cell.note().isEmpty()) {
-            nodes.add(new Shape.Word(here.x, here.y + RADIUS + 10, node.cell.note(), "note"));
+            nodes.add(new Shape.Label(here.x, here.y + RADIUS + 10, node.cell.note(), "note"));
         }
         if (!names.isEmpty()) {
             sentences.add(node.cell.text() + " has " + String.join(" and ", names));

@@ -1,5 +1,5 @@
-@import onsite.app.drawing.Canvas
-@param Canvas canvas
+@import onsite.app.drawing.DesignCanvas
+@param DesignCanvas canvas
 @param String address = ""
 @param String arrow = "arrow"
 <div class="drawn" tabindex="${address.isEmpty() ? "0" : null}" role="${address.isEmpty() ? "img" : "group"}" aria-label="${canvas.words()}">

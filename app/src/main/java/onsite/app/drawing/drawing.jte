@@ -14,7 +14,7 @@
       <circle class="${circle.style()}" cx="${circle.x()}" cy="${circle.y()}" r="${circle.radius()}"/>
       @elseif(shape instanceof Shape.Line line)
       <path class="${line.style()}" d="${line.path()}"/>
-      @elseif(shape instanceof Shape.Word word)
+      @elseif(shape instanceof Shape.Label word)
       <text class="${word.style()}" x="${word.x()}" y="${word.y()}">${word.text()}</text>
       @endif
       @endfor

@@ -4,9 +4,9 @@
 /// In: a few lines of an editorial. Out: shapes for `drawing.jte`, with a description for screen readers. Rejects text
 /// that it can't draw, and names the part that's wrong.
 ///
-/// [Canvas] draws the text of a system design.
+/// [DesignCanvas] draws the text of a system design.
 ///
-/// Only [LayeredDrawing] uses the layout library. It lays out any directed graph.
+/// Only [LayeredGraphLayout] uses the layout library. It lays out any directed graph.
 @NullMarked
 package onsite.app.drawing;
 

@@ -7,16 +7,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Stage;
-import onsite.app.store.InterviewLog;
-import onsite.app.store.InterviewLog.Help;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseStage;
+import onsite.app.store.HintLog;
+import onsite.app.store.HintLog.Help;
 import onsite.app.store.StoredSubmission;
 import onsite.app.web.Html;
+import onsite.app.web.HttpErrorException;
 import onsite.app.web.Markdown;
-import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -27,14 +27,14 @@ import onsite.exercise.Slug;
 public final class CodePages<E> implements Routes {
     private static final Html LOCKED = Markdown.render("You can read the solution when your mock round is over.");
 
-    private final House house;
+    private final AppContext app;
     private final String kind;
     private final CodeTask<E> task;
     private final Function<Slug, E> exercises;
 
     /// @param exercises looks up any of the type's listed exercises
-    public CodePages(House house, String kind, CodeTask<E> task, Function<Slug, E> exercises) {
-        this.house = house;
+    public CodePages(AppContext app, String kind, CodeTask<E> task, Function<Slug, E> exercises) {
+        this.app = app;
         this.kind = kind;
         this.task = task;
         this.exercises = exercises;
@@ -55,44 +55,44 @@ public final class CodePages<E> implements Routes {
     }
 
     private String path() {
-        return Exercises.path(kind) + "/{slug}";
+        return ExerciseRegistry.path(kind) + "/{slug}";
     }
 
-    private Exercise listed(Visit visit, Context context) {
-        return visit.practice().exercises().named(kind, context.pathParam("slug"));
+    private Exercise listed(UserContext user, Context context) {
+        return user.practice().exercises().named(kind, context.pathParam("slug"));
     }
 
-    private Optional<Instant> roundStart(Visit visit, ExerciseId id) {
-        return visit.practice().rounds().askingSince(id, house.now());
+    private Optional<Instant> roundStart(UserContext user, ExerciseId id) {
+        return user.practice().rounds().askingSince(id, app.now());
     }
 
-    private Attempt attempt(Visit visit, ExerciseId id, int stages) {
-        Attempt usual = task.restartsWhenDue()
-                ? Attempt.of(id, stages, visit, house.now())
-                : new Attempt(visit.journal(), id, stages, Instant.EPOCH, house.now());
+    private StagedAttempt attempt(UserContext user, ExerciseId id, int stages) {
+        StagedAttempt usual = task.restartsWhenDue()
+                ? StagedAttempt.of(id, stages, user, app.now())
+                : new StagedAttempt(user.journal(), id, stages, Instant.EPOCH, app.now());
         // A mock round has its own editor for coding problems, and uses this one for the other types.
         return id.is(ExerciseId.PROBLEM)
                 ? usual
-                : roundStart(visit, id).map(usual::restartedAt).orElse(usual);
+                : roundStart(user, id).map(usual::restartedAt).orElse(usual);
     }
 
     private EditorRequest<E> request(Context context) {
-        Visit visit = house.visit(context);
-        Exercise listed = listed(visit, context);
+        UserContext user = app.user(context);
+        Exercise listed = listed(user, context);
         E exercise = exercises.apply(listed.id().slug());
-        Attempt attempt = attempt(visit, listed.id(), task.stages(exercise));
+        StagedAttempt attempt = attempt(user, listed.id(), task.stages(exercise));
         int stage = attempt.asked(context);
         List<Language> languages = listed.languages();
         Language language = requestedLanguage(context)
                 .or(() -> attempt.lastRun(stage)
                         .or(() -> attempt.passed(stage - 1))
                         .map(run -> run.submission().language()))
-                .or(visit::usualLanguage)
+                .or(user::usualLanguage)
                 .filter(languages::contains)
-                .or(() -> languages.stream().filter(house.installed()).findFirst())
+                .or(() -> languages.stream().filter(app.installed()).findFirst())
                 .orElse(languages.getFirst());
         return new EditorRequest<>(
-                house, visit, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
+                app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
     }
 
     private static Optional<Language> requestedLanguage(Context context) {
@@ -101,10 +101,10 @@ public final class CodePages<E> implements Routes {
 
     private void show(Context context) {
         EditorRequest<E> request = request(context);
-        Attempt attempt = request.attempt();
+        StagedAttempt attempt = request.attempt();
         int stage = request.stage();
-        Exercise listed = listed(request.visit(), context);
-        InterviewLog.Revealed revealed = request.revealed();
+        Exercise listed = listed(request.user(), context);
+        HintLog.Revealed revealed = request.revealed();
         var editor = new EditorView(
                 attempt.id(stage),
                 attempt.address(stage, ""),
@@ -123,34 +123,36 @@ public final class CodePages<E> implements Routes {
                         task.advice(request),
                         task.counted()),
                 task.tabs(request));
-        EditorPage.show(house, request.visit(), context, listed, editor);
+        EditorPage.show(app, request.user(), context, listed, editor);
     }
 
-    private Optional<Guidance> guidance(EditorRequest<E> request) {
+    private Optional<StageGuidance> guidance(EditorRequest<E> request) {
         return task.guidance(request.exercise(), request.stage());
     }
 
     private boolean isLocked(EditorRequest<E> request) {
-        return roundStart(request.visit(), request.attempt().exercise()).isPresent();
+        return roundStart(request.user(), request.attempt().exercise()).isPresent();
     }
 
-    private EditorView.Solution solution(EditorRequest<E> request, InterviewLog.Revealed revealed) {
+    private EditorView.Solution solution(EditorRequest<E> request, HintLog.Revealed revealed) {
         if (isLocked(request)) {
             return new EditorView.Solution.Open(LOCKED);
         }
-        Attempt attempt = request.attempt();
+        StagedAttempt attempt = request.attempt();
         boolean earned = request.solved()
-                || task.opensSolutionsByStage() && attempt.passed(request.stage()).isPresent();
+                || task.opensSolutionsByStage()
+                        && attempt.passed(request.stage()).isPresent();
         return earned || revealed.editorial()
                 ? new EditorView.Solution.Open(task.solution(request))
-                : new EditorView.Solution.Closed(attempt.address(request.stage(), task.revealPath(), request.language()));
+                : new EditorView.Solution.Closed(
+                        attempt.address(request.stage(), task.revealPath(), request.language()));
     }
 
     private void ask(Context context) {
         EditorRequest<E> request = request(context);
         List<Integer> numbers = guidance(request).stream()
                 .flatMap(guidance -> guidance.questions().stream())
-                .map(Guidance.Question::number)
+                .map(StageGuidance.Question::number)
                 .toList();
         record(request, Help.ASKED, numbers.get(position(context, numbers, "question")));
         redirect(request, "#interview");
@@ -159,12 +161,12 @@ public final class CodePages<E> implements Routes {
     /// Reveals the next hint. Idempotent, so a double click is harmless.
     private void hint(Context context) {
         EditorRequest<E> request = request(context);
-        Guidance guidance = guidance(request).orElseGet(() -> new Guidance(List.of(), List.of()));
+        StageGuidance guidance = guidance(request).orElseGet(() -> new StageGuidance(List.of(), List.of()));
         List<Integer> numbers =
-                guidance.hints().stream().map(Guidance.Hint::number).toList();
+                guidance.hints().stream().map(StageGuidance.Hint::number).toList();
         int position = position(context, numbers, "hint");
         if (position > guidance.shown(request.revealed())) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     task.earlyHintStatus().getCode(),
                     "Too early",
                     "Hints come one at a time. Open the previous one first.");
@@ -177,7 +179,7 @@ public final class CodePages<E> implements Routes {
     private static int position(Context context, List<Integer> numbers, String noun) {
         int position = numbers.stream().map(String::valueOf).toList().indexOf(context.pathParam("index"));
         if (position < 0) {
-            throw new Refusal(404, "Not found", "There's no " + noun + " with this number.");
+            throw new HttpErrorException(404, "Not found", "There's no " + noun + " with this number.");
         }
         return position;
     }
@@ -193,12 +195,12 @@ public final class CodePages<E> implements Routes {
     }
 
     private void record(EditorRequest<E> request, Help help, int number) {
-        Slug name = InterviewLog.name(request.attempt().exercise());
-        request.visit().journal().interviews().record(name, help, number, house.now());
+        Slug name = HintLog.name(request.attempt().exercise());
+        request.user().journal().hints().record(name, help, number, app.now());
     }
 
     private void redirect(EditorRequest<E> request, String fragment) {
-        Attempt attempt = request.attempt();
+        StagedAttempt attempt = request.attempt();
         String page = requestedLanguage(request.context()).isPresent()
                 ? attempt.address(request.stage(), "", request.language())
                 : attempt.address(request.stage(), "");
@@ -206,19 +208,19 @@ public final class CodePages<E> implements Routes {
     }
 
     private void showSubmission(Context context) {
-        Visit visit = house.visit(context);
-        ExerciseId id = listed(visit, context).id();
+        UserContext user = app.user(context);
+        ExerciseId id = listed(user, context).id();
         E exercise = exercises.apply(id.slug());
-        StoredSubmission stored = visit.lookup().submission(context);
+        StoredSubmission stored = user.lookup().submission(context);
         ExerciseId submitted = stored.submission().exercise();
-        Attempt attempt = attempt(visit, id, task.stages(exercise));
-        int stage = Stage.number(submitted, attempt.stages())
-                .filter(_ -> Stage.whole(submitted).equals(id))
-                .orElseThrow(() ->
-                        new Refusal(404, "No such submission", "This exercise has no submission at this address."));
+        StagedAttempt attempt = attempt(user, id, task.stages(exercise));
+        int stage = ExerciseStage.number(submitted, attempt.stages())
+                .filter(_ -> ExerciseStage.whole(submitted).equals(id))
+                .orElseThrow(() -> new HttpErrorException(
+                        404, "No such submission", "This exercise has no submission at this address."));
         Language language = stored.submission().language();
         var request = new EditorRequest<>(
-                house, visit, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
-        SubmissionView.show(house, context, stored, attempt.address(stage, ""), task.report(request, stored));
+                app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
+        SubmissionView.show(app, context, stored, attempt.address(stage, ""), task.report(request, stored));
     }
 }

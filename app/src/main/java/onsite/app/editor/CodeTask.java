@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
 import onsite.exercise.Language;
 
@@ -18,8 +17,8 @@ public interface CodeTask<E> {
     /// Only called once the solution is unlocked.
     Html solution(EditorRequest<E> request);
 
-    /// The starter code if the previous stage left none in this language; empty to fall back to the previous stage's.
-    /// Join several files with [EditorCode#join].
+    /// The starter code if the previous stage left none in this language; empty to fall back to the previous
+    /// stage's. Join several files with [EditorCode#join].
     Optional<String> starter(E exercise, int stage, Language language);
 
     default int stages(E exercise) {
@@ -31,16 +30,19 @@ public interface CodeTask<E> {
     }
 
     /// Empty to leave out the Interview tab.
-    default Optional<Guidance> guidance(E exercise, int stage) {
+    default Optional<StageGuidance> guidance(E exercise, int stage) {
         return Optional.empty();
     }
 
-    /// Renders the result of a run or a submission. A custom template should use the layout `submissions/frame.jte`.
+    /// Renders the result of a run or a submission. A custom template should use the layout
+    /// `submissions/frame.jte`.
     default Html report(EditorRequest<E> request, StoredSubmission stored) {
-        var view = request.visit()
+        var view = request.user()
                 .results()
-                .view(stored, request.house().catalog().problem(stored.submission().exercise()));
-        return new Html(request.house().templates().text("submissions/result", Map.of("result", view)));
+                .view(
+                        stored,
+                        request.app().catalog().problem(stored.submission().exercise()));
+        return new Html(request.app().templates().text("submissions/result", Map.of("result", view)));
     }
 
     /// Shown in place of the result until the first run.

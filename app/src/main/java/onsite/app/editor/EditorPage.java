@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.EditorCode;
-import onsite.app.submissions.HistoryView;
-import onsite.app.web.Chrome;
+import onsite.app.submissions.SubmissionHistoryView;
 import onsite.app.web.Html;
-import onsite.app.web.Json;
+import onsite.app.web.JsonResponses;
+import onsite.app.web.PageLayout;
 import onsite.exercise.Exercise;
 import onsite.exercise.Language;
 
@@ -27,17 +27,17 @@ public record EditorPage(
         Exercise exercise,
         Optional<StoredSubmission> last,
         boolean beforeToday,
-        List<HistoryView.Row> history) {
+        List<SubmissionHistoryView.Row> history) {
     private static final int HISTORY = 20;
 
     /// Also warms up the judge for the language that the editor opens with.
-    static void show(House house, Visit visit, Context context, Exercise exercise, EditorView editor) {
+    static void show(AppContext app, UserContext user, Context context, Exercise exercise, EditorView editor) {
         Language.of(editor.code().language())
-                .ifPresent(language -> house.submissions().prepare(editor.id(), language));
-        var named = new HistoryView.Named(editor.address(), exercise.name());
-        Optional<StoredSubmission> last = visit.journal().history().lastRun(editor.id());
-        Instant midnight = house.now()
-                .atZone(visit.practice().zone())
+                .ifPresent(language -> app.submissions().prepare(editor.id(), language));
+        var named = new SubmissionHistoryView.Named(editor.address(), exercise.name());
+        Optional<StoredSubmission> last = user.journal().history().lastRun(editor.id());
+        Instant midnight = app.now()
+                .atZone(user.practice().zone())
                 .truncatedTo(ChronoUnit.DAYS)
                 .toInstant();
         var page = new EditorPage(
@@ -45,12 +45,11 @@ public record EditorPage(
                 exercise,
                 last,
                 last.filter(run -> run.at().isBefore(midnight)).isPresent(),
-                visit.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
-                        .map(stored -> HistoryView.Row.of(stored, named, visit.results()))
+                user.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
+                        .map(stored -> SubmissionHistoryView.Row.of(stored, named, user.results()))
                         .toList());
-        house.show(context, "editor/editor", exercise.name(), Chrome.Section.PRACTICE, page);
+        app.show(context, "editor/editor", exercise.name(), PageLayout.Section.PRACTICE, page);
     }
-
 
     /// Whether older submissions may follow those in [#history].
     public boolean hasOlder() {
@@ -59,7 +58,7 @@ public record EditorPage(
 
     /// The configuration for `workbench.js`, as JSON that's safe inside a script element.
     public Html json() {
-        ObjectNode json = Json.object()
+        ObjectNode json = JsonResponses.object()
                 .put("id", editor.id().shortText())
                 .put("address", editor.address())
                 .put("language", editor.code().language())

@@ -1,12 +1,12 @@
 package onsite.app.editor;
 
-import java.util.function.Supplier;
 import io.javalin.http.Context;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import java.util.function.Supplier;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.practice.NextStep;
-import onsite.app.store.InterviewLog;
+import onsite.app.store.HintLog;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
@@ -17,19 +17,19 @@ import onsite.exercise.Language;
 /// @param stage 1-based
 /// @param solved whether a submission has ever passed the last stage
 public record EditorRequest<E>(
-        House house,
-        Visit visit,
+        AppContext app,
+        UserContext user,
         Context context,
         CodeTask<E> task,
         E exercise,
-        Attempt attempt,
+        StagedAttempt attempt,
         int stage,
         Language language,
         boolean solved) {
 
     /// Renders a template.
     public Html part(String template, Object view) {
-        return house.templates().part(template, view);
+        return app.templates().part(template, view);
     }
 
     /// Memoizes, per request, a view that several parts of the page share.
@@ -43,21 +43,21 @@ public record EditorRequest<E>(
     }
 
     EditorCode code(Language other) {
-        return attempt.code(task, exercise, stage, other, house.installed().test(other));
+        return attempt.code(task, exercise, stage, other, app.installed().test(other));
     }
 
     /// The questions, hints and solution that the candidate has opened.
-    public InterviewLog.Revealed revealed() {
-        return visit.journal().interviews().of(InterviewLog.name(attempt.exercise()));
+    public HintLog.Revealed revealed() {
+        return user.journal().hints().of(HintLog.name(attempt.exercise()));
     }
 
     /// Whether the verdict or its explanation is still pending, and will arrive on its own.
     public boolean isAwaited(StoredSubmission stored) {
-        return house.submissions().awaited(stored.id());
+        return app.submissions().awaited(stored.id());
     }
 
     /// The recommendation after this exercise. It ranks every exercise, so ask only after a success.
     public Optional<NextStep> next() {
-        return visit.next(attempt.exercise());
+        return user.next(attempt.exercise());
     }
 }

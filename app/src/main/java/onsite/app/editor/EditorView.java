@@ -19,7 +19,7 @@ public record EditorView(
         String address,
         boolean solved,
         Html statement,
-        Optional<InterviewView> interview,
+        Optional<InterviewTabView> interview,
         Solution solution,
         Code code,
         Result result,
@@ -44,20 +44,20 @@ public record EditorView(
         public Code {
             languages = List.copyOf(languages);
         }
-
     }
 
     public sealed interface Files {
         /// @param names the file's name, by language; a language without an entry uses its default name
         record One(Map<String, String> names) implements Files {}
 
-        /// Source files that the candidate can add, rename and delete, saved in the format of [EditorCode#join].
+        /// Source files that the candidate can add, rename and delete, saved in the format of
+        /// [EditorCode#join].
         ///
         /// @param reserved file names that they can't use
         record Several(List<String> reserved) implements Files {}
 
-        /// An existing codebase in any language, saved like [Several]. The candidate can search all files, and see
-        /// which ones they've changed.
+        /// An existing codebase in any language, saved like [Several]. The candidate can search all files, and
+        /// see which ones they've changed.
         ///
         /// @param first the file that's open initially
         /// @param tests the file with the candidate's own tests, which Reset leaves alone

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.RatedView;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.SubmissionRatingView;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.HistoryView;
-import onsite.app.web.Chrome;
+import onsite.app.submissions.SubmissionHistoryView;
 import onsite.app.web.CodeDiff;
+import onsite.app.web.FormattedTime;
 import onsite.app.web.Html;
-import onsite.app.web.Moment;
+import onsite.app.web.PageLayout;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
@@ -26,16 +26,16 @@ import onsite.exercise.Language;
 /// @param rated present if this submission determines the exercise's spaced-repetition rating
 public record SubmissionView(
         String id,
-        HistoryView.Named exercise,
+        SubmissionHistoryView.Named exercise,
         Optional<String> history,
         boolean counts,
         Language language,
-        Moment at,
+        FormattedTime at,
         Html result,
         List<File> files,
         Optional<CodeDiff> diff,
         String previous,
-        Optional<RatedView> rated) {
+        Optional<SubmissionRatingView> rated) {
 
     public record File(String name, String text) {
         /// The line numbers, one per line.
@@ -48,26 +48,27 @@ public record SubmissionView(
 
     /// @param editor the URL of the editor that the code was written in
     /// @param result the same report that the editor shows
-    public static void show(House house, Context context, StoredSubmission stored, String editor, Html result) {
-        Visit visit = house.visit(context);
+    public static void show(AppContext app, Context context, StoredSubmission stored, String editor, Html result) {
+        UserContext user = app.user(context);
         ExerciseId id = stored.submission().exercise();
         Optional<StoredSubmission> previous =
-                stored.counts() ? visit.journal().history().previous(stored) : Optional.empty();
+                stored.counts() ? user.journal().history().previous(stored) : Optional.empty();
         var view = new SubmissionView(
                 stored.id().text(),
-                new HistoryView.Named(editor, visit.practice().exercises().name(id)),
-                Optional.of(id).filter(house.submissions()::judges).map(HistoryView::address),
+                new SubmissionHistoryView.Named(
+                        editor, user.practice().exercises().name(id)),
+                Optional.of(id).filter(app.submissions()::judges).map(SubmissionHistoryView::address),
                 stored.counts(),
                 stored.submission().language(),
-                visit.results().moment(stored),
+                user.results().moment(stored),
                 result,
                 stored.submission().files().entrySet().stream()
                         .map(file -> new File(file.getKey(), file.getValue()))
                         .toList(),
                 previous.map(before -> CodeDiff.between(source(before), source(stored))),
                 previous.map(before -> before.id().text()).orElse(""),
-                RatedView.of(stored, visit.practice()));
-        house.show(context, "editor/submission", view.title(), Chrome.Section.PROGRESS, view);
+                SubmissionRatingView.of(stored, user.practice()));
+        app.show(context, "editor/submission", view.title(), PageLayout.Section.PROGRESS, view);
     }
 
     private static String source(StoredSubmission stored) {

@@ -1,5 +1,5 @@
-@import onsite.app.editor.Changes
-@param Changes view
+@import onsite.app.editor.MultiFileDiff
+@param MultiFileDiff view
 @param String label = "Your changes"
 @if(view.files().isEmpty())<p class="hint-line">You haven't changed anything yet.</p>@endif
 @for(var file : view.files())

@@ -1,9 +1,9 @@
 @import onsite.app.editor.EditorPage
 @import onsite.app.editor.EditorView
-@import onsite.app.submissions.HistoryView
-@import onsite.app.web.Chrome
+@import onsite.app.submissions.SubmissionHistoryView
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
+@param PageLayout chrome
 @param EditorPage view
 !{var editor = view.editor(); var code = editor.code(); boolean project = code.files() instanceof EditorView.Files.Project;}
 @template.web.layout(chrome = chrome, script = "workbench.js", bench = true, content = @`
@@ -122,7 +122,7 @@
             <p class="hint-line">Submit your code to see it here with its verdict.</p>
             @else
             @template.submissions.history(rows = view.history(), named = false)
-            @if(view.hasOlder())<p class="last"><a href="${HistoryView.address(editor.id())}">All submissions for this exercise</a></p>@endif
+            @if(view.hasOlder())<p class="last"><a href="${SubmissionHistoryView.address(editor.id())}">All submissions for this exercise</a></p>@endif
             @endif
           </div>
         </div>

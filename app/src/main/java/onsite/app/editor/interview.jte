@@ -1,6 +1,6 @@
 @import onsite.app.web.Icons
-@import onsite.app.editor.InterviewView
-@param InterviewView view
+@import onsite.app.editor.InterviewTabView
+@param InterviewTabView view
 <div id="interview-panel" class="aids reading">
   @if(!view.clarifications().isEmpty())
   <section aria-labelledby="clarify-title">

@@ -3,9 +3,9 @@
 /// In: a [CodeTask], which supplies a type's statement, starter code, hints and report. Out: a page with Problem,
 /// Interview and Solution on the left, the code on the right, and the result below it.
 ///
-/// [CodePages] owns the routes and the shared rules: stages unlock in order ([Attempt]), so do hints ([Guidance]), and
-/// a mock round locks the solution. Drafts, versions, conflicts between tabs, reset, shortcuts and the phone layout
-/// come with the page (`editor.jte`, `workbench.js`).
+/// [CodePages] owns the routes and the shared rules: stages unlock in order ([StagedAttempt]), so do hints
+/// ([StageGuidance]), and a mock round locks the solution. Drafts, versions, conflicts between tabs, reset, shortcuts
+/// and the phone layout come with the page (`editor.jte`, `workbench.js`).
 ///
 /// After a verdict or a language switch, the script refetches [EditorView#address] with `language=…`, and replaces the
 /// parts that have changed.

@@ -1,7 +1,7 @@
 @import java.util.List
-@import onsite.app.editor.Attempt
+@import onsite.app.editor.StagedAttempt
 @import onsite.app.web.Icons
-@param List<Attempt.Part> parts
+@param List<StagedAttempt.Part> parts
 @param int stage
 <ol class="stage-line" id="stages" aria-label="Stages">
   @for(var part : parts)

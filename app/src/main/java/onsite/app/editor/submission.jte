@@ -1,7 +1,7 @@
 @import onsite.app.editor.SubmissionView
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
+@param PageLayout chrome
 @param SubmissionView view
 @template.web.layout(chrome = chrome, script = "submission.js", content = @`
 <div class="page submitted">

@@ -12,15 +12,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.practice.Handout;
-import onsite.app.practice.Listing;
+import onsite.app.practice.PracticeListing;
 import onsite.app.practice.ProblemQuery;
-import onsite.app.practice.Progress;
-import onsite.app.text.Words;
-import onsite.app.web.Chrome;
-import onsite.app.web.Refusal;
+import onsite.app.practice.SubmissionProgress;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.exercise.Category;
 import onsite.exercise.Problem;
@@ -31,13 +31,13 @@ import onsite.exercise.Slug;
 public final class ApproachPages implements Routes {
     private static final String PATH = "/approaches";
 
-    private final House house;
+    private final AppContext app;
 
     /// An editorial is parsed when its table is first shown.
     private final Map<Slug, Optional<ApproachTable>> tables = new ConcurrentHashMap<>();
 
-    public ApproachPages(House house) {
-        this.house = house;
+    public ApproachPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -49,21 +49,21 @@ public final class ApproachPages implements Routes {
     }
 
     private List<Handout> handouts() {
-        return Handout.read(house.content().root());
+        return Handout.read(app.content().root());
     }
 
     private void handout(Context context) {
         Handout handout = handouts().stream()
                 .filter(each -> each.id().equals(context.pathParam("id")))
                 .findFirst()
-                .orElseThrow(
-                        () -> new Refusal(404, "No such page", "The page 'When to use which' lists all handouts."));
-        house.show(context, "guide/handout", handout.title(), Chrome.Section.PRACTICE, handout);
+                .orElseThrow(() -> new HttpErrorException(
+                        404, "No such page", "The page 'When to use which' lists all handouts."));
+        app.show(context, "guide/handout", handout.title(), PageLayout.Section.PRACTICE, handout);
     }
 
     private void index(Context context) {
         List<ApproachesView.Row> rows = new ArrayList<>();
-        for (Category category : Listing.CATEGORIES) {
+        for (Category category : PracticeListing.CATEGORIES) {
             List<Problem> problems = with(p -> p.category() == category);
             if (!problems.isEmpty()) {
                 rows.add(new ApproachesView.Row(
@@ -83,16 +83,16 @@ public final class ApproachPages implements Routes {
                 .map(topic -> new ApproachesView.Topic(topic, PATH + "/topic/" + topic))
                 .toList();
         var index = new ApproachesView.Index(rows, topics, handouts());
-        house.show(context, "guide/approaches", "When to use which", Chrome.Section.PRACTICE, index);
+        app.show(context, "guide/approaches", "When to use which", PageLayout.Section.PRACTICE, index);
     }
 
     private void category(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         Category category = Category.of(context.pathParam("category"))
                 .orElseThrow(
                         () -> missing("category", Stream.of(Category.values()).map(Category::id)));
         show(
-                visit,
+                user,
                 context,
                 category.label(),
                 ProblemQuery.PATH + "?category=" + category.id(),
@@ -100,22 +100,22 @@ public final class ApproachPages implements Routes {
     }
 
     private void topic(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         String topic = context.pathParam("topic");
         if (with(p -> p.topics().contains(topic)).isEmpty()) {
             throw missing("topic", Stream.empty());
         }
         show(
-                visit,
+                user,
                 context,
-                Words.capital(topic.replace('-', ' ')),
+                HumanFormat.capitalize(topic.replace('-', ' ')),
                 ProblemQuery.PATH + "?topic=" + topic,
                 p -> p.topics().contains(topic));
     }
 
-    private static Refusal missing(String what, Stream<String> words) {
+    private static HttpErrorException missing(String what, Stream<String> words) {
         String list = words.collect(Collectors.joining(", "));
-        return new Refusal(
+        return new HttpErrorException(
                 404,
                 "No such " + what,
                 list.isEmpty()
@@ -123,14 +123,14 @@ public final class ApproachPages implements Routes {
                         : "Choose one of " + list + ".");
     }
 
-    private void show(Visit visit, Context context, String about, String listed, Predicate<Problem> chosen) {
-        Opened opened = opened(visit);
+    private void show(UserContext user, Context context, String about, String listed, Predicate<Problem> chosen) {
+        Opened opened = opened(user);
         List<ApproachesView.Entry> entries = with(chosen).stream()
                 .sorted(Comparator.comparing(Problem::difficulty).thenComparing(Problem::name))
                 .flatMap(problem -> table(problem).stream().map(table -> entry(problem, table, opened)))
                 .toList();
         var view = new ApproachesView(about, listed, entries);
-        house.show(context, "guide/approaches-of", "When to use which: " + about, Chrome.Section.PRACTICE, view);
+        app.show(context, "guide/approaches-of", "When to use which: " + about, PageLayout.Section.PRACTICE, view);
     }
 
     private static ApproachesView.Entry entry(Problem problem, ApproachTable table, Opened opened) {
@@ -140,13 +140,13 @@ public final class ApproachPages implements Routes {
                 problem.difficulty(),
                 opened.progress.with(problem.slug()).state(),
                 opened.has(problem),
-                Words.count(table.approaches(), "approach", "approaches"),
+                HumanFormat.count(table.approaches(), "approach", "approaches"),
                 table.html());
     }
 
     /// Problems that have a table.
     private List<Problem> with(Predicate<Problem> chosen) {
-        return house.catalog().problems().values().stream()
+        return app.catalog().problems().values().stream()
                 .filter(chosen)
                 .filter(problem -> table(problem).isPresent())
                 .toList();
@@ -156,14 +156,14 @@ public final class ApproachPages implements Routes {
         return tables.computeIfAbsent(problem.slug(), slug -> ApproachTable.of(problem));
     }
 
-    private Opened opened(Visit visit) {
+    private Opened opened(UserContext user) {
         return new Opened(
-                Progress.of(visit.journal().history().standings()),
-                visit.journal().interviews().openedEditorials());
+                SubmissionProgress.of(user.journal().history().standings()),
+                user.journal().hints().openedEditorials());
     }
 
     /// The problems that a table can't spoil: solved, or with the editorial already opened.
-    private record Opened(Progress progress, Set<Slug> editorials) {
+    private record Opened(SubmissionProgress progress, Set<Slug> editorials) {
         boolean has(Problem problem) {
             return progress.solved(problem.slug()) || editorials.contains(problem.slug());
         }

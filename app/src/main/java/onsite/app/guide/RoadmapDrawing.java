@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.drawing.LayeredDrawing;
-import onsite.app.drawing.LayeredDrawing.Box;
-import onsite.app.drawing.LayeredDrawing.Direction;
-import onsite.app.drawing.LayeredDrawing.Edge;
-import onsite.app.drawing.LayeredDrawing.Node;
-import onsite.app.drawing.LayeredDrawing.Spacing;
+import onsite.app.drawing.LayeredGraphLayout;
+import onsite.app.drawing.LayeredGraphLayout.Box;
+import onsite.app.drawing.LayeredGraphLayout.Direction;
+import onsite.app.drawing.LayeredGraphLayout.Edge;
+import onsite.app.drawing.LayeredGraphLayout.Node;
+import onsite.app.drawing.LayeredGraphLayout.Spacing;
 import onsite.catalog.guide.Roadmap;
 
 /// Draws a roadmap from left to right: boxes with names and bars, joined by lines with rounded
@@ -24,9 +24,9 @@ final class RoadmapDrawing {
     private static final double SIGN = 20;
     private static final double COUNT = 56;
 
-    private final LayeredDrawing layout;
+    private final LayeredGraphLayout layout;
 
-    private RoadmapDrawing(LayeredDrawing layout) {
+    private RoadmapDrawing(LayeredGraphLayout layout) {
         this.layout = layout;
     }
 
@@ -37,20 +37,20 @@ final class RoadmapDrawing {
         List<Edge> edges = roadmap.topics().stream()
                 .flatMap(topic -> topic.prerequisites().stream().map(id -> new Edge(id, topic.id())))
                 .toList();
-        return new RoadmapDrawing(LayeredDrawing.of(nodes, edges, Direction.RIGHT, new Spacing(46, 12, 9)));
+        return new RoadmapDrawing(LayeredGraphLayout.of(nodes, edges, Direction.RIGHT, new Spacing(46, 12, 9)));
     }
 
     /// @param topics those of the roadmap that was laid out
     RoadmapView.Drawn with(List<RoadmapView.Topic> topics) {
         Map<String, RoadmapView.Topic> byId = topics.stream().collect(Collectors.toMap(RoadmapView.Topic::id, t -> t));
         return new RoadmapView.Drawn(
-                LayeredDrawing.number(Math.ceil(layout.width())),
-                LayeredDrawing.number(Math.ceil(layout.height())),
+                LayeredGraphLayout.number(Math.ceil(layout.width())),
+                LayeredGraphLayout.number(Math.ceil(layout.height())),
                 layout.boxes().stream()
                         .flatMap(box ->
                                 Optional.ofNullable(byId.get(box.id())).stream().map(topic -> node(box, topic)))
                         .toList(),
-                layout.lines().stream().map(LayeredDrawing.Line::path).toList());
+                layout.lines().stream().map(LayeredGraphLayout.Line::path).toList());
     }
 
     private RoadmapView.Node node(Box box, RoadmapView.Topic topic) {
@@ -58,19 +58,19 @@ final class RoadmapDrawing {
         double first = lines.size() == 1 ? 28 : 21;
         List<RoadmapView.Word> words = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            words.add(new RoadmapView.Word(lines.get(i), LayeredDrawing.number(first + i * LINE)));
+            words.add(new RoadmapView.Word(lines.get(i), LayeredGraphLayout.number(first + i * LINE)));
         }
         double bar = box.width() - 2 * PADDING - SIGN - COUNT;
         double share = topic.total() == 0 ? 0 : (double) topic.solved() / topic.total();
         return new RoadmapView.Node(
                 topic,
-                LayeredDrawing.number(box.x()),
-                LayeredDrawing.number(box.y()),
-                LayeredDrawing.number(box.width()),
-                LayeredDrawing.number(box.height()),
+                LayeredGraphLayout.number(box.x()),
+                LayeredGraphLayout.number(box.y()),
+                LayeredGraphLayout.number(box.width()),
+                LayeredGraphLayout.number(box.height()),
                 words,
-                LayeredDrawing.number(bar),
-                LayeredDrawing.number(bar * share));
+                LayeredGraphLayout.number(bar),
+                LayeredGraphLayout.number(bar * share));
     }
 
     /// Wraps a long name onto two lines at a space.

@@ -5,11 +5,11 @@ import io.javalin.http.Context;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.practice.NextStep;
-import onsite.app.practice.Progress;
-import onsite.app.web.Chrome;
+import onsite.app.practice.SubmissionProgress;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.catalog.guide.GuideFiles;
 import onsite.catalog.guide.Roadmap;
@@ -17,13 +17,13 @@ import onsite.exercise.ExerciseId;
 
 /// Routes for the topic roadmap, with prerequisites and the candidate's progress.
 public final class RoadmapPages implements Routes {
-    private final House house;
+    private final AppContext app;
 
     /// Computed on first use, because the layout depends only on the catalog.
     private volatile Optional<RoadmapDrawing> drawing = Optional.empty();
 
-    public RoadmapPages(House house) {
-        this.house = house;
+    public RoadmapPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -32,23 +32,23 @@ public final class RoadmapPages implements Routes {
     }
 
     private void show(Context context) {
-        Visit visit = house.visit(context);
-        Progress progress = Progress.of(visit.journal().history().standings());
-        Optional<Roadmap> roadmap = house.catalog().guide().roadmap();
+        UserContext user = app.user(context);
+        SubmissionProgress progress =
+                SubmissionProgress.of(user.journal().history().standings());
+        Optional<Roadmap> roadmap = app.catalog().guide().roadmap();
         List<RoadmapView.Topic> topics =
                 roadmap.map(map -> RoadmapView.topics(map, progress)).orElse(List.of());
-        Optional<NextStep> next = visit.next().among(List.of(ExerciseId.PROBLEM));
+        Optional<NextStep> next = user.next().among(List.of(ExerciseId.PROBLEM));
         var view = new RoadmapView(
-                house.catalog().guideDiagnostics().stream()
-                        .anyMatch(d -> d.file().equals(Path.of(GuideFiles.ROADMAP))),
+                app.catalog().guideDiagnostics().stream().anyMatch(d -> d.file().equals(Path.of(GuideFiles.ROADMAP))),
                 topics,
                 roadmap.map(map -> drawing(map).with(topics)),
-                ProblemBars.of(house.catalog(), progress),
+                ProgressBars.of(app.catalog(), progress),
                 next,
                 next.flatMap(NextStep::exercise)
                         .flatMap(id -> roadmap.flatMap(map -> topic(map, id)))
                         .orElse(""));
-        house.show(context, "guide/roadmap", "Topics", Chrome.Section.PROGRESS, view);
+        app.show(context, "guide/roadmap", "Topics", PageLayout.Section.PROGRESS, view);
     }
 
     private static Optional<String> topic(Roadmap roadmap, ExerciseId problem) {

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.NextStep;
 import onsite.app.practice.ProblemQuery;
-import onsite.app.practice.Progress;
-import onsite.app.text.Words;
+import onsite.app.practice.SubmissionProgress;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Icons;
 import onsite.catalog.guide.Roadmap;
@@ -26,12 +26,12 @@ public record RoadmapView(
         boolean broken,
         List<Topic> topics,
         Optional<Drawn> drawn,
-        ProblemBars bars,
+        ProgressBars bars,
         Optional<NextStep> next,
         String current) {
 
     /// The candidate's progress in a topic.
-    public enum Standing implements Identified {
+    public enum TopicStatus implements Identified {
         DONE("Done", "circle-check"),
         BEGUN("Started", "circle-dot"),
         /// No problem is solved yet, but each prerequisite has a solved one.
@@ -41,7 +41,7 @@ public record RoadmapView(
         private final String label;
         private final String icon;
 
-        Standing(String label, String icon) {
+        TopicStatus(String label, String icon) {
             this.label = label;
             this.icon = icon;
         }
@@ -72,11 +72,11 @@ public record RoadmapView(
             String address,
             int solved,
             int total,
-            Standing standing) {
+            TopicStatus standing) {
 
         /// Such as `3 of 8`, or `8 problems` if none is solved.
         public String tally() {
-            return solved == 0 ? Words.count(total, "problem", "problems") : solved + " of " + total;
+            return solved == 0 ? HumanFormat.count(total, "problem", "problems") : solved + " of " + total;
         }
 
         /// The link's label for screen readers.
@@ -118,7 +118,7 @@ public record RoadmapView(
     }
 
     /// The current topic comes first.
-    public List<Topic> those(Standing standing) {
+    public List<Topic> those(TopicStatus standing) {
         return topics.stream()
                 .filter(topic -> topic.standing == standing)
                 .sorted(Comparator.comparing(topic -> !topic.id.equals(current)))
@@ -126,15 +126,15 @@ public record RoadmapView(
     }
 
     /// Whether this group of topics is expanded: those to work on now are.
-    public boolean isOpen(Standing standing) {
-        return standing == Standing.BEGUN
-                || standing == Standing.READY
+    public boolean isOpen(TopicStatus standing) {
+        return standing == TopicStatus.BEGUN
+                || standing == TopicStatus.READY
                 || those(standing).stream().anyMatch(topic -> topic.id.equals(current));
     }
 
     /// Such as `You've started 5 of 31 topics, and finished 3.`
     public String summary() {
-        long done = topics.stream().filter(t -> t.standing == Standing.DONE).count();
+        long done = topics.stream().filter(t -> t.standing == TopicStatus.DONE).count();
         long begun = topics.stream().filter(t -> t.solved > 0).count();
         if (begun == 0) {
             return "Start with a topic that's marked as ready.";
@@ -144,7 +144,7 @@ public record RoadmapView(
     }
 
     /// Each topic with its progress, in the roadmap's order.
-    static List<Topic> topics(Roadmap roadmap, Progress progress) {
+    static List<Topic> topics(Roadmap roadmap, SubmissionProgress progress) {
         List<Topic> topics = new ArrayList<>();
         for (Roadmap.Topic topic : roadmap.topics()) {
             int solved = progress.solved(topic.problems());
@@ -190,14 +190,14 @@ public record RoadmapView(
         };
     }
 
-    private static Standing standing(Roadmap.Topic topic, int solved, Roadmap roadmap, Progress progress) {
+    private static TopicStatus standing(Roadmap.Topic topic, int solved, Roadmap roadmap, SubmissionProgress progress) {
         if (solved > 0) {
-            return solved == topic.problems().size() ? Standing.DONE : Standing.BEGUN;
+            return solved == topic.problems().size() ? TopicStatus.DONE : TopicStatus.BEGUN;
         }
         boolean ready = topic.prerequisites().stream()
                 .allMatch(id -> roadmap.topic(id)
                         .map(before -> progress.solved(before.problems()) > 0)
                         .orElse(true));
-        return ready ? Standing.READY : Standing.LATER;
+        return ready ? TopicStatus.READY : TopicStatus.LATER;
     }
 }

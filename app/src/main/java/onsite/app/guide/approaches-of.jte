@@ -1,6 +1,6 @@
 @import onsite.app.guide.ApproachesView
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param ApproachesView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page">

@@ -1,6 +1,6 @@
 @import onsite.app.guide.ApproachesView
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param ApproachesView.Index view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page">
@@ -12,7 +12,7 @@
   @else
   <ul class="tiles" aria-label="Chapters">
     @for(var row : view.categories())
-    <li><a href="${row.address()}">@template.web.sketch(sketch = onsite.app.web.Sketch.ofChapter("problem", row.label()))<b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.app.text.Words.count(row.problems(), "problem", "problems")}</span></a></li>
+    <li><a href="${row.address()}">@template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.ofChapter("problem", row.label()))<b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.app.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a></li>
     @endfor
   </ul>
   <div class="folds guide">@template.web.fold(title = "By topic", content = @`

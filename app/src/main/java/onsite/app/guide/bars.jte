@@ -1,5 +1,5 @@
-@import onsite.app.guide.ProblemBars
-@param ProblemBars bars
+@import onsite.app.guide.ProgressBars
+@param ProgressBars bars
 <div class="sides">
   <div class="table-frame">
   <table class="dense">

@@ -1,7 +1,7 @@
 @import onsite.app.practice.Handout
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Markdown
-@param Chrome chrome
+@param PageLayout chrome
 @param Handout view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page">

@@ -1,6 +1,6 @@
-@import onsite.app.guide.RoadmapView.Standing
-@import onsite.app.text.Words
-@param onsite.app.web.Chrome chrome
+@import onsite.app.guide.RoadmapView.TopicStatus
+@import onsite.app.text.HumanFormat
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.guide.RoadmapView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page">
@@ -14,11 +14,11 @@
   <p class="lead">${view.summary()} Choose one to see its problems.</p>
   @if(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "low")@endif
   <div class="folds guide topic-rows">
-    @for(var standing : java.util.List.of(Standing.BEGUN, Standing.READY, Standing.LATER, Standing.DONE))
+    @for(var standing : java.util.List.of(TopicStatus.BEGUN, TopicStatus.READY, TopicStatus.LATER, TopicStatus.DONE))
     !{var topics = view.those(standing);}
-    @if(!topics.isEmpty())@template.web.fold(title = standing.label(), note = Words.count(topics.size(), "topic", "topics"), open = view.isOpen(standing), content = @`<ul class="tasks">
+    @if(!topics.isEmpty())@template.web.fold(title = standing.label(), note = HumanFormat.count(topics.size(), "topic", "topics"), open = view.isOpen(standing), content = @`<ul class="tasks">
       @for(var topic : topics)
-      <li class="${topic.id().equals(view.current()) ? "now" : standing.id()}"><a href="${topic.address()}" aria-label="${topic.spokenRow()}">${standing.svg()}<span class="name">${topic.name()}</span> <small>@if(!topic.importance().isEmpty())<b>${topic.importance()}</b> @endif${standing == Standing.LATER ? "Builds on " + topic.needs() + "." : topic.sentence()}</small>@if(topic.solved() > 0)<progress max="${topic.total()}" value="${topic.solved()}" aria-hidden="true"></progress>@endif<span class="time">${topic.tally()}</span></a></li>
+      <li class="${topic.id().equals(view.current()) ? "now" : standing.id()}"><a href="${topic.address()}" aria-label="${topic.spokenRow()}">${standing.svg()}<span class="name">${topic.name()}</span> <small>@if(!topic.importance().isEmpty())<b>${topic.importance()}</b> @endif${standing == TopicStatus.LATER ? "Builds on " + topic.needs() + "." : topic.sentence()}</small>@if(topic.solved() > 0)<progress max="${topic.total()}" value="${topic.solved()}" aria-hidden="true"></progress>@endif<span class="time">${topic.tally()}</span></a></li>
       @endfor
     </ul>`)@endif
     @endfor
@@ -28,7 +28,7 @@
   <div class="folds guide">
     @if(!view.topics().isEmpty())<div class="wide-only">@template.web.fold(title = "How topics build on each other", content = @`
     <figure class="roadmap inside">
-      <ul class="legend" aria-label="Legend">@for(var standing : Standing.values())<li class="${standing.id()}">${standing.svg()}${standing.label()}</li>@endfor</ul>
+      <ul class="legend" aria-label="Legend">@for(var standing : TopicStatus.values())<li class="${standing.id()}">${standing.svg()}${standing.label()}</li>@endfor</ul>
       @template.guide.drawn(drawn = view.drawn().get(), current = view.current())
     </figure>`)</div>@endif
     @template.web.fold(title = "By category and difficulty", content = @`<div class="inside">@template.guide.bars(bars = view.bars())</div>`)

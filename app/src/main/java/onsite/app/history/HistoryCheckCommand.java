@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.Text;
-import onsite.linearizability.Budget;
+import onsite.app.text.TextLayout;
 import onsite.linearizability.Linearizability;
 import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
 import onsite.linearizability.Result;
+import onsite.linearizability.SearchBudget;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +35,7 @@ public final class HistoryCheckCommand implements Callable<Integer> {
     private static final int STATES_MAX = 1_000_000;
 
     /// The same code as for bad usage: either way, there's no result.
-    private static final int UNDECIDED = Exit.BAD_INPUT;
+    private static final int UNDECIDED = ExitCode.BAD_INPUT;
 
     private final Terminal terminal;
     private final Clock clock;
@@ -81,16 +81,16 @@ public final class HistoryCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Model<?> chosen = Optional.ofNullable(Model.byName().get(model))
-                .orElseThrow(() -> new BadInput("There is no model %s. Use one of: %s."
+                .orElseThrow(() -> new BadInputException("There is no model %s. Use one of: %s."
                         .formatted(
                                 model,
                                 String.join(", ", new TreeSet<>(Model.byName().keySet())))));
         if (seconds < 1) {
-            throw new BadInput("--seconds must be at least 1.");
+            throw new BadInputException("--seconds must be at least 1.");
         }
-        HistoryFile.Content content = HistoryFile.read(file, chosen);
+        HistoryFileReader.Content content = HistoryFileReader.read(file, chosen);
         Instant end = clock.instant().plusSeconds(seconds);
-        var budget = new Budget(STATES_MAX, () -> clock.instant().isAfter(end));
+        var budget = new SearchBudget(STATES_MAX, () -> clock.instant().isAfter(end));
         Result result = Linearizability.check(content.history(), chosen, budget);
         if (json) {
             terminal.out()
@@ -101,13 +101,13 @@ public final class HistoryCheckCommand implements Callable<Integer> {
             print(result, chosen, content);
         }
         return switch (result) {
-            case Result.Linearizable _ -> Exit.DONE;
-            case Result.Violation _ -> Exit.NOT_ACCEPTED;
+            case Result.Linearizable _ -> ExitCode.DONE;
+            case Result.Violation _ -> ExitCode.NOT_ACCEPTED;
             case Result.Undecided _ -> UNDECIDED;
         };
     }
 
-    private static Report report(Result result, HistoryFile.Content content) {
+    private static Report report(Result result, HistoryFileReader.Content content) {
         int operations = content.history().operations().size();
         return switch (result) {
             case Result.Linearizable _ -> new Report("linearizable", operations, null, null);
@@ -134,7 +134,7 @@ public final class HistoryCheckCommand implements Callable<Integer> {
                 operation.finished() ? lines.get(operation.end()) : null);
     }
 
-    private void print(Result result, Model<?> chosen, HistoryFile.Content content) {
+    private void print(Result result, Model<?> chosen, HistoryFileReader.Content content) {
         int operations = content.history().operations().size();
         switch (result) {
             case Result.Linearizable _ ->
@@ -151,9 +151,9 @@ public final class HistoryCheckCommand implements Callable<Integer> {
             }
             case Result.Violation violation -> {
                 terminal.out().println(terminal.paint().bad("Not linearizable"));
-                Text.wrapped(violation.reason(), Terminal.WIDTH).forEach(terminal.out()::println);
+                TextLayout.wrapped(violation.reason(), Terminal.WIDTH).forEach(terminal.out()::println);
                 terminal.out().println();
-                OperationChart.of(chosen, content.lines(), violation.proof()).forEach(terminal.out()::println);
+                OperationTimeline.of(chosen, content.lines(), violation.proof()).forEach(terminal.out()::println);
             }
         }
     }

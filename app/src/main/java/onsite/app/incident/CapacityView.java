@@ -6,20 +6,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.practice.NextStep;
-import onsite.app.text.Words;
-import onsite.app.web.Plot;
-import onsite.incident.capacity.Assessment;
-import onsite.incident.capacity.Measurement;
-import onsite.incident.capacity.Study;
-import onsite.incident.shift.Entry;
-import onsite.incident.shift.Phrases;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.PlotArea;
+import onsite.incident.capacity.CapacityAssessment;
+import onsite.incident.capacity.CapacityExercise;
+import onsite.incident.capacity.LoadTestResult;
+import onsite.incident.shift.DebriefPhrases;
+import onsite.incident.shift.ShiftEvent;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.design.ArchitectureFile;
-import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 
 /// The view model of a capacity exercise in its current state.
-public record CapacityView(Study study, String address, List<Entry> entries) {
+public record CapacityView(CapacityExercise study, String address, List<ShiftEvent> entries) {
 
     /// The view model of `measured.jte`.
     public record Result(CapacityView runs, String start, Optional<NextStep> next) {}
@@ -27,29 +27,29 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
     /// A run in the simulator.
     ///
     /// @param full the saturated component, or `Nothing`
-    public record Simulated(Measurement real, double throughput, String p99, String full) {}
+    public record Simulated(LoadTestResult real, double throughput, String p99, String full) {}
 
     public CapacityView {
         entries = List.copyOf(entries);
     }
 
     public boolean isReady() {
-        return entries.stream().anyMatch(entry -> entry.type() == Entry.Type.READY);
+        return entries.stream().anyMatch(entry -> entry.type() == ShiftEvent.Type.READY);
     }
 
     /// Whether a load test is running.
     public boolean isBusy() {
         return entries.reversed().stream()
-                .map(Entry::type)
-                .filter(type -> type == Entry.Type.ACTION || type == Entry.Type.DONE)
+                .map(ShiftEvent::type)
+                .filter(type -> type == ShiftEvent.Type.ACTION || type == ShiftEvent.Type.DONE)
                 .findFirst()
-                .equals(Optional.of(Entry.Type.ACTION));
+                .equals(Optional.of(ShiftEvent.Type.ACTION));
     }
 
     /// Empty until the candidate has answered.
     public Optional<List<Integer>> answer() {
         return entries.stream()
-                .filter(entry -> entry.type() == Entry.Type.GUESS)
+                .filter(entry -> entry.type() == ShiftEvent.Type.GUESS)
                 .findFirst()
                 .map(entry -> entry.words("guess").stream()
                         .filter(word -> word.matches("\\d{1,4}"))
@@ -81,25 +81,25 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
         return isBusy() ? "Measuring. That takes about half a minute." : "The shop is ready.";
     }
 
-    private static List<Measurement> runs(Stream<Entry> some) {
-        return some.filter(entry -> entry.type() == Entry.Type.RUN)
-                .map(Measurement::of)
+    private static List<LoadTestResult> runs(Stream<ShiftEvent> some) {
+        return some.filter(entry -> entry.type() == ShiftEvent.Type.RUN)
+                .map(LoadTestResult::of)
                 .toList();
     }
 
     /// The candidate's own runs.
-    public List<Measurement> trials() {
-        return runs(entries.stream().takeWhile(entry -> entry.type() != Entry.Type.GUESS));
+    public List<LoadTestResult> trials() {
+        return runs(entries.stream().takeWhile(entry -> entry.type() != ShiftEvent.Type.GUESS));
     }
 
     /// The runs that check the answer.
-    public List<Measurement> checks() {
-        return runs(entries.stream().dropWhile(entry -> entry.type() != Entry.Type.GUESS));
+    public List<LoadTestResult> checks() {
+        return runs(entries.stream().dropWhile(entry -> entry.type() != ShiftEvent.Type.GUESS));
     }
 
-    public Assessment assessment() {
-        return answer().map(answer -> Assessment.of(study, answer, checks()))
-                .orElse(new Assessment(
+    public CapacityAssessment assessment() {
+        return answer().map(answer -> CapacityAssessment.of(study, answer, checks()))
+                .orElse(new CapacityAssessment(
                         "The shop stopped before you answered",
                         List.of("This attempt doesn't count."),
                         Optional.empty()));
@@ -107,30 +107,34 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
 
     /// The same runs in the simulator.
     public List<Simulated> simulated() {
-        List<Study.Setup> setups = answer().map(study::checks).orElse(List.of());
+        List<CapacityExercise.Setup> setups = answer().map(study::checks).orElse(List.of());
         return checks().stream()
                 .filter(run -> setups.contains(run.setup()))
                 .flatMap(run -> simulated(run).stream())
                 .toList();
     }
 
-    private Optional<Simulated> simulated(Measurement real) {
+    private Optional<Simulated> simulated(LoadTestResult real) {
         return ArchitectureFile.read(study.architecture(real.setup()), (_, _) -> {})
                 .map(architecture -> {
-                    Run run = Simulation.run(architecture);
+                    SimulationResult run = Simulation.run(architecture);
                     Bottleneck limit = Bottleneck.of(run);
                     return new Simulated(
                             real,
                             run.whole().all().throughput(),
-                            Closeups.millis(1000 * run.whole().all().latency(99).value()),
-                            limit.isFull() ? Words.capital(limit.component().name()) : "Nothing");
+                            SignalDetailBuilder.millis(
+                                    1000 * run.whole().all().latency(99).value()),
+                            limit.isFull()
+                                    ? HumanFormat.capitalize(limit.component().name())
+                                    : "Nothing");
                 });
     }
 
-    /// A run's label, such as `17 a second, 1 server, pool of 4`. Omits the parameters that are fixed in this exercise.
-    public String name(Measurement run) {
-        Study.Setup setup = run.setup();
-        String servers = Phrases.count(setup.servers(), "server", "servers");
+    /// A run's label, such as `17 a second, 1 server, pool of 4`. Omits the parameters that are fixed in this
+    /// exercise.
+    public String name(LoadTestResult run) {
+        CapacityExercise.Setup setup = run.setup();
+        String servers = DebriefPhrases.count(setup.servers(), "server", "servers");
         return switch (study) {
             case HOW_MANY_CUSTOMERS -> setup.load() + " a second";
             case THIRD_SERVER -> servers + ", " + setup.load() + " a second";
@@ -139,10 +143,10 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
     }
 
     public static String time(int millis) {
-        return Closeups.millis(millis);
+        return SignalDetailBuilder.millis(millis);
     }
 
     public static String decimal(double value) {
-        return Plot.fixed(value);
+        return PlotArea.fixed(value);
     }
 }

@@ -4,26 +4,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.text.Words;
-import onsite.incident.drill.Journey;
+import onsite.app.text.HumanFormat;
+import onsite.incident.drill.UserJourney;
 import onsite.incident.live.LiveShop;
-import onsite.incident.shift.Entry;
-import onsite.incident.shift.Phrases;
+import onsite.incident.shift.DebriefPhrases;
+import onsite.incident.shift.IncidentTimeline;
 import onsite.incident.shift.Shift;
-import onsite.incident.shift.Timeline;
+import onsite.incident.shift.ShiftEvent;
 
 /// The view model of `console.jte` during a shift.
 ///
 /// @param panels empty while the shop starts
 /// @param folder with the log files
-public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels, List<Menu> menus, String folder) {
+public record ConsoleView(
+        Shift shift, String address, List<ConsolePanels.Panel> panels, List<ActionMenu> menus, String folder) {
 
     public static final List<String> STEPS = List.of("Acknowledge", "Help customers", "Remove the cause", "Postmortem");
 
     /// An entry in the shift's event feed.
     public record Message(String who, String time, String text, boolean own) {}
 
-    static ConsoleView of(OnCall call) {
+    static ConsoleView of(OnCallActions call) {
         Shift shift = call.shift();
         String address = call.running().attempt().address();
         if (!shift.isReady()) {
@@ -33,8 +34,8 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
         return new ConsoleView(
                 shift,
                 address,
-                new Panels(shift, shop.sights()).all(),
-                Menu.all(shop.sights().servers().stream()
+                new ConsolePanels(shift, shop.telemetry()).all(),
+                ActionMenu.all(shop.telemetry().servers().stream()
                         .map(server -> server.name())
                         .toList()),
                 shop.folder().toString());
@@ -50,25 +51,26 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
     }
 
     public String elapsed() {
-        return Words.clock(Duration.ofSeconds(shift.now() - shift.paged().orElse(0)));
+        return HumanFormat.clock(Duration.ofSeconds(shift.now() - shift.paged().orElse(0)));
     }
 
     /// The user journey with the most affected customers.
-    public Optional<Journey> worst() {
+    public Optional<UserJourney> worst() {
         return shift.impact().hit().stream().findFirst();
     }
 
     /// Describes the shop's current health.
     public String recently() {
         return shift.recently(shift.troubled(shift.now()).stream()
-                .filter(it -> it != Journey.CHECK)
+                .filter(it -> it != UserJourney.CHECK)
                 .findFirst()
                 .or(this::worst)
-                .orElse(Journey.BUY));
+                .orElse(UserJourney.BUY));
     }
 
     public StripChart chart() {
-        return Charts.customers(shift, Optional.empty()).marked(shift.now(), Charts.actions(shift, true));
+        return IncidentCharts.customers(shift, Optional.empty())
+                .marked(shift.now(), IncidentCharts.actions(shift, true));
     }
 
     /// A status message about the operation in progress; may be empty.
@@ -77,7 +79,7 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
                 .map(_ -> "Working on it… The next action has to wait until this one is done.")
                 .or(() -> shift.calledOver()
                         .map(over -> "The shop keeps running for another "
-                                + Phrases.duration(Math.max(1, over + shift.lastMinute() - shift.now()))
+                                + DebriefPhrases.duration(Math.max(1, over + shift.lastMinute() - shift.now()))
                                 + ". Then you name the cause."))
                 .orElse("");
     }
@@ -86,21 +88,21 @@ public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels
         List<Message> messages = new ArrayList<>();
         messages.add(
                 new Message("Before your shift", "", shift.drill().handover().strip(), false));
-        for (Entry entry : shift.entries()) {
+        for (ShiftEvent entry : shift.entries()) {
             String time = shift.clock(entry.second());
             switch (entry.type()) {
                 case READY ->
                     messages.add(new Message("Shop", time, "The shop is open. Look around: what's normal?", false));
                 case PAGE, NOT_OVER -> messages.add(new Message("Pager", time, entry.text(), false));
                 case ACKNOWLEDGE -> messages.add(new Message("You", time, "I'm on it.", true));
-                case ACTION -> messages.add(new Message("You", time, Words.capital(entry.text()), true));
+                case ACTION -> messages.add(new Message("You", time, HumanFormat.capitalize(entry.text()), true));
                 case DONE, REFUSED -> messages.add(new Message("Shop", time, entry.text(), false));
                 case TELL ->
                     messages.add(new Message(
                             "You, to customers",
                             time,
                             entry.text()
-                                    + Timeline.due(entry)
+                                    + IncidentTimeline.due(entry)
                                             .map(due -> " More by " + shift.minute(due) + ".")
                                             .orElse(""),
                             true));

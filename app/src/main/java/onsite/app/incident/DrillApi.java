@@ -13,20 +13,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.web.Json;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.JsonResponses;
 import onsite.app.web.Routes;
-import onsite.catalog.text.Wording;
-import onsite.incident.drill.Action;
+import onsite.catalog.text.ErrorText;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
-import onsite.incident.drill.Journey;
-import onsite.incident.live.Sights;
-import onsite.incident.live.Trace;
-import onsite.incident.shift.Diagnosis;
-import onsite.incident.shift.Entry;
-import onsite.incident.shift.Findings;
+import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.UserJourney;
+import onsite.incident.live.RequestTrace;
+import onsite.incident.live.ShopTelemetry;
+import onsite.incident.shift.GradedDiagnosis;
 import onsite.incident.shift.Shift;
+import onsite.incident.shift.ShiftEvaluation;
+import onsite.incident.shift.ShiftEvent;
 
 /// The JSON API for a drill, which `onsite drill` uses. See `docs/api.md`.
 final class DrillApi implements Routes {
@@ -36,16 +36,16 @@ final class DrillApi implements Routes {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RECENT = 10;
 
-    private final Function<Context, Desk> desks;
+    private final Function<Context, DrillService> desks;
 
-    DrillApi(Function<Context, Desk> desks) {
+    DrillApi(Function<Context, DrillService> desks) {
         this.desks = desks;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.post(PATH, this::start);
-        routes.get(PATH, context -> Json.answer(context, status(onCall(context))));
+        routes.get(PATH, context -> JsonResponses.send(context, status(onCall(context))));
         routes.post(PATH + "/do", this::act);
         routes.post(PATH + "/pin", this::pin);
         routes.post(PATH + "/tell", this::tell);
@@ -56,61 +56,65 @@ final class DrillApi implements Routes {
         try {
             return JSON.readTree(context.bodyAsBytes());
         } catch (IOException _) {
-            throw new Refusal(400, "Not JSON", "Send a JSON object.");
+            throw new HttpErrorException(400, "Not JSON", "Send a JSON object.");
         }
     }
 
-    private static Refusal none() {
-        return new Refusal(
+    private static HttpErrorException none() {
+        return new HttpErrorException(
                 409, "No drill is running", "No drill is running. Start one with ./onsite drill start NAME.");
     }
 
-    private OnCall onCall(Context context) {
-        OnCall call = desks.apply(context).onCall().orElseThrow(DrillApi::none);
-        call.running().keep(RunningShop.TERMINAL_PATIENCE);
+    private OnCallActions onCall(Context context) {
+        OnCallActions call = desks.apply(context).onCall().orElseThrow(DrillApi::none);
+        call.running().keepAlive(RunningShop.TERMINAL_IDLE_TIMEOUT);
         return call;
     }
 
     private void start(Context context) throws InterruptedException {
-        Desk desk = desks.apply(context);
+        DrillService desk = desks.apply(context);
         JsonNode body = body(context);
         Drill drill = desk.drill(body.path("drill").asText());
         if (body.path("talk").asBoolean()) {
-            Json.answer(
+            JsonResponses.send(
                     context,
-                    Json.object()
+                    JsonResponses.object()
                             .put("drill", drill.slug().text())
                             .put("question", drill.question())
                             .put("address", desk.talk(drill, "").address()));
             return;
         }
-        OnCall call = desk.start(drill);
-        call.running().keep(RunningShop.TERMINAL_PATIENCE);
+        OnCallActions call = desk.start(drill);
+        call.running().keepAlive(RunningShop.TERMINAL_IDLE_TIMEOUT);
         call.running().awaitStart();
         if (!call.shift().isReady()) {
-            String why = call.shift().last(Entry.Type.END).map(Entry::text).orElse("");
-            throw new Refusal(
+            String why =
+                    call.shift().last(ShiftEvent.Type.END).map(ShiftEvent::text).orElse("");
+            throw new HttpErrorException(
                     503,
                     "The shop didn't start",
                     (why + " You can talk it through instead: ./onsite drill start " + drill.slug() + " --talk")
                             .strip());
         }
-        Json.answer(context, status(call).put("handover", drill.handover().strip()));
+        JsonResponses.send(
+                context, status(call).put("handover", drill.handover().strip()));
     }
 
-    private static ObjectNode status(OnCall call) {
+    private static ObjectNode status(OnCallActions call) {
         Shift shift = call.shift();
-        ObjectNode json = Json.object()
+        ObjectNode json = JsonResponses.object()
                 .put("drill", call.drill().slug().text())
                 .put("address", call.running().attempt().address())
                 .put("logs", shift.isReady() ? call.running().shop().folder().toString() : null)
                 .put("now", shift.clock(shift.now()))
                 .put("page", shift.paged().map(shift::clock).orElse(null))
-                .put("pager", shift.last(Entry.Type.PAGE).map(Entry::text).orElse(null))
+                .put(
+                        "pager",
+                        shift.last(ShiftEvent.Type.PAGE).map(ShiftEvent::text).orElse(null))
                 .put("failed", shift.impact().suffered(0, shift.now()))
                 .put("customers", shift.impact().summary() + ".");
         ObjectNode failing = json.putObject("failing");
-        for (Journey journey : shift.troubled(shift.now())) {
+        for (UserJourney journey : shift.troubled(shift.now())) {
             failing.put(
                     journey.word(),
                     shift.impact()
@@ -119,7 +123,7 @@ final class DrillApi implements Routes {
                             / 100.0);
         }
         ArrayNode did = json.putArray("did");
-        shift.deeds()
+        shift.completedActions()
                 .forEach(deed -> did.addObject()
                         .put("at", shift.clock(deed.began()))
                         .put("action", deed.action().words()));
@@ -129,40 +133,41 @@ final class DrillApi implements Routes {
     }
 
     private void act(Context context) {
-        OnCall call = onCall(context);
-        Action action = OnCall.parse(body(context).path("action").asText());
+        OnCallActions call = onCall(context);
+        OperatorAction action = OnCallActions.parse(body(context).path("action").asText());
         if (ShiftRoutes.onlyReads(action)) {
             answer(context, call.query(action.target()).text());
             return;
         }
-        Entry result = call.act(action).join();
-        if (result.type() == Entry.Type.REFUSED) {
-            throw OnCall.refusal(result.text());
+        ShiftEvent result = call.act(action).join();
+        if (result.type() == ShiftEvent.Type.REFUSED) {
+            throw OnCallActions.refusal(result.text());
         }
         answer(context, result.text());
     }
 
     private static void answer(Context context, String result) {
-        Json.answer(context, Json.object().put("result", result));
+        JsonResponses.send(context, JsonResponses.object().put("result", result));
     }
 
     /// Pins the evidence whose title contains the given text.
     private void pin(Context context) {
-        OnCall call = onCall(context);
+        OnCallActions call = onCall(context);
         String text = body(context).path("text").asText().strip().toLowerCase(Locale.ROOT);
-        Sights sights = call.running().shop().sights();
+        ShopTelemetry telemetry = call.running().shop().telemetry();
         List<Evidence> found = Stream.of(Evidence.Kind.values())
                 .filter(kind -> kind != Evidence.Kind.TRACE)
-                .flatMap(kind -> sights.visible(kind).stream())
+                .flatMap(kind -> telemetry.visible(kind).stream())
                 .filter(each -> each.title().toLowerCase(Locale.ROOT).contains(text))
                 .toList();
         if (text.matches("[0-9a-f]{16,32}")) {
-            found = sights.trace(text).map(Trace::evidence).stream().toList();
+            found = telemetry.trace(text).map(RequestTrace::evidence).stream().toList();
         }
         if (found.size() != 1) {
-            throw OnCall.refusal(
+            throw OnCallActions.refusal(
                     found.isEmpty()
-                            ? "No log message, change, metric, query or trace ID matches " + Wording.quoted(text) + "."
+                            ? "No log message, change, metric, query or trace ID matches " + ErrorText.quoted(text)
+                                    + "."
                             : found.size()
                                     + " things match. Be more specific: "
                                     + found.stream()
@@ -186,42 +191,44 @@ final class DrillApi implements Routes {
 
     /// Stops the drill. The debrief gives the answer away, so it's only returned after the diagnosis.
     private void stop(Context context) {
-        Desk desk = desks.apply(context);
+        DrillService desk = desks.apply(context);
         JsonNode body = body(context);
-        Logbook.Attempt latest = desk.logbook().latest().stream()
+        IncidentAttemptLog.Attempt latest = desk.logbook().latest().stream()
                 .filter(it -> !it.isTalk() && desk.drill(it).isPresent())
                 .findFirst()
                 .orElseThrow(DrillApi::none);
         Drill drill = desk.drill(latest).orElseThrow();
-        desk.onCall().ifPresent(call -> call.running().end(Entry.Ending.STOPPED, ""));
-        Logbook.Attempt attempt = desk.attempt(drill, latest.id().text());
-        List<Diagnosis.Question> questions = Diagnosis.questions(drill);
+        desk.onCall().ifPresent(call -> call.running().end(ShiftEvent.Ending.STOPPED, ""));
+        IncidentAttemptLog.Attempt attempt = desk.attempt(drill, latest.id().text());
+        List<GradedDiagnosis.Question> questions = GradedDiagnosis.questions(drill);
         if (questions.stream().anyMatch(question -> body.hasNonNull(question.field()))) {
             attempt = desk.conclude(drill, attempt, field -> body.path(field).asText("unknown"));
         }
         var shift = new Shift(drill, attempt.entries());
-        ObjectNode json = Json.object().put("drill", drill.slug().text()).put("address", attempt.address());
+        ObjectNode json =
+                JsonResponses.object().put("drill", drill.slug().text()).put("address", attempt.address());
         if (ShiftRoutes.awaitsCause(shift)) {
             ObjectNode choices = json.putObject("choices");
-            for (Diagnosis.Question question : questions) {
+            for (GradedDiagnosis.Question question : questions) {
                 ObjectNode each = choices.putObject(question.field());
                 question.choices().forEach(choice -> each.put(choice.id(), choice.label()));
             }
         } else {
-            debrief(new ShiftDebrief(new Findings(shift), attempt.address(), Optional.empty()), json);
+            debrief(new ShiftDebrief(new ShiftEvaluation(shift), attempt.address(), Optional.empty()), json);
         }
-        Json.answer(context, json);
+        JsonResponses.send(context, json);
     }
 
     private static void debrief(ShiftDebrief view, ObjectNode json) {
-        Findings findings = view.findings();
+        ShiftEvaluation findings = view.findings();
         json.put("headline", findings.headline())
                 .put("customers", findings.lead())
                 .put("failed", view.shift().impact().suffered(0, view.shift().now()))
                 .put(
                         "rating",
                         findings.counts()
-                                ? Logbook.rating(findings.standing().level()).id()
+                                ? IncidentAttemptLog.rating(findings.standing().level())
+                                        .id()
                                 : null)
                 .put("reason", view.rating())
                 .put(

@@ -9,10 +9,10 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.Optional;
+import onsite.app.command.CommandContext;
 import onsite.app.command.RunningServer;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Home;
-import onsite.app.terminal.BadInput;
+import onsite.app.store.DataFolder;
+import onsite.app.terminal.BadInputException;
 import onsite.app.web.AccessToken;
 
 /// The HTTP client that sends `onsite drill` commands to the running server, which hosts the shop.
@@ -22,11 +22,11 @@ record DrillClient(int port, Optional<AccessToken> token) {
     private static final int CONNECT_MILLIS_MAX = 1_000;
     private static final int ANSWER_MILLIS_MAX = 300_000;
 
-    static DrillClient find(Surroundings surroundings) {
-        Home home = surroundings.home();
-        return RunningServer.find(home, surroundings.environment())
+    static DrillClient find(CommandContext context) {
+        DataFolder home = context.home();
+        return RunningServer.find(home, context.environment())
                 .map(server -> new DrillClient(server.port(), AccessToken.read(home)))
-                .orElseThrow(() -> new BadInput(
+                .orElseThrow(() -> new BadInputException(
                         "Drills run in Onsite's server. Start ./onsite in another terminal, and try again."));
     }
 
@@ -35,7 +35,7 @@ record DrillClient(int port, Optional<AccessToken> token) {
     }
 
     /// @param body empty for a GET
-    /// @throws BadInput with the server's error message, if it rejects the request
+    /// @throws BadInputException with the server's error message, if it rejects the request
     JsonNode send(String path, Optional<JsonNode> body) {
         try {
             var connection = (HttpURLConnection)
@@ -55,12 +55,12 @@ record DrillClient(int port, Optional<AccessToken> token) {
             try (InputStream in = done ? connection.getInputStream() : connection.getErrorStream()) {
                 JsonNode answer = JSON.readTree(in);
                 if (!done) {
-                    throw new BadInput(answer.path("detail").asText());
+                    throw new BadInputException(answer.path("detail").asText());
                 }
                 return answer;
             }
         } catch (IOException e) {
-            throw new BadInput("Onsite's server didn't answer: " + e.getMessage() + ".", e);
+            throw new BadInputException("Onsite's server didn't answer: " + e.getMessage() + ".", e);
         }
     }
 }

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.command.Surroundings;
-import onsite.app.web.Json;
-import onsite.incident.drill.Journey;
-import onsite.incident.shift.Impact;
+import onsite.app.command.CommandContext;
+import onsite.app.web.JsonResponses;
+import onsite.incident.drill.UserJourney;
+import onsite.incident.shift.CustomerImpact;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,28 +20,28 @@ public final class DrillCommands {
 
     private DrillCommands() {}
 
-    public static List<Runnable> all(Surroundings surroundings) {
+    public static List<Runnable> all(CommandContext context) {
         return List.of(
-                new DrillListCommand(surroundings),
-                new Start(surroundings),
-                new Status(surroundings),
-                new Act(surroundings),
-                new Pin(surroundings),
-                new Tell(surroundings),
-                new Stop(surroundings));
+                new DrillListCommand(context),
+                new Start(context),
+                new Status(context),
+                new Act(context),
+                new Pin(context),
+                new Tell(context),
+                new Stop(context));
     }
 
     /// A subcommand that calls the server, and prints the response as JSON or text.
     abstract static class Remote implements Runnable {
 
-        private final Surroundings surroundings;
+        private final CommandContext context;
         private final String path;
 
         @Option(names = "--json", description = "print one JSON object")
         private boolean json;
 
-        Remote(Surroundings surroundings, String path) {
-            this.surroundings = surroundings;
+        Remote(CommandContext context, String path) {
+            this.context = context;
             this.path = path;
         }
 
@@ -54,13 +54,13 @@ public final class DrillCommands {
 
         @Override
         public final void run() {
-            DrillClient client = DrillClient.find(surroundings);
+            DrillClient client = DrillClient.find(context);
             JsonNode answer = client.send(path, request());
             List<String> lines = json
                     ? List.of(answer.toString())
                     : lines(answer, client.url(answer.path("address").asText()));
             // Strips control characters: the text comes from a drill's author, who mustn't control the terminal.
-            lines.forEach(line -> surroundings.terminal().out().println(line.replaceAll("[\\p{Cc}&&[^\\n]]", "")));
+            lines.forEach(line -> context.terminal().out().println(line.replaceAll("[\\p{Cc}&&[^\\n]]", "")));
         }
     }
 
@@ -73,13 +73,13 @@ public final class DrillCommands {
         @Option(names = "--talk", description = "talk it through with an interviewer instead")
         private boolean talk;
 
-        Start(Surroundings surroundings) {
-            super(surroundings, "");
+        Start(CommandContext context) {
+            super(context, "");
         }
 
         @Override
         Optional<JsonNode> request() {
-            return Optional.of(Json.object().put("drill", drill).put("talk", talk));
+            return Optional.of(JsonResponses.object().put("drill", drill).put("talk", talk));
         }
 
         @Override
@@ -98,8 +98,8 @@ public final class DrillCommands {
     @Command(name = "status", description = "Shows what customers notice, and what you've done.")
     static final class Status extends Remote {
 
-        Status(Surroundings surroundings) {
-            super(surroundings, "");
+        Status(CommandContext context) {
+            super(context, "");
         }
 
         @Override
@@ -126,7 +126,9 @@ public final class DrillCommands {
                     .forEach(each -> lines.add("Failing or slow right now: "
                             + Math.round(100 * each.getValue().asDouble())
                             + "% of "
-                            + Impact.journey(each.getKey()).map(Journey::plural).orElse(each.getKey())));
+                            + CustomerImpact.journey(each.getKey())
+                                    .map(UserJourney::plural)
+                                    .orElse(each.getKey())));
             answer.path("did")
                     .forEach(did -> lines.add(
                             did.path("at").asText() + "  " + did.path("action").asText()));
@@ -141,13 +143,13 @@ public final class DrillCommands {
         @Parameters(paramLabel = "WORD", arity = "1..*", description = "the action; docs/incidents.md lists them")
         private List<String> words = List.of();
 
-        Act(Surroundings surroundings) {
-            super(surroundings, "/do");
+        Act(CommandContext context) {
+            super(context, "/do");
         }
 
         @Override
         Optional<JsonNode> request() {
-            return Optional.of(Json.object().put("action", String.join(" ", words)));
+            return Optional.of(JsonResponses.object().put("action", String.join(" ", words)));
         }
     }
 
@@ -159,13 +161,13 @@ public final class DrillCommands {
                 description = "part of a log message, a change, a metric or a query you ran; or a trace ID")
         private String text = "";
 
-        Pin(Surroundings surroundings) {
-            super(surroundings, "/pin");
+        Pin(CommandContext context) {
+            super(context, "/pin");
         }
 
         @Override
         Optional<JsonNode> request() {
-            return Optional.of(Json.object().put("text", text));
+            return Optional.of(JsonResponses.object().put("text", text));
         }
     }
 
@@ -185,13 +187,13 @@ public final class DrillCommands {
                 description = "what's affected: browse, buy, confirmation, statement or nothing")
         private List<String> about = new ArrayList<>();
 
-        Tell(Surroundings surroundings) {
-            super(surroundings, "/tell");
+        Tell(CommandContext context) {
+            super(context, "/tell");
         }
 
         @Override
         Optional<JsonNode> request() {
-            ObjectNode body = Json.object().put("text", text).put("next", next);
+            ObjectNode body = JsonResponses.object().put("text", text).put("next", next);
             about.forEach(body.putArray("about")::add);
             return Optional.of(body);
         }
@@ -209,14 +211,14 @@ public final class DrillCommands {
         @Option(names = "--since", paramLabel = "CHANGE", description = "the change or event that is most to blame")
         private @Nullable String since;
 
-        Stop(Surroundings surroundings) {
-            super(surroundings, "/stop");
+        Stop(CommandContext context) {
+            super(context, "/stop");
         }
 
         @Override
         Optional<JsonNode> request() {
             return Optional.of(
-                    Json.object().put("where", where).put("what", what).put("since", since));
+                    JsonResponses.object().put("where", where).put("what", what).put("since", since));
         }
 
         @Override

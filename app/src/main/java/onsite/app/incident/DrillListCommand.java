@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
-import onsite.app.command.Surroundings;
-import onsite.app.practice.Exercises;
+import onsite.app.command.CommandContext;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.Person;
 import onsite.app.store.Store;
-import onsite.app.web.Json;
+import onsite.app.web.JsonResponses;
 import onsite.catalog.snapshot.Content;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,24 +16,24 @@ import picocli.CommandLine.Option;
 @Command(name = "list", description = "Lists the drills.")
 final class DrillListCommand implements Runnable {
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    DrillListCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    DrillListCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        ObjectNode all = Json.object();
+        ObjectNode all = JsonResponses.object();
         ArrayNode drills = all.putArray("drills");
-        Content content = surroundings.everything();
-        try (Store store = Store.open(surroundings.home().database())) {
-            var practice = surroundings.practice(content, store.journal(Person.LOCAL));
+        Content content = context.loadContent();
+        try (Store store = Store.open(context.home().database())) {
+            var practice = context.practice(content, store.journal(Person.LOCAL));
             practice.exercises()
-                    .all(Exercises.DRILL)
+                    .all(ExerciseRegistry.DRILL)
                     .forEach(drill -> drills.addObject()
                             .put("slug", drill.id().slug().text())
                             .put("name", drill.name())
@@ -41,7 +41,7 @@ final class DrillListCommand implements Runnable {
                             .put("minutes", drill.minutes())
                             .put("done", practice.now().isDone(drill.id())));
         }
-        PrintStream out = surroundings.terminal().out();
+        PrintStream out = context.terminal().out();
         if (json) {
             out.println(all);
             return;
@@ -58,7 +58,7 @@ final class DrillListCommand implements Runnable {
         }
         out.println(
                 drills.isEmpty()
-                        ? "There are no drills at " + surroundings.content() + "."
+                        ? "There are no drills at " + context.content() + "."
                         : "\nStart one: ./onsite drill start "
                                 + drills.get(0).path("slug").asText());
     }

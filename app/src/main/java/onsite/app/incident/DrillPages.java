@@ -7,58 +7,58 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Exercises;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
-import onsite.app.web.Moment;
+import onsite.app.web.FormParams;
+import onsite.app.web.FormattedTime;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.exercise.Exercise;
 import onsite.exercise.Identified;
-import onsite.incident.capacity.Study;
+import onsite.incident.capacity.CapacityExercise;
 import onsite.incident.drill.Drill;
-import onsite.incident.drill.Drills;
-import onsite.incident.shift.Entry;
+import onsite.incident.drill.DrillCatalog;
 import onsite.incident.shift.Shift;
+import onsite.incident.shift.ShiftEvent;
 
 /// Registers all drill routes: the start page, shifts, conversations, and the API.
 public final class DrillPages implements Routes {
 
-    static final String PATH = "/" + Exercises.DRILL + "/{slug}";
+    static final String PATH = "/" + ExerciseRegistry.DRILL + "/{slug}";
     static final String ATTEMPT = PATH + "/{id}";
 
     private static final int PAST = 8;
 
     /// @param running the URL of the user's shop, if one is running
     /// @param own whether that shop belongs to this exercise
-    public record StartView(Exercise exercise, Optional<String> running, boolean own, List<Past> past) {
+    public record DrillStartView(Exercise exercise, Optional<String> running, boolean own, List<Past> past) {
 
         /// Whether it's a capacity exercise in which the candidate runs their own load tests.
         public boolean measures() {
-            return Identified.of(Study.class, exercise.id().slug().text())
-                    .flatMap(Study::knob)
+            return Identified.of(CapacityExercise.class, exercise.id().slug().text())
+                    .flatMap(CapacityExercise::knob)
                     .isPresent();
         }
     }
 
-    public record Past(String address, String name, Moment at) {}
+    public record Past(String address, String name, FormattedTime at) {}
 
-    private final House house;
-    private final RunningShops shops;
-    private final LazyContent<Drills> drills = new LazyContent<>(content -> Drills.read(content.root()));
+    private final AppContext app;
+    private final RunningShopRegistry shops;
+    private final LazyContent<DrillCatalog> drills = new LazyContent<>(content -> DrillCatalog.read(content.root()));
     private final ShiftRoutes shifts = new ShiftRoutes(this::desk);
-    private final TalkRoutes talks = new TalkRoutes(this::desk);
+    private final DrillConversationRoutes talks = new DrillConversationRoutes(this::desk);
 
-    public DrillPages(House house, RunningShops shops) {
-        this.house = house;
+    public DrillPages(AppContext app, RunningShopRegistry shops) {
+        this.app = app;
         this.shops = shops;
     }
 
-    private Desk desk(Context context) {
-        return new Desk(
-                house, house.visit(context), shops, drills.of(house.content()).drills());
+    private DrillService desk(Context context) {
+        return new DrillService(
+                app, app.user(context), shops, drills.of(app.content()).drills());
     }
 
     @Override
@@ -72,55 +72,60 @@ public final class DrillPages implements Routes {
     }
 
     private void start(Context context) {
-        Desk desk = desk(context);
+        DrillService desk = desk(context);
         Drill drill = desk.drill(context.pathParam("slug"));
         Exercise exercise =
-                desk.visit().practice().exercises().find(DrillType.id(drill)).orElseThrow();
-        house.show(
+                desk.user().practice().exercises().find(DrillType.id(drill)).orElseThrow();
+        app.show(
                 context,
                 "incident/start",
                 drill.name(),
-                Chrome.Section.PRACTICE,
-                start(house, desk.visit(), shops, exercise, attempt -> name(drill, attempt)));
+                PageLayout.Section.PRACTICE,
+                start(app, desk.user(), shops, exercise, attempt -> name(drill, attempt)));
     }
 
     /// @param name labels an attempt in the list
-    static StartView start(
-            House house, Visit visit, RunningShops shops, Exercise exercise, Function<Logbook.Attempt, String> name) {
-        Optional<Logbook.Attempt> running = shops.of(visit.person()).map(RunningShop::attempt);
-        List<Past> past = new Logbook(visit.journal(), house.clock())
+    static DrillStartView start(
+            AppContext app,
+            UserContext user,
+            RunningShopRegistry shops,
+            Exercise exercise,
+            Function<IncidentAttemptLog.Attempt, String> name) {
+        Optional<IncidentAttemptLog.Attempt> running = shops.of(user.person()).map(RunningShop::attempt);
+        List<Past> past = new IncidentAttemptLog(user.journal(), app.clock())
                 .latest().stream()
                         .filter(attempt ->
                                 attempt.exercise().equals(exercise.id().text()))
-                        .filter(attempt -> shops.of(visit.person(), attempt).isEmpty()
-                                && (attempt.isTalk() || attempt.has(Entry.Type.READY)))
+                        .filter(attempt -> shops.of(user.person(), attempt).isEmpty()
+                                && (attempt.isTalk() || attempt.has(ShiftEvent.Type.READY)))
                         .limit(PAST)
                         .map(attempt -> new Past(
                                 attempt.address(),
                                 name.apply(attempt),
-                                Moment.of(attempt.at(), house.now(), house.zone())))
+                                FormattedTime.of(attempt.at(), app.now(), app.zone())))
                         .toList();
-        return new StartView(
+        return new DrillStartView(
                 exercise,
-                running.map(Logbook.Attempt::address),
+                running.map(IncidentAttemptLog.Attempt::address),
                 running.filter(it -> it.exercise().equals(exercise.id().text())).isPresent(),
                 past);
     }
 
-    private static String name(Drill drill, Logbook.Attempt attempt) {
+    private static String name(Drill drill, IncidentAttemptLog.Attempt attempt) {
         if (attempt.isTalk()) {
-            return attempt.has(Entry.Type.END) ? "A conversation" : "Continue the conversation";
+            return attempt.has(ShiftEvent.Type.END) ? "A conversation" : "Continue the conversation";
         }
         return ShiftRoutes.awaitsCause(new Shift(drill, attempt.entries())) ? "Name the cause" : "The debrief";
     }
 
-    /// Starts a drill. A mock round passes its id in the `round` query parameter, and gets the conversation variant.
+    /// Starts a drill. A mock round passes its id in the `round` query parameter, and gets the conversation
+    /// variant.
     private void begin(Context context) {
-        Desk desk = desk(context);
+        DrillService desk = desk(context);
         Drill drill = desk.drill(context.pathParam("slug"));
         String round = Objects.requireNonNullElse(context.queryParam("round"), "");
-        Logbook.Attempt attempt =
-                round.isEmpty() && Forms.field(context, "talk").isEmpty()
+        IncidentAttemptLog.Attempt attempt =
+                round.isEmpty() && FormParams.field(context, "talk").isEmpty()
                         ? desk.onCall()
                                 .filter(call -> call.drill().slug().equals(drill.slug()))
                                 .orElseGet(() -> desk.start(drill))
@@ -131,16 +136,16 @@ public final class DrillPages implements Routes {
     }
 
     private void show(Context context) {
-        Desk desk = desk(context);
+        DrillService desk = desk(context);
         Drill drill = desk.drill(context.pathParam("slug"));
-        Optional<OnCall> call = ShiftRoutes.onCall(desk, context);
+        Optional<OnCallActions> call = ShiftRoutes.onCall(desk, context);
         if (call.isPresent()) {
             shifts.console(context, desk, call.get());
             return;
         }
-        Logbook.Attempt attempt = desk.attempt(drill, context.pathParam("id"));
+        IncidentAttemptLog.Attempt attempt = desk.attempt(drill, context.pathParam("id"));
         if (attempt.isTalk()) {
-            desk.house().understanding().prepare();
+            desk.app().understanding().prepare();
             talks.show(context, desk, drill, attempt);
         } else {
             shifts.afterward(context, desk, drill, attempt);

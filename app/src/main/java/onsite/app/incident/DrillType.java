@@ -1,42 +1,46 @@
 package onsite.app.incident;
 
-import onsite.exercise.Slug;
 import java.nio.file.Path;
-import onsite.app.lifecycle.ExerciseType;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Listing;
-import onsite.app.submissions.SharedWorkshop;
+import onsite.app.lifecycle.ExerciseType;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeListing;
+import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.incident.drill.Drill;
-import onsite.incident.drill.Drills;
+import onsite.incident.drill.DrillCatalog;
 
-/// Incident drills. Their pages need [RunningShops], so the server adds [DrillPages] itself.
+/// Incident drills. Their pages need [RunningShopRegistry], so the server adds [DrillPages] itself.
 public final class DrillType implements ExerciseType<Drill> {
     /// The theme of the related interview questions.
     static final String THEME = "production";
 
     @Override
     public Names names() {
-        return new Names(Exercises.DRILL, Drills.FOLDER, "Drills", "");
+        return new Names(ExerciseRegistry.DRILL, DrillCatalog.FOLDER, "Drills", "");
     }
 
     @Override
-    public Listing listing() {
-        return Listing.INCIDENTS.inChapter("On call");
+    public PracticeListing listing() {
+        return PracticeListing.INCIDENTS.inChapter("On call");
     }
 
     @Override
     public Loaded<Drill> read(Path content) {
-        Drills read = Drills.read(content);
-        return new Loaded<>(read.drills().values().stream().sorted(Comparator.comparing(Drill::difficulty).thenComparingInt(Drill::minutes)).toList(), read.diagnostics());
+        DrillCatalog read = DrillCatalog.read(content);
+        return new Loaded<>(
+                read.drills().values().stream()
+                        .sorted(Comparator.comparing(Drill::difficulty).thenComparingInt(Drill::minutes))
+                        .toList(),
+                read.diagnostics());
     }
 
     @Override
@@ -45,7 +49,7 @@ public final class DrillType implements ExerciseType<Drill> {
     }
 
     static ExerciseId id(Drill drill) {
-        return new ExerciseId(Exercises.DRILL, drill.slug());
+        return new ExerciseId(ExerciseRegistry.DRILL, drill.slug());
     }
 
     @Override
@@ -66,7 +70,7 @@ public final class DrillType implements ExerciseType<Drill> {
     }
 
     @Override
-    public Verifier<Drill> verifier(Path content, SharedWorkshop shared) {
-        return new DrillProofs(shared);
+    public Verifier<Drill> verifier(Path content, SharedProgramRunner shared) {
+        return new DrillBatchVerifier(shared);
     }
 }

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
 import onsite.incident.drill.Evidence;
-import onsite.incident.drill.Second;
+import onsite.incident.drill.TrafficSecond;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopException;
-import onsite.incident.shift.Entry;
-import onsite.incident.shift.Impact;
+import onsite.incident.shift.CustomerImpact;
+import onsite.incident.shift.ShiftEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,24 +22,24 @@ import org.slf4j.LoggerFactory;
 final class RunningShop {
 
     /// The idle timeout for a browser. A background tab may poll only once a minute.
-    static final Duration PAGE_PATIENCE = Duration.ofSeconds(150);
+    static final Duration PAGE_IDLE_TIMEOUT = Duration.ofSeconds(150);
 
-    static final Duration TERMINAL_PATIENCE = Duration.ofMinutes(15);
+    static final Duration TERMINAL_IDLE_TIMEOUT = Duration.ofMinutes(15);
 
     private static final int STORED_EVERY = 10;
     private static final int SECONDS_MAX = 3600;
     private static final Logger log = LoggerFactory.getLogger(RunningShop.class);
 
-    private final Logbook logbook;
+    private final IncidentAttemptLog logbook;
     private final Map<String, Evidence> shown = new ConcurrentHashMap<>();
-    private Logbook.Attempt attempt;
+    private IncidentAttemptLog.Attempt attempt;
     private @Nullable LiveShop shop;
     private @Nullable Thread starting;
     private int stored;
     private boolean ended;
-    private long deadline = System.nanoTime() + PAGE_PATIENCE.toNanos();
+    private long deadline = System.nanoTime() + PAGE_IDLE_TIMEOUT.toNanos();
 
-    RunningShop(Logbook logbook, Logbook.Attempt attempt) {
+    RunningShop(IncidentAttemptLog logbook, IncidentAttemptLog.Attempt attempt) {
         this.logbook = logbook;
         this.attempt = attempt;
     }
@@ -61,32 +61,36 @@ final class RunningShop {
                 opened.awaitSecond(opened.now() + 1);
             }
         } catch (InterruptedException _) {
-            end(Entry.Ending.INTERRUPTED, "");
+            end(ShiftEvent.Ending.INTERRUPTED, "");
         } catch (ShopException e) {
-            end(e.reason() == ShopException.Reason.BUSY ? Entry.Ending.BUSY : Entry.Ending.BROKEN, e.sentence());
+            end(
+                    e.reason() == ShopException.Reason.BUSY ? ShiftEvent.Ending.BUSY : ShiftEvent.Ending.BROKEN,
+                    e.sentence());
         } catch (RuntimeException e) {
             log.error("a shop failed", e);
-            end(Entry.Ending.BROKEN, "The shop failed: " + e.getMessage());
+            end(ShiftEvent.Ending.BROKEN, "The shop failed: " + e.getMessage());
         }
     }
 
     private synchronized void ready(LiveShop opened) {
         starting = null;
         shop = opened;
-        add(Entry.Type.READY, Map.of("clock", String.valueOf(opened.clock(0).toSecondOfDay())));
+        add(
+                ShiftEvent.Type.READY,
+                Map.of("clock", String.valueOf(opened.clock(0).toSecondOfDay())));
         notifyAll();
     }
 
     private synchronized void tick(LiveShop opened) {
         if (System.nanoTime() - deadline > 0 || opened.now() > SECONDS_MAX) {
-            end(Entry.Ending.LEFT, "");
+            end(ShiftEvent.Ending.LEFT, "");
         } else if (opened.now() >= stored + STORED_EVERY) {
             storeSeconds();
         }
     }
 
     /// A keep-alive: the shop keeps running for at least this long.
-    synchronized void keep(Duration patience) {
+    synchronized void keepAlive(Duration patience) {
         long until = System.nanoTime() + patience.toNanos();
         if (until - deadline > 0) {
             deadline = until;
@@ -100,12 +104,15 @@ final class RunningShop {
         }
     }
 
-    private Entry unstored(List<Second> all) {
-        return new Entry(Entry.Type.SECONDS, all.size(), Map.of("text", Impact.text(all.subList(stored, all.size()))));
+    private ShiftEvent unstored(List<TrafficSecond> all) {
+        return new ShiftEvent(
+                ShiftEvent.Type.SECONDS,
+                all.size(),
+                Map.of("text", CustomerImpact.text(all.subList(stored, all.size()))));
     }
 
     private void storeSeconds() {
-        List<Second> all = shop == null || ended ? List.of() : shop.seconds();
+        List<TrafficSecond> all = shop == null || ended ? List.of() : shop.seconds();
         if (all.size() > stored) {
             attempt = logbook.add(attempt, unstored(all));
             stored = all.size();
@@ -113,19 +120,19 @@ final class RunningShop {
     }
 
     /// Appends an entry. Does nothing after the end.
-    synchronized void add(Entry.Type type, Map<String, String> fields) {
+    synchronized void add(ShiftEvent.Type type, Map<String, String> fields) {
         if (!ended) {
             storeSeconds();
-            attempt = logbook.add(attempt, new Entry(type, stored, fields));
+            attempt = logbook.add(attempt, new ShiftEvent(type, stored, fields));
         }
     }
 
-    synchronized Logbook.Attempt attempt() {
+    synchronized IncidentAttemptLog.Attempt attempt() {
         return attempt;
     }
 
     /// All entries, including the traffic that isn't stored yet.
-    synchronized List<Entry> entries() {
+    synchronized List<ShiftEvent> entries() {
         return shop == null || ended
                 ? attempt.entries()
                 : Stream.concat(attempt.entries().stream(), Stream.of(unstored(shop.seconds())))
@@ -136,10 +143,10 @@ final class RunningShop {
         return shop != null;
     }
 
-    /// @throws Refusal while the shop is starting
+    /// @throws HttpErrorException while the shop is starting
     synchronized LiveShop shop() {
         if (shop == null) {
-            throw new Refusal(409, "Not yet", "The shop is still starting.");
+            throw new HttpErrorException(409, "Not yet", "The shop is still starting.");
         }
         return shop;
     }
@@ -153,9 +160,9 @@ final class RunningShop {
         return ended;
     }
 
-    synchronized void end(Entry.Ending why, String text) {
+    synchronized void end(ShiftEvent.Ending why, String text) {
         try {
-            add(Entry.Type.END, Map.of("why", why.id(), "text", text));
+            add(ShiftEvent.Type.END, Map.of("why", why.id(), "text", text));
         } finally {
             ended = true;
             notifyAll();

@@ -6,31 +6,31 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.incident.drill.Drill;
-import onsite.incident.drill.Journey;
-import onsite.incident.shift.Entry;
-import onsite.incident.shift.FactCheck;
-import onsite.incident.shift.Findings;
-import onsite.incident.shift.Move;
-import onsite.incident.shift.Phrases;
+import onsite.incident.drill.UserJourney;
+import onsite.incident.shift.DebriefPhrases;
+import onsite.incident.shift.DrillRating;
+import onsite.incident.shift.EvaluatedAction;
+import onsite.incident.shift.IncidentTimeline;
+import onsite.incident.shift.PostmortemFactCheck;
 import onsite.incident.shift.Shift;
-import onsite.incident.shift.Standing;
-import onsite.incident.shift.Timeline;
+import onsite.incident.shift.ShiftEvaluation;
+import onsite.incident.shift.ShiftEvent;
 
 /// The view model of `debrief.jte`, shown after a shift.
-public record ShiftDebrief(Findings findings, String address, Optional<NextStep> next) {
+public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<NextStep> next) {
 
     private static final int LABELS_MAX = 4;
 
     /// A section of the candidate's postmortem.
     ///
     /// @param doubts the fact check's findings
-    public record Part(String field, String label, String asks, String text, List<FactCheck.Doubt> doubts) {}
+    public record Part(String field, String label, String asks, String text, List<PostmortemFactCheck.Doubt> doubts) {}
 
     /// A key metric, shown beside the timeline.
     public record Figure(String value, String label) {}
@@ -44,25 +44,25 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
     }
 
     public String start() {
-        return Exercises.address(DrillType.id(drill()));
+        return ExerciseRegistry.address(DrillType.id(drill()));
     }
 
     /// Why a shift ended; empty if the candidate ended it.
     static String ending(Shift shift) {
-        return switch (shift.ending().orElse(Entry.Ending.INTERRUPTED)) {
+        return switch (shift.ending().orElse(ShiftEvent.Ending.INTERRUPTED)) {
             case HELD -> "Nothing went wrong in the last minute.";
             case STOPPED -> "";
             case LEFT ->
                 "Onsite ended the shop, because it was left alone or had run for an hour. Everything you did is saved.";
             case INTERRUPTED -> "Onsite stopped during your shift, and the shop with it. Everything you did is saved.";
             case BUSY, BROKEN ->
-                shift.last(Entry.Type.END).map(Entry::text).orElse("") + " Everything you did is saved.";
+                shift.last(ShiftEvent.Type.END).map(ShiftEvent::text).orElse("") + " Everything you did is saved.";
         };
     }
 
     /// The rating and its reason.
     public String rating() {
-        Standing standing = findings.standing();
+        DrillRating standing = findings.standing();
         String plan = switch (standing.level()) {
             case AGAIN -> "as not solved";
             case HARD -> "as partly solved";
@@ -78,25 +78,25 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
         List<StripChart.Moment> moments = new ArrayList<>();
         shift().paged().ifPresent(at -> moments.add(new StripChart.Moment(at, "Page", false)));
         findings.knew().ifPresent(at -> moments.add(new StripChart.Moment(at, "You knew", false)));
-        for (Move move : findings.moves()) {
-            boolean fix = move.outcome() == Move.Outcome.FIXED;
+        for (EvaluatedAction move : findings.moves()) {
+            boolean fix = move.outcome() == EvaluatedAction.Outcome.FIXED;
             String label = fix || findings.moves().size() <= LABELS_MAX
-                    ? Words.capital(Phrases.brief(move.deed().action()))
+                    ? HumanFormat.capitalize(DebriefPhrases.brief(move.deed().action()))
                     : "";
             moments.add(new StripChart.Moment(move.deed().began(), label, !fix));
         }
         moments.sort(Comparator.comparingInt(StripChart.Moment::second));
-        return Charts.customers(shift(), findings.knew()).marked(shift().now(), moments);
+        return IncidentCharts.customers(shift(), findings.knew()).marked(shift().now(), moments);
     }
 
-    public List<Timeline.Step> steps() {
-        return Timeline.of(findings);
+    public List<IncidentTimeline.Step> steps() {
+        return IncidentTimeline.of(findings);
     }
 
     /// Formats a time relative to the first page, such as `1:30` or `−0:12`.
     public String time(int second) {
         int since = second - shift().paged().orElse(0);
-        return (since < 0 ? "−" : "") + Words.clock(Duration.ofSeconds(Math.abs(since)));
+        return (since < 0 ? "−" : "") + HumanFormat.clock(Duration.ofSeconds(Math.abs(since)));
     }
 
     public List<Figure> figures() {
@@ -105,7 +105,7 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
                         findings.recovered()
                                 .map(at -> new Figure(
                                         time(at),
-                                        shift().watched() == Journey.CHECK
+                                        shift().watched() == UserJourney.CHECK
                                                 ? "until the checks passed"
                                                 : "until customers were fine")),
                         findings.repaired()
@@ -123,10 +123,10 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
     }
 
     private Part part(String field, String label, String asks) {
-        String text = shift().last(Entry.Type.POSTMORTEM)
+        String text = shift().last(ShiftEvent.Type.POSTMORTEM)
                 .map(entry -> entry.get(field))
                 .orElse("");
-        return new Part(field, label, asks, text, new FactCheck(findings).doubts(text));
+        return new Part(field, label, asks, text, new PostmortemFactCheck(findings).doubts(text));
     }
 
     /// The author's suggestions for the postmortem.

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import onsite.app.web.Plot;
+import onsite.app.web.PlotArea;
 
 /// A time series chart over the shift, rendered by `chart.jte`. It stretches to any width, so that all charts on a page
 /// line up.
@@ -105,7 +105,7 @@ public record StripChart(int columns, List<Shape> shapes, List<Mark> marks) {
                 }
                 taken.set(row, from + width);
             }
-            placed.add(new Mark(Plot.fixed(x) + "%", moment.label(), row, ends, moment.minor()));
+            placed.add(new Mark(PlotArea.fixed(x) + "%", moment.label(), row, ends, moment.minor()));
         }
         return new StripChart(columns, shapes, placed);
     }

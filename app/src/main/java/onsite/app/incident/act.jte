@@ -1,4 +1,4 @@
-@param java.util.List<onsite.app.incident.Menu> menus
+@param java.util.List<onsite.app.incident.ActionMenu> menus
 @param String action
 @param boolean primary = true
 <form class="act" method="post" action="${action}" data-stays>

@@ -1,6 +1,6 @@
 @import onsite.app.incident.CapacityView
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param CapacityView view
 !{var study = view.study();}
 @template.web.layout(chrome = chrome, script = "incident.js", content = @`

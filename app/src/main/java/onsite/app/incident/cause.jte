@@ -1,7 +1,7 @@
-@import onsite.app.incident.CauseView
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param CauseView view
+@import onsite.app.incident.RootCauseView
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param RootCauseView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section class="outcome" aria-labelledby="outcome">

@@ -1,8 +1,8 @@
 @import onsite.app.incident.ConsoleView
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.incident.shift.Phrases
-@param Chrome chrome
+@import onsite.incident.shift.DebriefPhrases
+@param PageLayout chrome
 @param ConsoleView view
 !{var shift = view.shift(); String address = view.address(); int step = view.step(); var messages = view.messages();}
 @template.web.layout(chrome = chrome, script = "incident.js", top = @`
@@ -25,7 +25,7 @@
       <p class="countdown">
         @if(view.worst().isPresent())
         !{var count = shift.impact().of(view.worst().get());}
-        <strong>${Phrases.number(count.bad())}</strong><b>${Phrases.harm(view.worst().get(), count, true)}</b>
+        <strong>${DebriefPhrases.number(count.bad())}</strong><b>${DebriefPhrases.harm(view.worst().get(), count, true)}</b>
         @else
         <strong>OK</strong><b>No customer is affected</b>
         @endif

@@ -1,8 +1,8 @@
 @import onsite.app.incident.ShiftDebrief
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.incident.shift.Move
-@param Chrome chrome
+@import onsite.incident.shift.EvaluatedAction
+@param PageLayout chrome
 @param ShiftDebrief view
 !{var findings = view.findings(); var shift = view.shift(); var drill = view.drill(); boolean knew = findings.knew().isPresent(); boolean paged = shift.paged().isPresent();}
 @template.web.layout(chrome = chrome, content = @`
@@ -22,7 +22,7 @@
       <tbody>
         @for(var step : view.steps())
         !{var move = step.move();}
-        <tr><td>${view.time(step.second())}</td><th scope="row">${step.what()} <small>${step.note()}</small></th><td>${move.flatMap(Move::before).map(it -> it + "%").orElse("")}</td><td class="${move.map(it -> it.outcome() == Move.Outcome.HARMED ? "cost" : it.outcome().isRelief() ? "won" : "").orElse("")}">${move.flatMap(Move::after).map(it -> it + "%").orElse("")}</td></tr>
+        <tr><td>${view.time(step.second())}</td><th scope="row">${step.what()} <small>${step.note()}</small></th><td>${move.flatMap(EvaluatedAction::before).map(it -> it + "%").orElse("")}</td><td class="${move.map(it -> it.outcome() == EvaluatedAction.Outcome.HARMED ? "cost" : it.outcome().isRelief() ? "won" : "").orElse("")}">${move.flatMap(EvaluatedAction::after).map(it -> it + "%").orElse("")}</td></tr>
         @endfor
       </tbody>
     </table>

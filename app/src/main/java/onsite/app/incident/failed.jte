@@ -1,7 +1,7 @@
-@import onsite.app.incident.FailedView
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param FailedView view
+@import onsite.app.incident.ShopFailedView
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param ShopFailedView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow">
   <section class="next" aria-labelledby="next">

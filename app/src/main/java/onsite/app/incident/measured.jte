@@ -1,6 +1,6 @@
 @import onsite.app.incident.CapacityView
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param CapacityView.Result view
 !{var runs = view.runs(); var assessment = runs.assessment(); var simulated = runs.simulated();}
 @template.web.layout(chrome = chrome, content = @`

@@ -1,10 +1,10 @@
-@import onsite.app.incident.DrillPages.StartView
-@import onsite.app.practice.Exercises
-@import onsite.app.web.Chrome
-@import onsite.app.web.Sketch
-@param Chrome chrome
-@param StartView view
-!{var exercise = view.exercise(); boolean drill = exercise.id().is(Exercises.DRILL);}
+@import onsite.app.incident.DrillPages.DrillStartView
+@import onsite.app.practice.ExerciseRegistry
+@import onsite.app.web.PageLayout
+@import onsite.app.web.ExerciseThumbnail
+@param PageLayout chrome
+@param DrillStartView view
+!{var exercise = view.exercise(); boolean drill = exercise.id().is(ExerciseRegistry.DRILL);}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section class="next whole" aria-labelledby="next">
@@ -18,7 +18,7 @@
         @if(drill)<button class="link or" name="talk" value="yes">Talk it through instead</button>@endif
       </form>
     </div>
-    @template.web.sketch(sketch = Sketch.of(exercise))
+    @template.web.sketch(sketch = ExerciseThumbnail.of(exercise))
   </section>
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>

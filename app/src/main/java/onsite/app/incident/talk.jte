@@ -1,8 +1,8 @@
-@import onsite.app.incident.TalkView
-@import onsite.app.web.Chrome
+@import onsite.app.incident.DrillConversationView
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
-@param TalkView view
+@param PageLayout chrome
+@param DrillConversationView view
 !{var talk = view.talk(); var lines = talk.lines(); String address = view.address() + "/talk"; boolean done = talk.hasNamedCause() && !talk.hasQuestionsLeft();}
 @template.web.layout(chrome = chrome, script = "incident.js", top = @`
 <header class="top" id="drill-head">

@@ -1,7 +1,7 @@
-@import onsite.app.incident.TalkDebrief
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param TalkDebrief view
+@import onsite.app.incident.DrillConversationDebrief
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param DrillConversationDebrief view
 @template.rounds.debrief(chrome = chrome, view = view.shared(), counts = view.talk().counts(), next = @`
 @if(view.onward().isPresent())
 @template.rounds.onward(address = view.onward().get())

@@ -3,35 +3,35 @@ package onsite.app.lab;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.BadInput;
-import onsite.app.text.Words;
-import onsite.app.web.Json;
+import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.JsonResponses;
 import onsite.labs.Lab;
-import onsite.labs.Labs;
+import onsite.labs.LabCatalog;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "list", description = "Lists the labs.")
 public final class LabListCommand implements Runnable {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    public LabListCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public LabListCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        List<Lab> labs = LabOrder.of(Labs.read(surroundings.content()));
+        List<Lab> labs = LabOrder.of(LabCatalog.read(context.content()));
         if (labs.isEmpty()) {
-            throw new BadInput("There are no labs at "
-                    + surroundings.content()
+            throw new BadInputException("There are no labs at "
+                    + context.content()
                     + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains labs/.");
         }
-        var out = surroundings.terminal().out();
+        var out = context.terminal().out();
         if (json) {
             out.println(json(labs));
             return;
@@ -48,15 +48,15 @@ public final class LabListCommand implements Runnable {
                     lab.slug(),
                     lab.name(),
                     lab.difficulty().id(),
-                    Words.count(lab.stages().size(), "stage", "stages"),
-                    Words.minutes(lab.minutes()));
+                    HumanFormat.count(lab.stages().size(), "stage", "stages"),
+                    HumanFormat.minutes(lab.minutes()));
         }
         out.println();
         out.println("Start one: ./onsite start lab:" + labs.getFirst().slug() + " --lang python");
     }
 
     private static ObjectNode json(List<Lab> labs) {
-        ObjectNode object = Json.object();
+        ObjectNode object = JsonResponses.object();
         ArrayNode all = object.putArray("labs");
         for (Lab lab : labs) {
             ArrayNode stages = all.addObject()

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import onsite.exercise.Slug;
 import onsite.labs.Lab;
-import onsite.labs.Labs;
+import onsite.labs.LabCatalog;
 
 /// The labs' chapters, and their recommended order.
 final class LabOrder {
@@ -38,7 +38,7 @@ final class LabOrder {
     private LabOrder() {}
 
     /// Sorts labs; unlisted ones come last.
-    static List<Lab> of(Labs labs) {
+    static List<Lab> of(LabCatalog labs) {
         return labs.labs().values().stream()
                 .sorted(Comparator.comparingInt(lab -> place(lab.slug())))
                 .toList();

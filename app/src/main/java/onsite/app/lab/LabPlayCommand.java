@@ -6,31 +6,31 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import onsite.app.command.CommandContext;
 import onsite.app.command.SourceFile;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.Languages;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.app.terminal.Paint;
+import onsite.app.submissions.LanguageLookup;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
-import onsite.app.text.Legible;
-import onsite.app.text.Text;
-import onsite.catalog.text.Wording;
+import onsite.app.terminal.TerminalColors;
+import onsite.app.text.DisplaySanitizer;
+import onsite.app.text.TextLayout;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.labs.Lab;
-import onsite.labs.Labs;
-import onsite.labs.program.Program;
-import onsite.labs.program.Rejected;
-import onsite.labs.program.Source;
+import onsite.labs.LabCatalog;
+import onsite.labs.program.CodeRejectedException;
+import onsite.labs.program.LabProcess;
+import onsite.labs.program.LabSource;
 import onsite.labs.rules.OrderQueue;
-import onsite.labs.rules.ShipOnceScenes;
-import onsite.labs.rules.ShipOnceScenes.Scene;
+import onsite.labs.rules.ShipOnceDemo;
+import onsite.labs.rules.ShipOnceDemo.Scene;
 import onsite.labs.rules.SimulatedOrderQueue;
-import onsite.systems.run.Engine;
-import onsite.workshop.Workplace;
+import onsite.systems.run.BackingService;
+import onsite.workshop.Slot;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,9 +53,9 @@ public final class LabPlayCommand implements Callable<Integer> {
         real
     }
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    @Parameters(index = "0", paramLabel = "LAB", description = ShipOnceScenes.LAB)
+    @Parameters(index = "0", paramLabel = "LAB", description = ShipOnceDemo.LAB)
     private String slug = "";
 
     @Parameters(index = "1", paramLabel = "FILE", description = "your code")
@@ -67,8 +67,8 @@ public final class LabPlayCommand implements Callable<Integer> {
     @Option(names = "--lang", paramLabel = "L", description = "java, python or go")
     private String language = "";
 
-    public LabPlayCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public LabPlayCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -76,64 +76,67 @@ public final class LabPlayCommand implements Callable<Integer> {
         Lab lab = lab();
         SourceFile code = SourceFile.read(file);
         Language written = code.language(language);
-        String text = code.submission(Task.exercise(lab), written)
+        String text = code.submission(LabStageRef.exercise(lab), written)
                 .files()
                 .firstEntry()
                 .getValue();
-        if (broker == Broker.real && !Engine.RABBITMQ.isUp()) {
-            throw new BadInput("RabbitMQ isn't running. Start it: ./onsite system engines start");
+        if (broker == Broker.real && !BackingService.RABBITMQ.isUp()) {
+            throw new BadInputException("RabbitMQ isn't running. Start it: ./onsite system engines start");
         }
-        PrintStream out = surroundings.terminal().out();
+        PrintStream out = context.terminal().out();
         try {
             List<Scene> scenes = played(lab.source(written, text));
-            scenes.forEach(scene -> print(scene, out, surroundings.terminal().paint()));
+            scenes.forEach(scene -> print(scene, out, context.terminal().paint()));
             out.println("These scenes are examples. For a verdict, run ./onsite judge.");
-            return scenes.stream().allMatch(it -> it.mistake().isEmpty()) ? Exit.DONE : Exit.NOT_ACCEPTED;
-        } catch (Rejected rejected) {
+            return scenes.stream().allMatch(it -> it.mistake().isEmpty()) ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
+        } catch (CodeRejectedException rejected) {
             CompilerMessage first = rejected.messages().getFirst();
             String place = first.line() > 0 ? "Line " + first.line() + ": " : "";
-            (place + first.message()).lines().map(Legible::of).forEach(out::println);
-            return Exit.NOT_ACCEPTED;
+            (place + first.message()).lines().map(DisplaySanitizer::of).forEach(out::println);
+            return ExitCode.NOT_ACCEPTED;
         }
     }
 
     private Lab lab() {
-        if (!slug.replaceFirst("^lab:", "").equals(ShipOnceScenes.LAB)) {
-            throw new BadInput("Only ship-once has a broker to play with, and not %s.".formatted(Wording.quoted(slug)));
+        if (!slug.replaceFirst("^lab:", "").equals(ShipOnceDemo.LAB)) {
+            throw new BadInputException(
+                    "Only ship-once has a broker to play with, and not %s.".formatted(ErrorText.quoted(slug)));
         }
-        Lab lab = Labs.read(surroundings.content()).labs().get(new Slug(ShipOnceScenes.LAB));
+        Lab lab = LabCatalog.read(context.content()).labs().get(new Slug(ShipOnceDemo.LAB));
         if (lab == null) {
-            throw new BadInput("There's no lab ship-once in " + surroundings.content() + ".");
+            throw new BadInputException("There's no lab ship-once in " + context.content() + ".");
         }
         return lab;
     }
 
-    private List<Scene> played(Source source) throws IOException, InterruptedException, Rejected {
+    private List<Scene> played(LabSource source) throws IOException, InterruptedException, CodeRejectedException {
         boolean real = broker == Broker.real;
         Supplier<OrderQueue> queues =
-                real ? () -> new RabbitOrderQueue(Engine.RABBITMQ.address()) : SimulatedOrderQueue::new;
-        try (SharedWorkshop shared = surroundings.workshopForOneIn(source.language());
-                var progress = new ProgressLine(surroundings.terminal())) {
-            Languages.require(shared.workshop().toolchain(source.language()), source.language(), BadInput::new);
-            try (Workplace place = shared.workshop().enter(progress);
-                    Program program = Program.of(place, source)) {
-                return new ShipOnceScenes(program, real ? "RabbitMQ" : "The broker", queues).play();
+                real ? () -> new RabbitOrderQueue(BackingService.RABBITMQ.address()) : SimulatedOrderQueue::new;
+        try (SharedProgramRunner shared = context.runnerForOneSubmission(source.language());
+                var progress = new ProgressLine(context.terminal())) {
+            LanguageLookup.require(
+                    shared.runner().toolchain(source.language()), source.language(), BadInputException::new);
+            try (Slot slot = shared.runner().acquire(progress);
+                    LabProcess program = LabProcess.of(slot, source)) {
+                return new ShipOnceDemo(program, real ? "RabbitMQ" : "The broker", queues).play();
             }
         }
     }
 
-    private static void print(Scene scene, PrintStream out, Paint paint) {
+    private static void print(Scene scene, PrintStream out, TerminalColors paint) {
         out.println(paint.strong(scene.title()));
         for (var line : scene.lines().stream().limit(LINES_MAX).toList()) {
-            out.println(Text.right(Sentence.millis(line.at()), TIME) + "   " + Legible.of(line.text()));
+            out.println(TextLayout.right(StyledSentence.millis(line.at()), TIME) + "   "
+                    + DisplaySanitizer.of(line.text()));
         }
         if (scene.lines().size() > LINES_MAX) {
             out.println(paint.faint(" ".repeat(TIME) + "   and so on"));
         }
-        String shipped = Text.cut(String.join(", ", scene.shipments()), 60);
-        out.println("  Shipped: " + (shipped.isEmpty() ? "nothing" : Legible.of(shipped)));
+        String shipped = TextLayout.cut(String.join(", ", scene.shipments()), 60);
+        out.println("  Shipped: " + (shipped.isEmpty() ? "nothing" : DisplaySanitizer.of(shipped)));
         out.println(scene.mistake()
-                .map(it -> paint.bad("  ✗ " + Legible.of(it)))
+                .map(it -> paint.bad("  ✗ " + DisplaySanitizer.of(it)))
                 .orElse(paint.good("  ✓ This scene ends well.")));
         out.println();
     }

@@ -6,24 +6,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import onsite.app.command.CommandContext;
 import onsite.app.command.SourceFile;
-import onsite.app.command.Surroundings;
 import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.Languages;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.submissions.StallGuard;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.submissions.LanguageLookup;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.StallRetryingGrader;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.app.text.JudgementJson;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Judgement;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.labs.LabCatalog;
 import onsite.labs.LabGrader;
-import onsite.labs.Labs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "Exit code: 0 the story ends well, 1 it doesn't, 2 bad input, 3 undecided."
         })
 public final class LabReplayCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(
             index = "0",
@@ -56,42 +56,44 @@ public final class LabReplayCommand implements Callable<Integer> {
     /// @param code empty if only the judgement was saved
     private record Earlier(Optional<Judgement> judgement, Optional<Submission> code) {}
 
-    public LabReplayCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public LabReplayCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         Earlier earlier = Files.isRegularFile(Path.of(id)) ? printed() : stored();
-        Scope story = earlier.judgement()
-                .flatMap(Outcome::story)
-                .orElseThrow(() -> new BadInput(id + " has no story to replay. Only a lab that goes wrong has one."));
+        TestScope story = earlier.judgement()
+                .flatMap(LabOutcome::story)
+                .orElseThrow(() ->
+                        new BadInputException(id + " has no story to replay. Only a lab that goes wrong has one."));
         var exercise = earlier.judgement().orElseThrow().exercise();
-        Task task = Task.of(exercise, LabOrder.of(Labs.read(surroundings.content())))
-                .orElseThrow(() -> new BadInput("There's no lab " + exercise + " anymore."));
+        LabStageRef task = LabStageRef.of(exercise, LabOrder.of(LabCatalog.read(context.content())))
+                .orElseThrow(() -> new BadInputException("There's no lab " + exercise + " anymore."));
         Submission code = Optional.ofNullable(file)
                 .map(SourceFile::read)
                 .map(source -> source.submission(exercise, source.language(language)))
                 .or(earlier::code)
-                .orElseThrow(() -> new BadInput(id + " has no code. Name the file with your solution after it."));
+                .orElseThrow(
+                        () -> new BadInputException(id + " has no code. Name the file with your solution after it."));
         Judgement judgement = played(task, code, story);
-        var terminal = surroundings.terminal();
+        var terminal = context.terminal();
         if (json) {
             terminal.out().println(JudgementJson.write(judgement));
         } else {
-            new LabText(task.lab(), surroundings.content())
+            new LabTerminalView(task.lab(), context.content())
                     .lines(judgement, story, terminal.paint())
                     .forEach(terminal.out()::println);
         }
-        return Exit.of(Outcome.of(judgement, story).verdict());
+        return ExitCode.of(LabOutcome.of(judgement, story).verdict());
     }
 
-    private Judgement played(Task task, Submission code, Scope story) throws InterruptedException {
-        try (SharedWorkshop shared = surroundings.workshopForOneIn(code.language());
-                var progress = new ProgressLine(surroundings.terminal())) {
-            Languages.require(shared.workshop().toolchain(code.language()), code.language(), BadInput::new);
-            var grader = new LabGrader(task.lab(), task.stage(), shared::workshop);
-            return new StallGuard(grader, surroundings.clock()).grade(code, story, progress);
+    private Judgement played(LabStageRef task, Submission code, TestScope story) throws InterruptedException {
+        try (SharedProgramRunner shared = context.runnerForOneSubmission(code.language());
+                var progress = new ProgressLine(context.terminal())) {
+            LanguageLookup.require(shared.runner().toolchain(code.language()), code.language(), BadInputException::new);
+            var grader = new LabGrader(task.lab(), task.stage(), shared::runner);
+            return new StallRetryingGrader(grader, context.clock()).grade(code, story, progress);
         }
     }
 
@@ -101,17 +103,17 @@ public final class LabReplayCommand implements Callable<Integer> {
                     JudgementJson.read(new ObjectMapper().readTree(Path.of(id).toFile()));
             return new Earlier(Optional.of(judgement), Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
-            throw new BadInput(
+            throw new BadInputException(
                     id + " isn't what ./onsite judge --json prints. Name the attempt first, then your fix.", e);
         }
     }
 
     private Earlier stored() {
-        try (Store store = Store.open(surroundings.home().database())) {
+        try (Store store = Store.open(context.home().database())) {
             StoredSubmission stored = SubmissionId.of(id)
                     .flatMap(store.journal().history()::find)
-                    .orElseThrow(() -> new BadInput("There's no submission or file "
-                            + Wording.quoted(id)
+                    .orElseThrow(() -> new BadInputException("There's no submission or file "
+                            + ErrorText.quoted(id)
                             + ". The page with the story shows its ID."));
             return new Earlier(stored.judgement(), Optional.of(stored.submission()));
         }

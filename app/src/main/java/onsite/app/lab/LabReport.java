@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import onsite.app.practice.MessageView;
+import onsite.app.practice.CompilerMessageView;
 import onsite.app.practice.NextStep;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.VerdictSign;
-import onsite.exercise.Scope;
+import onsite.app.submissions.VerdictBadge;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.labs.world.Benchmark;
 
@@ -28,12 +28,12 @@ public record LabReport(
         String editor,
         String language,
         String scope,
-        Optional<Outcome> outcome,
+        Optional<LabOutcome> outcome,
         boolean pending,
         boolean explaining,
-        List<MessageView> messages,
+        List<CompilerMessageView> messages,
         String needs,
-        Optional<StoryView> story,
+        Optional<LabStoryView> story,
         List<Benchmark> benchmarks,
         boolean hasAlternatives,
         Optional<NextStage> stage,
@@ -46,15 +46,16 @@ public record LabReport(
     /// @param next only called after the last stage
     static LabReport of(
             StoredSubmission stored,
-            Task task,
+            LabStageRef task,
             boolean awaited,
             OptionalInt unfolded,
             Supplier<Optional<NextStep>> next) {
-        Optional<Outcome> outcome = stored.judgement().map(judgement -> Outcome.of(judgement, stored.scope()));
+        Optional<LabOutcome> outcome = stored.judgement().map(judgement -> LabOutcome.of(judgement, stored.scope()));
         boolean explaining =
                 awaited && stored.judged().filter(judged -> !judged.explained()).isPresent();
-        Optional<Narrative> story =
-                outcome.filter(_ -> !explaining).flatMap(Outcome::replay).map(replay -> Narrative.of(replay, unfolded));
+        Optional<StoryNarrative> story = outcome.filter(_ -> !explaining)
+                .flatMap(LabOutcome::replay)
+                .map(replay -> StoryNarrative.of(replay, unfolded));
         boolean passed = stored.counts()
                 && outcome.filter(it -> it.verdict() == Verdict.ACCEPTED).isPresent();
         String page = task.path() + "/submissions/" + stored.id();
@@ -65,16 +66,16 @@ public record LabReport(
                 task.address() + "&language=" + language,
                 language,
                 switch (stored.scope()) {
-                    case Scope.All _ -> "all";
-                    case Scope.Samples _ -> "samples";
-                    case Scope.Custom _ -> "custom";
+                    case TestScope.All _ -> "all";
+                    case TestScope.Samples _ -> "samples";
+                    case TestScope.Custom _ -> "custom";
                 },
                 outcome,
                 outcome.isEmpty() && awaited,
                 explaining,
-                stored.judgement().map(MessageView::of).orElse(List.of()),
-                story.map(Narrative::needs).orElse(""),
-                story.map(it -> StoryView.of(it, page)),
+                stored.judgement().map(CompilerMessageView::of).orElse(List.of()),
+                story.map(StoryNarrative::needs).orElse(""),
+                story.map(it -> LabStoryView.of(it, page)),
                 task.stage().benchmarks(),
                 !task.stage().alternatives().isEmpty(),
                 task.next()
@@ -88,10 +89,10 @@ public record LabReport(
     }
 
     /// Passing a single story isn't shown in green, because even code that does nothing passes some.
-    public Optional<VerdictSign> verdict() {
+    public Optional<VerdictBadge> verdict() {
         return outcome.map(it -> it.verdict() == Verdict.ACCEPTED && scope.equals("custom")
-                ? new VerdictSign(it.label(), "circle-dot", VerdictSign.WAITING.tone())
-                : VerdictSign.of(it.verdict(), it.label()));
+                ? new VerdictBadge(it.label(), "circle-dot", VerdictBadge.WAITING.tone())
+                : VerdictBadge.of(it.verdict(), it.label()));
     }
 
     public boolean failed() {
@@ -100,6 +101,6 @@ public record LabReport(
 
     /// Whether it passes the stage.
     public boolean passed() {
-        return scope.equals("all") && verdict().filter(VerdictSign::accepted).isPresent();
+        return scope.equals("all") && verdict().filter(VerdictBadge::accepted).isPresent();
     }
 }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
-import onsite.app.editor.Guidance;
+import onsite.app.editor.StageGuidance;
 import onsite.app.store.StoredSubmission;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
@@ -23,8 +23,8 @@ final class LabTask implements CodeTask<Lab> {
     private static final Html ADVICE = Markdown.render(
             "Onsite tests your class in a simulator, with many different requests and failures. If it finds a bug, you get the shortest story that reproduces it.");
 
-    private static Task stage(EditorRequest<Lab> request) {
-        return new Task(request.exercise(), request.stage());
+    private static LabStageRef stage(EditorRequest<Lab> request) {
+        return new LabStageRef(request.exercise(), request.stage());
     }
 
     @Override
@@ -57,9 +57,9 @@ final class LabTask implements CodeTask<Lab> {
     }
 
     @Override
-    public Optional<Guidance> guidance(Lab lab, int stage) {
+    public Optional<StageGuidance> guidance(Lab lab, int stage) {
         List<String> hints = lab.stages().get(stage - 1).hints();
-        return Optional.of(new Guidance(List.of(), Guidance.numbered(HINTS_PER_STAGE * (stage - 1), hints)));
+        return Optional.of(new StageGuidance(List.of(), StageGuidance.numbered(HINTS_PER_STAGE * (stage - 1), hints)));
     }
 
     @Override
@@ -72,7 +72,7 @@ final class LabTask implements CodeTask<Lab> {
                 stage(request),
                 !settled && request.isAwaited(stored),
                 unfold.matches("\\d{1,9}") ? OptionalInt.of(Integer.parseInt(unfold)) : OptionalInt.empty(),
-                () -> NextLab.after(request.attempt().exercise(), request.visit()));
+                () -> NextLabRecommender.after(request.attempt().exercise(), request.user()));
         return request.part("lab/report", report);
     }
 

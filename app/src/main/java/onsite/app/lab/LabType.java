@@ -1,52 +1,60 @@
 package onsite.app.lab;
 
-import java.util.function.Supplier;
-import java.util.SequencedMap;
-import onsite.app.editor.CodeTask;
-import onsite.app.lifecycle.ExerciseType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.InTerminal;
+import onsite.app.context.AppContext;
+import onsite.app.context.TerminalExercise;
+import onsite.app.editor.CodeTask;
+import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Listing;
-import onsite.app.submissions.SharedWorkshop;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeListing;
+import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
 import onsite.exercise.Grader;
-import onsite.exercise.Progress;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.labs.Lab;
+import onsite.labs.LabCatalog;
 import onsite.labs.LabCheck;
 import onsite.labs.LabGrader;
-import onsite.labs.Labs;
 import onsite.labs.Stage;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 
 /// Labs: a class that runs as several servers in a simulator.
 public final class LabType implements ExerciseType<Lab> {
     @Override
     public Names names() {
-        return new Names(Exercises.LAB, Labs.FOLDER, "Labs", "Lab");
+        return new Names(ExerciseRegistry.LAB, LabCatalog.FOLDER, "Labs", "Lab");
     }
 
     @Override
-    public Listing listing() {
-        return Listing.of("Distributed systems", 40, Exercises.list(Exercises.LAB), "Build servers that survive crashes and lost messages.")
-.inChapters(Exercise::group, LabOrder.CHAPTERS.stream().map(LabOrder.Chapter::name).toList()).sorted(Comparator.comparingInt(exercise -> LabOrder.place(exercise.id().slug())));
+    public PracticeListing listing() {
+        return PracticeListing.of(
+                        "Distributed systems",
+                        40,
+                        ExerciseRegistry.list(ExerciseRegistry.LAB),
+                        "Build servers that survive crashes and lost messages.")
+                .inChapters(
+                        Exercise::group,
+                        LabOrder.CHAPTERS.stream().map(LabOrder.Chapter::name).toList())
+                .sorted(Comparator.comparingInt(
+                        exercise -> LabOrder.place(exercise.id().slug())));
     }
 
     @Override
     public Loaded<Lab> read(Path content) {
-        Labs read = Labs.read(content);
+        LabCatalog read = LabCatalog.read(content);
         return new Loaded<>(LabOrder.of(read), read.diagnostics());
     }
 
@@ -60,25 +68,26 @@ public final class LabType implements ExerciseType<Lab> {
         Stage first = lab.stages().getFirst();
         LabOrder.Chapter chapter = LabOrder.chapter(lab.slug());
         return new Exercise(
-                Task.exercise(lab),
-                lab.name(),
-                lab.aliases(),
-                lab.difficulty(),
-                chapter.name(),
-                Stream.concat(Stream.of(chapter.theme()), lab.topics().stream())
-                        .distinct()
-                        .toList(),
-                List.of(RoundType.DOMAIN),
-                Duration.ofMinutes(lab.minutes()),
-                Optional.empty(),
-                first.title() + "\n\n" + ("\n" + first.statement()).split("\n(## |```)", 2)[0].strip()).in(lab.languages());
+                        LabStageRef.exercise(lab),
+                        lab.name(),
+                        lab.aliases(),
+                        lab.difficulty(),
+                        chapter.name(),
+                        Stream.concat(Stream.of(chapter.theme()), lab.topics().stream())
+                                .distinct()
+                                .toList(),
+                        List.of(RoundType.DOMAIN),
+                        Duration.ofMinutes(lab.minutes()),
+                        Optional.empty(),
+                        first.title() + "\n\n" + ("\n" + first.statement()).split("\n(## |```)", 2)[0].strip())
+                .in(lab.languages());
     }
 
     @Override
-    public Verifier<Lab> verifier(Path content, SharedWorkshop shared) {
+    public Verifier<Lab> verifier(Path content, SharedProgramRunner shared) {
         return (lab, depth) -> {
-            try (Workplace place = shared.workshop().enter(Progress.NONE)) {
-                var check = new LabCheck(place, lab);
+            try (Slot slot = shared.runner().acquire(JudgingListener.NONE)) {
+                var check = new LabCheck(slot, lab);
                 return new Found(check.mistakes(depth), List.of(check.contents()));
             }
         };
@@ -90,23 +99,24 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
-    public Optional<Grader> grader(Lab lab, int stage, SharedWorkshop shared) {
-        return Optional.of(new LabGrader(lab, lab.stages().get(stage - 1), shared::workshop));
+    public Optional<Grader> grader(Lab lab, int stage, SharedProgramRunner shared) {
+        return Optional.of(new LabGrader(lab, lab.stages().get(stage - 1), shared::runner));
     }
 
     @Override
-    public Optional<InTerminal> inTerminal(Slug slug, Path content) {
+    public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
         return Files.isDirectory(folder(content, slug))
-                ? Optional.ofNullable(Labs.read(content).labs().get(slug)).map(lab -> new LabText(lab, content))
+                ? Optional.ofNullable(LabCatalog.read(content).labs().get(slug))
+                        .map(lab -> new LabTerminalView(lab, content))
                 : Optional.empty();
     }
 
     @Override
-    public Routes pages(House house, Supplier<SequencedMap<Slug, Lab>> labs) {
-        return new ReplayRoutes(house);
+    public Routes pages(AppContext app, Supplier<SequencedMap<Slug, Lab>> labs) {
+        return new ReplayRoutes(app);
     }
 
     static Path folder(Path content, Slug lab) {
-        return content.resolve(Labs.FOLDER).resolve(lab.text());
+        return content.resolve(LabCatalog.FOLDER).resolve(lab.text());
     }
 }

@@ -5,10 +5,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.editor.Attempt;
+import onsite.app.editor.StagedAttempt;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
-import onsite.app.web.Passage;
+import onsite.app.web.StatementSection;
 import onsite.exercise.Language;
 import onsite.labs.Lab;
 import onsite.labs.Stage;
@@ -17,7 +17,12 @@ import onsite.labs.Stage;
 ///
 /// @param title the interviewer's prompt
 public record LabView(
-        int stage, List<Attempt.Part> parts, String title, List<Passage> statement, Language language, Html world) {
+        int stage,
+        List<StagedAttempt.Part> parts,
+        String title,
+        List<StatementSection> statement,
+        Language language,
+        Html world) {
     private static final Pattern SOLUTIONS = Pattern.compile("```solutions\nstage-(\\d)/[^`]*```");
 
     /// @param reveal the POST URL that reveals the material on later stages
@@ -31,7 +36,7 @@ public record LabView(
             String reveal,
             Optional<Html> rest) {
 
-        static Solution of(Task task, Language language, String reveal, boolean whole) {
+        static Solution of(LabStageRef task, Language language, String reveal, boolean whole) {
             String interview = task.lab().interview().replaceFirst("\\A# .*", "");
             return new Solution(
                     task.number(),
@@ -55,16 +60,16 @@ public record LabView(
                 return Matcher.quoteReplacement("```" + language.id() + "\n" + code.strip() + "\n```");
             });
         }
-
     }
 
-    static LabView of(Task task, Attempt attempt, Language language) {
+    static LabView of(LabStageRef task, StagedAttempt attempt, Language language) {
         return new LabView(
                 task.number(),
                 attempt.parts(),
                 task.stage().title(),
-                Passage.of(task.stage().statement()),
+                StatementSection.of(task.stage().statement()),
                 language,
-                Markdown.render(WorldReference.in(language, task.stage().rules().isAboutDisks())));
+                Markdown.render(
+                        WorldApiReference.in(language, task.stage().rules().isStorageLab())));
     }
 }

@@ -5,15 +5,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.command.CommandContext;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.app.terminal.Terminal;
 import onsite.exercise.Language;
 import onsite.labs.maelstrom.Maelstrom;
-import onsite.labs.maelstrom.NodeCommand;
+import onsite.labs.maelstrom.NodeLaunchSpec;
 import onsite.labs.maelstrom.RunReport;
 import onsite.labs.maelstrom.RunSettings;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +35,9 @@ import picocli.CommandLine.Spec;
         })
 public final class MaelstromCommand implements Callable<Integer> {
     /// Shares its exit code with bad usage: either way, there's no result.
-    private static final int UNKNOWN = Exit.BAD_INPUT;
+    private static final int UNKNOWN = ExitCode.BAD_INPUT;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -63,8 +63,8 @@ public final class MaelstromCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    public MaelstromCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public MaelstromCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -75,13 +75,13 @@ public final class MaelstromCommand implements Callable<Integer> {
         RunReport report = run(command(words.subList(words.size() - passed, words.size())), settings);
         var printed = new MaelstromReport(settings, report);
         if (json) {
-            surroundings.terminal().out().println(printed.json());
+            context.terminal().out().println(printed.json());
         } else {
-            printed.print(surroundings.terminal());
+            printed.print(context.terminal());
         }
         return switch (report.conclusion().validity()) {
-            case VALID -> Exit.DONE;
-            case INVALID -> Exit.NOT_ACCEPTED;
+            case VALID -> ExitCode.DONE;
+            case INVALID -> ExitCode.NOT_ACCEPTED;
             case UNKNOWN -> UNKNOWN;
         };
     }
@@ -90,29 +90,29 @@ public final class MaelstromCommand implements Callable<Integer> {
     private String workload(List<String> own) {
         int expected = workload == null ? 1 : 0;
         if (own.size() > expected) {
-            throw new BadInput(
+            throw new BadInputException(
                     "%s isn't an option. Put arguments for your node after --.".formatted(own.get(expected)));
         }
         if (own.size() < expected) {
-            throw new BadInput("Name a workload, such as: ./onsite lab run echo --bin " + bin);
+            throw new BadInputException("Name a workload, such as: ./onsite lab run echo --bin " + bin);
         }
         return workload == null ? own.getFirst() : workload;
     }
 
-    private NodeCommand command(List<String> arguments) {
+    private NodeLaunchSpec command(List<String> arguments) {
         try {
-            return NodeCommand.of(bin, arguments, Path.of("").toAbsolutePath());
+            return NodeLaunchSpec.of(bin, arguments, Path.of("").toAbsolutePath());
         } catch (IllegalArgumentException e) {
-            throw new BadInput(String.valueOf(e.getMessage()), e);
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private RunReport run(NodeCommand command, RunSettings settings) throws IOException, InterruptedException {
-        Terminal terminal = surroundings.terminal();
+    private RunReport run(NodeLaunchSpec command, RunSettings settings) throws IOException, InterruptedException {
+        Terminal terminal = context.terminal();
         // Nodes bring their own runtime, and the program runner for Python starts fastest.
-        try (SharedWorkshop shared = surroundings.workshopForOneIn(Language.PYTHON);
+        try (SharedProgramRunner shared = context.runnerForOneSubmission(Language.PYTHON);
                 var progress = new ProgressLine(terminal)) {
-            return Maelstrom.run(shared.workshop(), command, settings, new Random(), progress::detail);
+            return Maelstrom.run(shared.runner(), command, settings, new Random(), progress::detail);
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.terminal.BadInput;
+import onsite.app.terminal.BadInputException;
 import onsite.labs.maelstrom.ConsistencyModel;
 import onsite.labs.maelstrom.RunSettings;
 import onsite.labs.maelstrom.Topology;
@@ -98,7 +98,7 @@ final class MaelstromOptions {
 
     private RunSettings.Links links() {
         if (nemesis != null && !nemesis.equals("partition")) {
-            throw new BadInput("Onsite has no nemesis %s. Use --nemesis partition.".formatted(nemesis));
+            throw new BadInputException("Onsite has no nemesis %s. Use --nemesis partition.".formatted(nemesis));
         }
         Duration interval = seconds(number("--nemesis-interval", nemesisInterval, 0.01, 3_600));
         return new RunSettings.Links(
@@ -115,7 +115,8 @@ final class MaelstromOptions {
     private static <E extends Enum<E>> E choice(String what, String given, E[] choices) {
         List<String> names = Stream.of(choices).map(MaelstromOptions::name).toList();
         if (!names.contains(given)) {
-            throw new BadInput("Onsite has no %s %s. Use one of: %s.".formatted(what, given, String.join(", ", names)));
+            throw new BadInputException(
+                    "Onsite has no %s %s. Use one of: %s.".formatted(what, given, String.join(", ", names)));
         }
         return choices[names.indexOf(given)];
     }
@@ -123,7 +124,8 @@ final class MaelstromOptions {
     private static int whole(String option, String given, int max) {
         int value = given.matches("\\d{1,9}") ? Integer.parseInt(given) : 0;
         if (value < 1 || value > max) {
-            throw new BadInput("%s must be a whole number from 1 to %d, not %s.".formatted(option, max, given));
+            throw new BadInputException(
+                    "%s must be a whole number from 1 to %d, not %s.".formatted(option, max, given));
         }
         return value;
     }
@@ -131,7 +133,7 @@ final class MaelstromOptions {
     private static double number(String option, String given, double min, int max) {
         double value = given.matches("\\d*\\.?\\d+") ? Double.parseDouble(given) : -1;
         if (value < min || value > max) {
-            throw new BadInput("%s must be a number from %s to %d, not %s."
+            throw new BadInputException("%s must be a number from %s to %d, not %s."
                     .formatted(option, min == 0 ? "0" : String.valueOf(min), max, given));
         }
         return value;

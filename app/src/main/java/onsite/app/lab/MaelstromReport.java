@@ -6,10 +6,10 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.Text;
-import onsite.labs.maelstrom.Conclusion;
+import onsite.app.text.TextLayout;
 import onsite.labs.maelstrom.RunReport;
 import onsite.labs.maelstrom.RunSettings;
+import onsite.labs.maelstrom.RunVerdict;
 
 /// Formats the result of `lab run` as text or JSON.
 record MaelstromReport(RunSettings settings, RunReport report) {
@@ -20,7 +20,7 @@ record MaelstromReport(RunSettings settings, RunReport report) {
 
     String json() {
         var mapper = new ObjectMapper();
-        Conclusion conclusion = report.conclusion();
+        RunVerdict conclusion = report.conclusion();
         ObjectNode json = mapper.createObjectNode();
         json.put("result", MaelstromOptions.name(conclusion.validity()));
         json.put("workload", MaelstromOptions.name(settings.workload()));
@@ -42,14 +42,14 @@ record MaelstromReport(RunSettings settings, RunReport report) {
 
     void print(Terminal terminal) {
         PrintStream out = terminal.out();
-        Conclusion conclusion = report.conclusion();
+        RunVerdict conclusion = report.conclusion();
         out.println(
                 switch (conclusion.validity()) {
                     case VALID -> terminal.paint().good("Valid");
                     case INVALID -> terminal.paint().bad("Invalid");
                     case UNKNOWN -> terminal.paint().warning("Unknown");
                 });
-        Text.wrapped(conclusion.sentence(), Terminal.WIDTH).forEach(out::println);
+        TextLayout.wrapped(conclusion.sentence(), Terminal.WIDTH).forEach(out::println);
         if (!conclusion.evidence().isEmpty()) {
             out.println();
             printEnd(out, conclusion.evidence(), LINES_SHOWN);
@@ -70,7 +70,7 @@ record MaelstromReport(RunSettings settings, RunReport report) {
             out.println("  … (--json has the earlier lines)");
         }
         lines.subList(Math.max(0, lines.size() - count), lines.size())
-                .forEach(line -> out.println("  " + Text.cut(line, LINE_WIDTH)));
+                .forEach(line -> out.println("  " + TextLayout.cut(line, LINE_WIDTH)));
     }
 
     private void printNumbers(PrintStream out) {

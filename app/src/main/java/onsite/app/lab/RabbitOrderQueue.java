@@ -17,13 +17,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import onsite.app.terminal.BadInput;
+import onsite.app.terminal.BadInputException;
 import onsite.labs.rules.OrderQueue;
 
 /// A durable queue in a real RabbitMQ, with one connection for the shop and one for the warehouse.
 ///
 /// It counts the messages that RabbitMQ has yet to deliver, and waits for them, so the simulated clock doesn't advance
-/// until the broker has caught up. Its methods throw [BadInput] if RabbitMQ doesn't respond.
+/// until the broker has caught up. Its methods throw [BadInputException] if RabbitMQ doesn't respond.
 final class RabbitOrderQueue implements OrderQueue {
     /// Shorter than the time that the candidate's program may wait for its next call.
     private static final int WAIT_MILLIS_MAX = 7_000;
@@ -73,14 +73,14 @@ final class RabbitOrderQueue implements OrderQueue {
                 channel.queueDeclare(name, true, false, false, Map.of("x-expires", UNUSED_MILLIS_MAX));
             });
             consumer = subscribe();
-        } catch (BadInput e) {
+        } catch (BadInputException e) {
             channel.getConnection().abort(WAIT_MILLIS_MAX);
             throw e;
         }
     }
 
-    private static BadInput silent(Exception cause) {
-        return new BadInput(
+    private static BadInputException silent(Exception cause) {
+        return new BadInputException(
                 "RabbitMQ doesn't respond. See whether it's running: ./onsite system engines status", cause);
     }
 

@@ -3,67 +3,67 @@ package onsite.app.lab;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Stage;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseStage;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.Json;
-import onsite.app.web.Body;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.JsonResponses;
+import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 
 /// Replays the failing scenario of a lab submission, with the same code or with a fix.
-record ReplayRoutes(House house) implements Routes {
+record ReplayRoutes(AppContext app) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.post(Exercises.path(Exercises.LAB) + "/{slug}/submissions/{id}/replay", this::replay);
+        routes.post(ExerciseRegistry.path(ExerciseRegistry.LAB) + "/{slug}/submissions/{id}/replay", this::replay);
         routes.post("/api/v1/submissions/{id}/replays", this::tryFix);
     }
 
     private void replay(Context context) {
-        Visit visit = house.visit(context);
-        StoredSubmission stored = visit.lookup().submission(context);
-        ExerciseId lab = visit.practice()
+        UserContext user = app.user(context);
+        StoredSubmission stored = user.lookup().submission(context);
+        ExerciseId lab = user.practice()
                 .exercises()
-                .named(Exercises.LAB, context.pathParam("slug"))
+                .named(ExerciseRegistry.LAB, context.pathParam("slug"))
                 .id();
-        if (!Stage.whole(stored.submission().exercise()).equals(lab)) {
-            throw new Refusal(404, "No such submission", "This lab has no submission at this address.");
+        if (!ExerciseStage.whole(stored.submission().exercise()).equals(lab)) {
+            throw new HttpErrorException(404, "No such submission", "This lab has no submission at this address.");
         }
-        SubmissionId id = house.submissions().submit(visit.person(), stored.submission(), story(stored));
-        context.redirect(Exercises.address(lab) + "/submissions/" + id, HttpStatus.SEE_OTHER);
+        SubmissionId id = app.submissions().submit(user.person(), stored.submission(), story(stored));
+        context.redirect(ExerciseRegistry.address(lab) + "/submissions/" + id, HttpStatus.SEE_OTHER);
     }
 
     private void tryFix(Context context) {
-        Visit visit = house.visit(context);
-        StoredSubmission stored = visit.lookup().submission(context);
-        Submission fix = visit.lookup().submission(Body.json(context));
+        UserContext user = app.user(context);
+        StoredSubmission stored = user.lookup().submission(context);
+        Submission fix = user.lookup().submission(RequestBody.json(context));
         ExerciseId exercise = stored.submission().exercise();
-        Scope story = story(stored);
+        TestScope story = story(stored);
         if (!fix.exercise().equals(exercise)) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     422,
                     "Another exercise",
                     "That story is from another exercise or stage: "
-                            + visit.practice().exercises().name(exercise)
+                            + user.practice().exercises().name(exercise)
                             + ".");
         }
-        SubmissionId id = house.submissions().submit(visit.person(), fix, story);
+        SubmissionId id = app.submissions().submit(user.person(), fix, story);
         String address = "/api/v1/submissions/" + id;
-        Json.answer(
+        JsonResponses.send(
                 context.status(HttpStatus.ACCEPTED).header("Location", address),
-                Json.object().put("id", id.text()).put("events", address + "/events"));
+                JsonResponses.object().put("id", id.text()).put("events", address + "/events"));
     }
 
-    private static Scope story(StoredSubmission stored) {
+    private static TestScope story(StoredSubmission stored) {
         return stored.judgement()
-                .flatMap(Outcome::story)
-                .orElseThrow(
-                        () -> new Refusal(409, "No story", "Submission " + stored.id() + " has no story to replay."));
+                .flatMap(LabOutcome::story)
+                .orElseThrow(() -> new HttpErrorException(
+                        409, "No story", "Submission " + stored.id() + " has no story to replay."));
     }
 }

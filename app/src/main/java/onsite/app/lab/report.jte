@@ -1,8 +1,8 @@
 @import onsite.app.lab.LabReport
-@import onsite.app.lab.Outcome
+@import onsite.app.lab.LabOutcome
 @param LabReport view
-@template.submissions.frame(id = view.id(), language = view.language(), scope = view.scope(), verdict = view.verdict(), pending = view.pending(), gist = view.outcome().map(Outcome::gist).orElse(""), messages = view.messages(), next = view.next(), solution = view.passed() ? view.editor() : "", explaining = view.explaining() ? "Finding the shortest story…" : "", evidence = @`
-!{Outcome outcome = view.outcome().get();}
+@template.submissions.frame(id = view.id(), language = view.language(), scope = view.scope(), verdict = view.verdict(), pending = view.pending(), gist = view.outcome().map(LabOutcome::gist).orElse(""), messages = view.messages(), next = view.next(), solution = view.passed() ? view.editor() : "", explaining = view.explaining() ? "Finding the shortest story…" : "", evidence = @`
+!{LabOutcome outcome = view.outcome().get();}
 @if(view.stage().isPresent())
 !{var next = view.stage().get();}
 @template.web.panel(size = "low", eyebrow = "Up next", note = next.note(), title = next.title(), actions = @`<a class="button primary big" href="${next.address()}">Start stage ${next.number()}</a>`)

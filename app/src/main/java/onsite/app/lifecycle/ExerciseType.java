@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
-import onsite.app.desk.House;
-import onsite.app.desk.InTerminal;
+import onsite.app.context.AppContext;
+import onsite.app.context.TerminalExercise;
 import onsite.app.editor.CodeTask;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.Listing;
-import onsite.app.submissions.SharedWorkshop;
+import onsite.app.practice.PracticeListing;
+import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.snapshot.Content;
@@ -43,24 +43,25 @@ public interface ExerciseType<E> {
     interface Verifier<E> {
         Found verify(E exercise, CheckDepth depth) throws IOException, InterruptedException;
 
-        /// Announces an exercise before the first [#verify], so that checks that mostly wait can run concurrently.
+        /// Announces an exercise before the first [#verify], so that checks that mostly wait can run
+        /// concurrently.
         default void select(E exercise) {}
     }
 
     Names names();
 
-    Listing listing();
+    PracticeListing listing();
 
     /// @param content the root of the content folder
     Loaded<E> read(Path content);
 
     Slug slug(E exercise);
 
-    /// The metadata that lists, search, the plan and mock interviews need. [TypeFeature] adds the teaser question and
-    /// picture.
+    /// The metadata that lists, search, the plan and mock interviews need. [TypeFeature] adds the teaser question
+    /// and picture.
     Exercise describe(E exercise, Content content);
 
-    Verifier<E> verifier(Path content, SharedWorkshop shared);
+    Verifier<E> verifier(Path content, SharedProgramRunner shared);
 
     /// The editor adapter; empty unless the type is solved in the shared editor.
     default Optional<CodeTask<E>> code() {
@@ -71,19 +72,19 @@ public interface ExerciseType<E> {
     ///
     /// @param stage 1-based
     /// @param shared only use it when a submission arrives, because it may still be starting
-    default Optional<Grader> grader(E exercise, int stage, SharedWorkshop shared) {
+    default Optional<Grader> grader(E exercise, int stage, SharedProgramRunner shared) {
         return Optional.empty();
     }
 
     /// Empty unless the exercise exists and can be started in a terminal. Should read as few files as possible.
-    default Optional<InTerminal> inTerminal(Slug slug, Path content) {
+    default Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
         return Optional.empty();
     }
 
     /// Routes besides those of the editor.
     ///
     /// @param exercises in learning order; loads them on first use
-    default Routes pages(House house, Supplier<SequencedMap<Slug, E>> exercises) {
+    default Routes pages(AppContext app, Supplier<SequencedMap<Slug, E>> exercises) {
         return _ -> {};
     }
 }

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import onsite.app.desk.Feature;
-import onsite.app.desk.House;
-import onsite.app.desk.InTerminal;
+import onsite.app.context.AppContext;
+import onsite.app.context.Feature;
+import onsite.app.context.TerminalExercise;
 import onsite.app.editor.CodePages;
 import onsite.app.practice.ExerciseCheck;
 import onsite.app.practice.ExerciseCheck.Found;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExerciseStage;
 import onsite.app.practice.LazyContent;
-import onsite.app.practice.Shelf;
-import onsite.app.practice.Stage;
 import onsite.app.store.Journal;
-import onsite.app.submissions.SharedWorkshop;
+import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.snapshot.Content;
@@ -62,8 +62,8 @@ public final class TypeFeature<E> implements Feature {
     }
 
     @Override
-    public Shelf shelf(Content content, Journal journal) {
-        return new Shelf(
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        return new ExerciseCollection(
                 names.kind(),
                 names.plural(),
                 names.singular(),
@@ -73,28 +73,29 @@ public final class TypeFeature<E> implements Feature {
     }
 
     @Override
-    public Routes pages(House house) {
+    public Routes pages(AppContext app) {
         return routes -> {
             type.code().ifPresent(task -> {
                 var pages = new CodePages<>(
-                        house,
+                        app,
                         names.kind(),
                         task,
-                        slug -> Objects.requireNonNull(loaded.of(house.content()).get(slug)));
+                        slug -> Objects.requireNonNull(loaded.of(app.content()).get(slug)));
                 pages.addTo(routes);
                 pages.addSubmissionPage(routes);
             });
-            type.pages(house, () -> loaded.of(house.content())).addTo(routes);
+            type.pages(app, () -> loaded.of(app.content())).addTo(routes);
         };
     }
 
     @Override
-    public Optional<Grader> grader(ExerciseId id, Content content, SharedWorkshop shared) {
+    public Optional<Grader> grader(ExerciseId id, Content content, SharedProgramRunner shared) {
         if (!id.is(names.kind())) {
             return Optional.empty();
         }
-        return Optional.ofNullable(loaded.of(content).get(Stage.whole(id).slug()))
-                .flatMap(exercise -> Stage.number(id, stages(exercise))
+        return Optional.ofNullable(
+                        loaded.of(content).get(ExerciseStage.whole(id).slug()))
+                .flatMap(exercise -> ExerciseStage.number(id, stages(exercise))
                         .flatMap(stage -> type.grader(exercise, stage, shared)));
     }
 
@@ -103,12 +104,12 @@ public final class TypeFeature<E> implements Feature {
     }
 
     @Override
-    public Optional<InTerminal> inTerminal(Slug slug, Path content) {
+    public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
         return type.inTerminal(slug, content);
     }
 
     @Override
-    public List<ExerciseCheck> checks(Content content, SharedWorkshop shared) {
+    public List<ExerciseCheck> checks(Content content, SharedProgramRunner shared) {
         ExerciseType.Loaded<E> read = type.read(content.root());
         ExerciseType.Verifier<E> verifier = type.verifier(content.root(), shared);
         var checks = new ArrayList<ExerciseCheck>();
@@ -122,7 +123,11 @@ public final class TypeFeature<E> implements Feature {
             };
             var id = new ExerciseId(names.kind(), type.slug(exercise));
             checks.add(ExerciseCheck.of(
-                            id, content.root(), names.folder(), verifier.getClass().getNestHost(), run)
+                            id,
+                            content.root(),
+                            names.folder(),
+                            verifier.getClass().getNestHost(),
+                            run)
                     .whenChosen(() -> verifier.select(exercise)));
         }
         ExerciseCheck.unreadable(names.folder(), read.diagnostics()).ifPresent(checks::add);

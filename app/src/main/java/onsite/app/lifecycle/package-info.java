@@ -1,6 +1,6 @@
 /// The lifecycle that exercise types share: load, list, start, hints, submit, score, debrief, plan.
 ///
-/// In: an [ExerciseType], which only describes its exercises. Out: a [onsite.app.desk.Feature] that loads, lists,
+/// In: an [ExerciseType], which only describes its exercises. Out: a [onsite.app.context.Feature] that loads, lists,
 /// checks and serves them ([TypeFeature]).
 ///
 /// To add an exercise type:

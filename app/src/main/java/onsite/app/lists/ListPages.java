@@ -6,21 +6,21 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Area;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.practice.CardQueue;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.KnownList;
-import onsite.app.practice.Listing;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextSteps;
 import onsite.app.practice.OwnDeck;
+import onsite.app.practice.PracticeArea;
+import onsite.app.practice.PracticeListing;
 import onsite.app.practice.ProblemList;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.RandomProblem;
-import onsite.app.practice.SystemShelf;
-import onsite.app.web.Chrome;
-import onsite.app.web.Refusal;
+import onsite.app.practice.RunnableSystemListing;
+import onsite.app.practice.WellKnownList;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
@@ -30,46 +30,46 @@ public final class ListPages implements Routes {
     private static final String MINUTES_COOKIE = "onsite.minutes";
     private static final int YEAR_SECONDS = 365 * 24 * 60 * 60;
 
-    private final House house;
-    private final List<KnownList> lists;
+    private final AppContext app;
+    private final List<WellKnownList> lists;
     private final Supplier<Optional<String>> running;
 
     /// @param running the slug of the system that is running
-    public ListPages(House house, Supplier<Optional<String>> running) {
-        this.house = house;
-        this.lists = KnownList.of(house.content());
+    public ListPages(AppContext app, Supplier<Optional<String>> running) {
+        this.app = app;
+        this.lists = WellKnownList.of(app.content());
         this.running = running;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(Area.HOME, this::home);
-        routes.get(Area.HOME + "/{kind}", context -> list(context, context.pathParam("kind")));
-        routes.get(Listing.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
-        routes.get(Listing.SYSTEMS.address(), context -> list(context, SystemShelf.KIND));
-        routes.get(Listing.INCIDENTS.address(), context -> list(context, Exercises.DRILL));
-        routes.get(Listing.QUESTIONS.address(), context -> list(context, ExerciseId.QUESTION));
+        routes.get(PracticeArea.HOME, this::home);
+        routes.get(PracticeArea.HOME + "/{kind}", context -> list(context, context.pathParam("kind")));
+        routes.get(PracticeListing.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
+        routes.get(PracticeListing.SYSTEMS.address(), context -> list(context, RunnableSystemListing.KIND));
+        routes.get(PracticeListing.INCIDENTS.address(), context -> list(context, ExerciseRegistry.DRILL));
+        routes.get(PracticeListing.QUESTIONS.address(), context -> list(context, ExerciseId.QUESTION));
         routes.get(ProblemQuery.RANDOM, this::random);
     }
 
     private void home(Context context) {
-        Visit visit = house.visit(context);
-        NextSteps steps = visit.next();
+        UserContext user = app.user(context);
+        NextSteps steps = user.next();
         Optional<Integer> chosen = minutes(context.queryParam("minutes"));
         chosen.ifPresent(minutes -> context.cookie(MINUTES_COOKIE, minutes.toString(), YEAR_SECONDS));
         int minutes = chosen.or(() -> minutes(context.cookie(MINUTES_COOKIE))).orElseGet(steps::usualMinutes);
-        var standings = Standings.of(visit, Optional.empty(), running.get(), house.now());
+        var standings = ExerciseProgress.of(user, Optional.empty(), running.get(), app.now());
         CardQueue cards = CardQueue.of(
                 standings.remembered(),
-                OwnDeck.with(house.decks(), visit.journal()),
-                visit.practice().exercises(),
-                house.now(),
-                visit.practice().zone());
-        List<PracticeView.Tile> tiles = Area.shown(visit.practice().exercises()).stream()
-                .map(area -> PracticeView.Tile.of(area, standings, cards))
+                OwnDeck.with(app.decks(), user.journal()),
+                user.practice().exercises(),
+                app.now(),
+                user.practice().zone());
+        List<PracticeHomeView.Tile> tiles = PracticeArea.shown(user.practice().exercises()).stream()
+                .map(area -> PracticeHomeView.Tile.of(area, standings, cards))
                 .toList();
-        var view = new PracticeView(minutes, steps.within(minutes), tiles);
-        house.show(context, "lists/practice", "Practice", Chrome.Section.PRACTICE, view);
+        var view = new PracticeHomeView(minutes, steps.within(minutes), tiles);
+        app.show(context, "lists/practice", "Practice", PageLayout.Section.PRACTICE, view);
     }
 
     private static Optional<Integer> minutes(@Nullable String text) {
@@ -79,11 +79,11 @@ public final class ListPages implements Routes {
     }
 
     private void list(Context context, String kind) {
-        Visit visit = house.visit(context);
-        Area area = Area.all(visit.practice().exercises()).stream()
+        UserContext user = app.user(context);
+        PracticeArea area = PracticeArea.all(user.practice().exercises()).stream()
                 .filter(each -> each.kinds().contains(kind))
                 .findFirst()
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new HttpErrorException(
                         404, "Nothing to practice here", "The Practice page lists every kind of exercise."));
         if (!area.address().equals(context.path().replaceFirst("/$", ""))) {
             context.redirect(area.address(), HttpStatus.SEE_OTHER);
@@ -96,26 +96,26 @@ public final class ListPages implements Routes {
         }
         ListView view = ListView.of(
                 area,
-                Standings.of(visit, query.flatMap(ProblemQuery::language), running.get(), house.now()),
-                visit.next().among(area.kinds()),
-                query.map(asked -> problems(visit, asked)),
-                query.isPresent() ? house.catalog().packageDiagnostics().size() : 0);
-        house.show(context, "lists/list", view.title(), Chrome.Section.PRACTICE, view);
+                ExerciseProgress.of(user, query.flatMap(ProblemQuery::language), running.get(), app.now()),
+                user.next().among(area.kinds()),
+                query.map(asked -> problems(user, asked)),
+                query.isPresent() ? app.catalog().packageDiagnostics().size() : 0);
+        app.show(context, "lists/list", view.title(), PageLayout.Section.PRACTICE, view);
     }
 
     private static ProblemQuery query(Context context) {
         return ProblemQuery.parse(name -> Optional.ofNullable(context.queryParam(name)));
     }
 
-    private ProblemList problems(Visit visit, ProblemQuery query) {
+    private ProblemList problems(UserContext user, ProblemQuery query) {
         return ProblemList.of(
                 query,
-                house.catalog(),
-                house.interview().companies().values(),
+                app.catalog(),
+                app.interview().companies().values(),
                 lists,
-                visit.practice().exercises(),
-                house.search(),
-                visit.journal().history().standings());
+                user.practice().exercises(),
+                app.search(),
+                user.journal().history().standings());
     }
 
     private void random(Context context) {
@@ -125,7 +125,7 @@ public final class ListPages implements Routes {
         // The target is random, so the browser mustn't cache the redirect.
         context.header("Cache-Control", "no-store")
                 .redirect(
-                        RandomProblem.of(problems(house.visit(context), query).rows(), house.random())
+                        RandomProblem.of(problems(app.user(context), query).rows(), app.random())
                                 .map(row -> ProblemQuery.PATH + "/" + row.slug() + language)
                                 .orElse(query.address()),
                         HttpStatus.SEE_OTHER);

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import onsite.app.practice.Area;
 import onsite.app.practice.NextStep;
+import onsite.app.practice.PracticeArea;
 import onsite.app.practice.ProblemList;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
-/// The view model of one [Area]'s list.
+/// The view model of one [PracticeArea]'s list.
 ///
 /// @param fresh whether nothing in it is done yet
 /// @param pictures whether it's short enough to show thumbnails
@@ -22,7 +22,7 @@ import onsite.exercise.ExerciseId;
 /// @param problems the filters, which only the list of coding problems has
 /// @param mistakes the number of authoring errors that keep problems out of the list
 public record ListView(
-        Area area,
+        PracticeArea area,
         Optional<NextStep> next,
         boolean fresh,
         boolean pictures,
@@ -34,12 +34,17 @@ public record ListView(
 
     /// @param tally such as `8 of 40`
     /// @param unit of the tally, for screen readers
-    public record Chapter(String id, String name, String tally, String unit, boolean open, List<Item> items) {}
+    public record Chapter(
+            String id, String name, String tally, String unit, boolean open, List<ExerciseListItem> items) {}
 
     /// A long list expands only the chapter of the next step, unless that step is a batch of cards. A short list
     /// expands all unfinished chapters, and a filtered one expands all.
     static ListView of(
-            Area area, Standings standings, Optional<NextStep> next, Optional<ProblemList> problems, int mistakes) {
+            PracticeArea area,
+            ExerciseProgress standings,
+            Optional<NextStep> next,
+            Optional<ProblemList> problems,
+            int mistakes) {
         List<Exercise> all = area.exercises();
         boolean pictures = all.size() <= PICTURES_MAX;
         Optional<Set<String>> only = problems.filter(list -> list.query().filtered())
@@ -51,9 +56,9 @@ public record ListView(
         Predicate<Exercise> isNext = each ->
                 !each.isBrief() && panel.filter(step -> step.is(each.id())).isPresent();
         List<Chapter> chapters = new ArrayList<>();
-        for (Area.Chapter chapter : area.chapters()) {
+        for (PracticeArea.Chapter chapter : area.chapters()) {
             List<Exercise> some = chapter.exercises().stream().filter(fits).toList();
-            List<Item> items = some.stream()
+            List<ExerciseListItem> items = some.stream()
                     .filter(each -> !(pictures && isNext.test(each)))
                     .map(each -> standings.item(each, panel.filter(_ -> isNext.test(each))))
                     .toList();

@@ -13,21 +13,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.lists.SearchByMeaning.Similar;
-import onsite.app.practice.Area;
-import onsite.app.practice.Excerpt;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.lists.SemanticSearch.Similar;
 import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Rank;
 import onsite.app.practice.Handout;
-import onsite.app.practice.KnownList;
 import onsite.app.practice.LazyContent;
+import onsite.app.practice.PracticeArea;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.ProblemQuery.State;
+import onsite.app.practice.SearchExcerpt;
+import onsite.app.practice.WellKnownList;
 import onsite.app.store.Memo;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
+import onsite.app.web.FormParams;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Difficulty;
@@ -46,27 +46,27 @@ public final class SearchPages implements Routes {
 
     private static final String SIMILAR = "Similar in meaning";
 
-    private final House house;
-    private final SearchByMeaning byMeaning;
-    private final Memo<Spelling> spelling = new Memo<>();
+    private final AppContext app;
+    private final SemanticSearch semanticSearch;
+    private final Memo<SpellingCorrector> spelling = new Memo<>();
     private final LazyContent<List<Exercise>> pages = new LazyContent<>(this::pages);
 
-    public SearchPages(House house) {
-        this.house = house;
-        byMeaning = new SearchByMeaning(house.models());
+    public SearchPages(AppContext app) {
+        this.app = app;
+        semanticSearch = new SemanticSearch(app.models());
     }
 
     private List<Exercise> pages(Content content) {
         return Stream.of(
                         Handout.read(content.root()).stream().map(SearchPages::page),
-                        house.interview().companies().values().stream().map(SearchPages::page),
-                        KnownList.of(content).stream().map(SearchPages::page))
+                        app.interview().companies().values().stream().map(SearchPages::page),
+                        WellKnownList.of(content).stream().map(SearchPages::page))
                 .flatMap(each -> each)
                 .toList();
     }
 
     static String address(String text) {
-        return Forms.address(PATH, Map.of("q", text));
+        return FormParams.address(PATH, Map.of("q", text));
     }
 
     @Override
@@ -75,11 +75,11 @@ public final class SearchPages implements Routes {
     }
 
     private void search(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         String typed = Objects.requireNonNullElse(context.queryParam("q"), "").strip();
-        List<Exercise> all = new ArrayList<>(pages.of(house.content()));
+        List<Exercise> all = new ArrayList<>(pages.of(app.content()));
         Map<String, String> areas = new LinkedHashMap<>();
-        for (Area area : Area.shown(visit.practice().exercises())) {
+        for (PracticeArea area : PracticeArea.shown(user.practice().exercises())) {
             all.add(page(area.name(), "Lists", area.address(), "The whole list", ""));
             area.listing().links().forEach(link -> all.add(page(link.name(), area.name(), link.address(), "", "")));
             all.addAll(area.exercises());
@@ -87,30 +87,30 @@ public final class SearchPages implements Routes {
         }
         List<String> kinds = List.copyOf(areas.keySet());
         boolean hasWords = typed.codePoints().anyMatch(Character::isLetterOrDigit);
-        List<Found> exact = hasWords ? house.search().find(all.stream(), typed) : List.of();
+        List<Found> exact = hasWords ? app.search().find(all.stream(), typed) : List.of();
         String meant = hasWords ? meant(all, typed, exact) : typed;
-        List<Found> matches = meant.equals(typed) ? exact : house.search().find(all.stream(), meant);
-        var standings = Standings.of(visit, Optional.empty(), Optional.empty(), house.now());
-        List<Item> items = matches.stream()
+        List<Found> matches = meant.equals(typed) ? exact : app.search().find(all.stream(), meant);
+        var standings = ExerciseProgress.of(user, Optional.empty(), Optional.empty(), app.now());
+        List<ExerciseListItem> items = matches.stream()
                 .sorted(Comparator.comparing(SearchPages::tier)
                         .thenComparingInt(
                                 found -> kinds.indexOf(found.exercise().id().kind())))
                 .map(found -> item(found, standings, areas))
                 .toList();
-        Similar similar = hasWords ? byMeaning.beside(matches, exercises(all), typed) : Similar.NONE;
-        Stream<Item> more = similar.exercises().stream()
+        Similar similar = hasWords ? semanticSearch.beside(matches, exercises(all), typed) : Similar.NONE;
+        Stream<ExerciseListItem> more = similar.exercises().stream()
                 .map(each -> standings.item(each, Optional.empty()).in(SIMILAR));
-        List<Item> shown = Stream.concat(items.stream(), more).toList();
+        List<ExerciseListItem> shown = Stream.concat(items.stream(), more).toList();
         var view = new SearchView(typed, meant, shown, similar.partial());
-        house.show(context, "lists/search", view.title(), Chrome.Section.PRACTICE, view);
+        app.show(context, "lists/search", view.title(), PageLayout.Section.PRACTICE, view);
     }
 
     private static List<Exercise> exercises(List<Exercise> all) {
         return all.stream().filter(each -> !each.id().is(PAGE)).toList();
     }
 
-    /// A result's ranking tier; within a tier, results follow the tab order. A card's name is a whole question, so a
-    /// match in it counts less.
+    /// A result's ranking tier; within a tier, results follow the tab order. A card's name is a whole question, so
+    /// a match in it counts less.
     private static Rank tier(Found found) {
         Rank rank = found.match().rank();
         if (found.exercise().id().is(ExerciseId.CARD) && rank != Rank.IN_TEXT) {
@@ -119,17 +119,18 @@ public final class SearchPages implements Routes {
         return rank == Rank.BEGINS ? Rank.IN_NAMES : rank;
     }
 
-    /// The spell-corrected query. Keeps the original unless it finds nothing, or only matches statement text while a
-    /// correction matches an exercise's whole name.
+    /// Corrects the query's spelling if it finds nothing. Also does so if it has several words, matches only
+    /// statement text, and a correction is an exercise's whole name.
     private String meant(List<Exercise> all, String typed, List<Found> exact) {
         Optional<Rank> found = best(exact);
         if (found.filter(rank -> rank != Rank.IN_TEXT || !typed.contains(" ")).isPresent()) {
             return typed;
         }
-        Spelling words = spelling.get(all, () -> new Spelling(all.stream().flatMap(SearchPages::texts)));
+        SpellingCorrector words =
+                spelling.get(all, () -> new SpellingCorrector(all.stream().flatMap(SearchPages::texts)));
         return words.guesses(typed).stream()
                 .flatMap(guess ->
-                        best(house.search().find(all.stream(), guess)).map(rank -> Map.entry(guess, rank)).stream())
+                        best(app.search().find(all.stream(), guess)).map(rank -> Map.entry(guess, rank)).stream())
                 .filter(guess -> found.isEmpty() || guess.getValue() == Rank.NAMED)
                 .min(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
@@ -148,18 +149,18 @@ public final class SearchPages implements Routes {
                 .flatMap(List::stream);
     }
 
-    private static Item item(Found found, Standings standings, Map<String, String> areas) {
+    private static ExerciseListItem item(Found found, ExerciseProgress standings, Map<String, String> areas) {
         Exercise exercise = found.exercise();
         if (!exercise.id().is(PAGE)) {
             return standings
                     .item(exercise, Optional.empty())
                     .found(found.match(), areas.getOrDefault(exercise.id().kind(), ""));
         }
-        return new Item(
+        return new ExerciseListItem(
                 exercise.link().orElseThrow(),
                 found.match().name(),
                 found.match().where().isEmpty()
-                        ? Excerpt.plain(exercise.question())
+                        ? SearchExcerpt.plain(exercise.question())
                         : found.match().where(),
                 exercise.group(),
                 Optional.empty(),
@@ -185,8 +186,8 @@ public final class SearchPages implements Routes {
         return page(handout.title(), "Handouts", handout.address(), handout.about(), text);
     }
 
-    private static Exercise page(KnownList list) {
-        String address = Forms.address(ProblemQuery.PATH, Map.of("list", list.id()));
+    private static Exercise page(WellKnownList list) {
+        String address = FormParams.address(ProblemQuery.PATH, Map.of("list", list.id()));
         return page(list.name(), "Lists", address, "The coding problems on this list", "");
     }
 
@@ -194,15 +195,16 @@ public final class SearchPages implements Routes {
         String slug =
                 address.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         return new Exercise(
-                new ExerciseId(PAGE, new Slug(slug)),
-                name,
-                List.of(),
-                Difficulty.EASY,
-                kind,
-                List.of(),
-                List.of(),
-                Duration.ofMinutes(1),
-                Optional.of(address),
-                text).with(new Teaser(about, ""));
+                        new ExerciseId(PAGE, new Slug(slug)),
+                        name,
+                        List.of(),
+                        Difficulty.EASY,
+                        kind,
+                        List.of(),
+                        List.of(),
+                        Duration.ofMinutes(1),
+                        Optional.of(address),
+                        text)
+                .with(new Teaser(about, ""));
     }
 }

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import onsite.app.text.Words;
-import onsite.catalog.text.Wording;
+import onsite.app.text.HumanFormat;
+import onsite.catalog.text.ErrorText;
 
 /// The view model of the search results.
 ///
@@ -13,17 +13,18 @@ import onsite.catalog.text.Wording;
 /// @param meant the corrected query; the same unless a word seemed mistyped
 /// @param items best first
 /// @param partial whether semantic search hasn't covered all exercises yet
-public record SearchView(String typed, String meant, List<Item> items, boolean partial) {
+public record SearchView(String typed, String meant, List<ExerciseListItem> items, boolean partial) {
     public String title() {
         if (typed.isEmpty()) {
             return "Search";
         }
-        String count = items.isEmpty() ? "No results" : Words.count(items.size(), "result", "results");
-        return count + " for “" + Wording.shortened(meant) + "”";
+        String count = items.isEmpty() ? "No results" : HumanFormat.count(items.size(), "result", "results");
+        return count + " for “" + ErrorText.shortened(meant) + "”";
     }
 
     /// The results by kind, starting with the kind of the best one.
-    public Map<String, List<Item>> groups() {
-        return items.stream().collect(Collectors.groupingBy(Item::kind, LinkedHashMap::new, Collectors.toList()));
+    public Map<String, List<ExerciseListItem>> groups() {
+        return items.stream()
+                .collect(Collectors.groupingBy(ExerciseListItem::kind, LinkedHashMap::new, Collectors.toList()));
     }
 }

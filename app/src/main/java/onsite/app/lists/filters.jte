@@ -1,11 +1,11 @@
-@import onsite.app.text.Words
+@import onsite.app.text.HumanFormat
 @param onsite.app.practice.ProblemList list
 !{var query = list.query();}
 <details class="more filter" open="${list.filters().stream().anyMatch(filter -> !filter.chosen().isEmpty())}">
   <summary>Filter</summary>
   <form class="filters" action="/problems" id="choices">
     @for(var filter : list.filters())
-    <label>${Words.capital(filter.name())}
+    <label>${HumanFormat.capitalize(filter.name())}
       <select name="${filter.name()}">
         <option value="">Any ${filter.name()}</option>
         @for(var choice : filter.choices())

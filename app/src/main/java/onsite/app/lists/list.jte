@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.lists.ListView view
 !{var problems = view.problems().orElse(null);}
 @template.web.layout(chrome = chrome, script = "list.js", content = @`

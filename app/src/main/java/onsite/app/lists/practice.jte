@@ -1,6 +1,6 @@
 @import onsite.app.practice.NextSteps
-@param onsite.app.web.Chrome chrome
-@param onsite.app.lists.PracticeView view
+@param onsite.app.web.PageLayout chrome
+@param onsite.app.lists.PracticeHomeView view
 @template.web.layout(chrome = chrome, script = "list.js", content = @`
 <div class="page">
   <h1 class="unseen">Practice</h1>

@@ -1,5 +1,5 @@
 @import onsite.app.web.Icons
-@param java.util.List<onsite.app.lists.Item> items
+@param java.util.List<onsite.app.lists.ExerciseListItem> items
 <ul class="tasks dense">
   @for(var item : items)
   <li class="${item.next().isPresent() ? "now" : item.done() ? "done" : null}"><a href="${item.address()}" title="${item.standing().isEmpty() ? null : item.standing()}" aria-current="${item.next().isPresent() ? "step" : null}">

@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.lists.SearchView view
 @template.web.layout(chrome = chrome, script = "list.js", content = @`
 <div class="page found" id="results">

@@ -1,10 +1,10 @@
 @import onsite.app.web.Icons
-@param java.util.List<onsite.app.lists.Item> items
+@param java.util.List<onsite.app.lists.ExerciseListItem> items
 <ul class="tiles">
   @for(var item : items)
   !{var exercise = item.exercise().orElseThrow();}
   <li><a href="${item.address()}">
-    @template.web.sketch(sketch = onsite.app.web.Sketch.of(exercise))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.of(exercise))
     <b>${exercise.name()}</b><span>${exercise.question()}</span>
     <small>@if(!item.standing().isEmpty())<span class="state ${item.state().id()}" title="${item.standing()}">${item.state().svg()}${item.done() ? "Done" : item.standing()}</span>@endif@template.practice.difficulty(difficulty = exercise.difficulty())<span>${exercise.minutes()} min</span></small>
   </a></li>

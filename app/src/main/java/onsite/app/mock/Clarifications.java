@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import onsite.exercise.Interview.Question;
+import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
-import onsite.listening.questions.Quotes;
-import onsite.listening.questions.TypedQuestion;
-import onsite.listening.questions.TypedQuestion.Meant;
-import onsite.listening.questions.Understanding;
+import onsite.listening.questions.KeywordMatcher;
+import onsite.listening.questions.KeywordMatcher.Match;
+import onsite.listening.questions.QuestionMatcher;
+import onsite.listening.questions.StatementQuotes;
 
 /// A problem's clarifying questions in a mock round, keyed by the number that its events store.
 ///
@@ -31,23 +31,23 @@ public final class Clarifications {
 
     /// Matches typed text to a question. A plain question about input size gets the constraints, unless a prepared
     /// question clearly matches.
-    public static Meant meant(Understanding understanding, String typed, Map<Integer, Question> questions) {
+    public static Match meant(QuestionMatcher questionMatcher, String typed, Map<Integer, Question> questions) {
         Optional<Integer> quoted = quoted(typed, questions);
         if (quoted.isPresent()) {
-            return new Meant(true, List.of(quoted.get()));
+            return new Match(true, List.of(quoted.get()));
         }
-        Meant meant = understanding.meant(typed, questions);
-        boolean size = SIZE.matcher(typed).find() && questions.containsKey(TypedQuestion.CONSTRAINTS);
-        return !meant.sure() && size ? new Meant(true, List.of(TypedQuestion.CONSTRAINTS)) : meant;
+        Match meant = questionMatcher.match(typed, questions);
+        boolean size = SIZE.matcher(typed).find() && questions.containsKey(KeywordMatcher.CONSTRAINTS);
+        return !meant.sure() && size ? new Match(true, List.of(KeywordMatcher.CONSTRAINTS)) : meant;
     }
 
-    /// Finds a verbatim match. Skips the alternative phrasings of the constraints question, which are too general to
-    /// beat a prepared answer.
+    /// Finds a verbatim match. Skips the alternative phrasings of the constraints question, which are too general
+    /// to beat a prepared answer.
     static Optional<Integer> quoted(String typed, Map<Integer, Question> questions) {
         String words = words(typed);
         return questions.entrySet().stream()
                 .filter(each -> words(each.getValue().question()).equals(words)
-                        || (each.getKey() != TypedQuestion.CONSTRAINTS
+                        || (each.getKey() != KeywordMatcher.CONSTRAINTS
                                 && each.getValue().phrasings().stream().anyMatch(p -> words(p).equals(words))))
                 .map(Map.Entry::getKey)
                 .findFirst();
@@ -57,7 +57,7 @@ public final class Clarifications {
         return text.toLowerCase(Locale.ROOT).replaceAll("[\\s?.,!`'’]", "");
     }
 
-    /// The prepared questions, the one about the constraints, and the [Quotes] of the statement.
+    /// The prepared questions, the one about the constraints, and the [StatementQuotes] of the statement.
     public static SortedMap<Integer, Question> of(Problem problem) {
         var questions = new TreeMap<Integer, Question>();
         for (Question question : problem.interview().clarifications()) {
@@ -66,10 +66,10 @@ public final class Clarifications {
         int constraints = problem.statement().indexOf(HEADING);
         if (constraints >= 0) {
             String text = problem.statement().substring(constraints + HEADING.length());
-            questions.put(TypedQuestion.CONSTRAINTS, constraints("Here's what you can rely on:\n" + text));
+            questions.put(KeywordMatcher.CONSTRAINTS, constraints("Here's what you can rely on:\n" + text));
         }
-        questions.putAll(Quotes.of(statement(problem)));
-        questions.putAll(Quotes.of(problem.examples()));
+        questions.putAll(StatementQuotes.of(statement(problem)));
+        questions.putAll(StatementQuotes.of(problem.examples()));
         return Collections.unmodifiableSortedMap(questions);
     }
 

@@ -7,9 +7,9 @@ import java.util.Optional;
 import onsite.app.coding.ProblemView;
 import onsite.app.rounds.RoundItem;
 import onsite.app.submissions.EditorCode;
-import onsite.app.submissions.ResultView;
-import onsite.app.submissions.Statement;
-import onsite.app.submissions.VerdictSign;
+import onsite.app.submissions.ProblemStatement;
+import onsite.app.submissions.SubmissionResultView;
+import onsite.app.submissions.VerdictBadge;
 import onsite.app.web.Html;
 
 /// The view model of a coding exercise in a mock round.
@@ -27,7 +27,7 @@ import onsite.app.web.Html;
 public record CodingView(
         String slug,
         String name,
-        Statement statement,
+        ProblemStatement statement,
         int hintsLeft,
         Optional<RoundItem.Approach> approach,
         boolean doubted,
@@ -41,12 +41,12 @@ public record CodingView(
         List<EditorCode> codes,
         String language,
         List<Run> runs,
-        Optional<ResultView> result) {
+        Optional<SubmissionResultView> result) {
 
     /// @param input in the notation of the examples
     public record OwnTest(String input, String expected) {}
 
-    public record Run(String id, String title, VerdictSign verdict) {}
+    public record Run(String id, String title, VerdictBadge verdict) {}
 
     public CodingView {
         tests = List.copyOf(tests);
@@ -54,8 +54,8 @@ public record CodingView(
         runs = List.copyOf(runs);
     }
 
-    public List<ProblemView.Stateable> growths() {
-        return ProblemView.Stateable.all();
+    public List<ProblemView.ComplexityOption> growths() {
+        return ProblemView.ComplexityOption.all();
     }
 
     /// The editor's configuration, as JSON that's safe inside a script element.

@@ -3,24 +3,24 @@ package onsite.app.mock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.web.Markdown;
 import onsite.catalog.snapshot.Content;
 import onsite.incident.drill.Drill;
-import onsite.incident.drill.Drills;
+import onsite.incident.drill.DrillCatalog;
 
 /// Builds the interviewer's script, which a friend needs to conduct an incident drill.
 final class DrillScripts {
 
-    private final LazyContent<Drills> drills = new LazyContent<>(content -> Drills.read(content.root()));
+    private final LazyContent<DrillCatalog> drills = new LazyContent<>(content -> DrillCatalog.read(content.root()));
 
     /// Empty unless the item is a drill.
     Optional<InterviewerView.Script> of(Content content, RoundState round, RoundItem item) {
         return Optional.of(item.plan().exercise())
-                .filter(id -> id.is(Exercises.DRILL))
+                .filter(id -> id.is(ExerciseRegistry.DRILL))
                 .map(id -> drills.of(content).drills().get(id.slug()))
                 .map(drill -> script(drill, round, item));
     }

@@ -6,18 +6,18 @@ import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.desk.House;
+import onsite.app.context.AppContext;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.RoundLinks;
-import onsite.app.web.Chrome;
-import onsite.app.web.Guard;
+import onsite.app.store.RoundLinkStore;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
-import onsite.exercise.interview.Frame;
+import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 
 /// Routes for a single mock interview: its start page, and the page on which a round runs.
@@ -29,14 +29,14 @@ public final class InterviewPages implements Routes {
     private static final int LOOKED_AT = 100;
     private static final int MINUTES_USUAL = 45;
 
-    private final Mocks mocks;
-    private final House house;
+    private final MockContext mocks;
+    private final AppContext app;
     private final InterviewContent content;
 
-    public InterviewPages(Mocks mocks) {
+    public InterviewPages(MockContext mocks) {
         this.mocks = mocks;
-        this.house = mocks.house();
-        this.content = mocks.house().interview();
+        this.app = mocks.app();
+        this.content = mocks.app().interview();
     }
 
     @Override
@@ -47,23 +47,23 @@ public final class InterviewPages implements Routes {
     }
 
     private void start(Context context) {
-        MockVisit mock = mocks.visit(context);
-        Problem problem = mock.visit().lookup().problem(context);
-        Optional<Frame> frame = Optional.ofNullable(content.frames().get(RoundType.CODING));
+        MockUserContext mock = mocks.user(context);
+        Problem problem = mock.user().lookup().problem(context);
+        Optional<RoundOutline> frame = Optional.ofNullable(content.frames().get(RoundType.CODING));
         var view = new InterviewStartView(
                 problem.slug().text(),
                 problem.name(),
                 frame.map(f -> f.minutes().toString()).orElse("" + MINUTES_USUAL),
-                frame.map(Frame::stages).orElse(List.of()).stream()
+                frame.map(RoundOutline::stages).orElse(List.of()).stream()
                         .map(s -> new InterviewStartView.Stage(
                                 s.name(), s.minutes().toString(), s.does()))
                         .toList(),
                 mock.sessions().singles(LOOKED_AT).stream()
                         .filter(round -> isAbout(round, problem))
                         .limit(EARLIER)
-                        .map(round -> MockPages.past(mock, house, round))
+                        .map(round -> MockPages.past(mock, app, round))
                         .toList());
-        house.show(context, "mock/interview-start", "Interview: " + problem.name(), Chrome.Section.MOCK, view);
+        app.show(context, "mock/interview-start", "Interview: " + problem.name(), PageLayout.Section.MOCK, view);
     }
 
     private static boolean isAbout(RoundState round, Problem problem) {
@@ -72,8 +72,8 @@ public final class InterviewPages implements Routes {
     }
 
     private void begin(Context context) {
-        MockVisit mock = mocks.visit(context);
-        Problem problem = mock.visit().lookup().problem(context);
+        MockUserContext mock = mocks.user(context);
+        Problem problem = mock.user().lookup().problem(context);
         int minutes = Optional.ofNullable(content.frames().get(RoundType.CODING))
                 .map(frame -> frame.minutes().most())
                 .orElse(MINUTES_USUAL);
@@ -83,20 +83,20 @@ public final class InterviewPages implements Routes {
     }
 
     private void session(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         RoundState round = mock.find().round(context);
         Optional<String> room = round.plan().shared()
-                ? new RoundLinks(house.store()).find(round.id()).map(link -> SharedRound.HOST + link.id())
+                ? new RoundLinkStore(app.store()).find(round.id()).map(link -> SharedRound.HOST + link.id())
                 : room(round);
-        Chrome.Section section = Chrome.Section.MOCK;
+        PageLayout.Section section = PageLayout.Section.MOCK;
         if (room.isPresent()) {
             context.redirect(room.get(), HttpStatus.SEE_OTHER);
         } else if (!round.ended()) {
             SessionView view = mock.rounds().view(round, mock.draws().level());
-            Guard.allowRecording(context);
-            house.show(context, "mock/session", view.title(), section, view);
+            RequestGuard.allowRecording(context);
+            app.show(context, "mock/session", view.title(), section, view);
         } else if (!round.isRevealed()) {
-            house.show(
+            app.show(
                     context,
                     "mock/guess",
                     "Your guess",
@@ -105,13 +105,14 @@ public final class InterviewPages implements Routes {
         } else {
             round.items().stream()
                     .flatMap(item -> item.submissions().stream())
-                    .forEach(sent -> house.submissions().awaitExplanation(sent.id(), MEASURING_MAX));
-            house.show(
+                    .forEach(sent -> app.submissions().awaitExplanation(sent.id(), MEASURING_MAX));
+            app.show(
                     context, "mock/debrief", "Debrief", section, mock.debriefs().view(round));
         }
     }
 
-    /// The URL of the exercise's own page, while the candidate is working there, or if it was the round's only item.
+    /// The URL of the exercise's own page, while the candidate is working there, or if it was the round's only
+    /// item.
     private static Optional<String> room(RoundState round) {
         return round.current()
                 .filter(item -> round.ended()

@@ -14,15 +14,15 @@ import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
 import onsite.app.store.SessionLog.Kind;
-import onsite.app.text.Words;
-import onsite.app.web.Chrome;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
+import onsite.app.web.HttpErrorException;
 import onsite.app.web.Markdown;
-import onsite.app.web.Refusal;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.app.web.Templates;
 import onsite.catalog.interview.InterviewContent;
-import onsite.exercise.Interview;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Rubric;
@@ -31,17 +31,17 @@ import onsite.exercise.interview.Rubric;
 public final class InterviewerPages implements Routes {
     private static final String PATH = "/interviewer/{id}";
 
-    private final Mocks mocks;
+    private final MockContext mocks;
     private final InterviewContent content;
     private final LiveRooms rooms;
     private final Templates templates;
     private final DrillScripts drills = new DrillScripts();
 
-    public InterviewerPages(Mocks mocks) {
+    public InterviewerPages(MockContext mocks) {
         this.mocks = mocks;
-        this.content = mocks.house().interview();
+        this.content = mocks.app().interview();
         this.rooms = mocks.live();
-        this.templates = mocks.house().templates();
+        this.templates = mocks.app().templates();
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class InterviewerPages implements Routes {
     }
 
     private void page(Context context) {
-        MockVisit mock = mocks.interviewer(context);
+        MockUserContext mock = mocks.interviewer(context);
         LoopState loop = mock.find().behind(context);
         Optional<Company> company = content.company(loop.loop().company());
         List<RoundState> begun = mock.sessions().rounds(loop);
@@ -72,7 +72,7 @@ public final class InterviewerPages implements Routes {
                         .map(r -> tab(loop, r, shown, newest.filter(r::equals).isPresent()))
                         .toList(),
                 shown.map(round -> round(mock, loop, round)));
-        templates.show(context, "mock/interviewer", "Interviewer: " + loop.company(), Chrome.Section.NONE, view);
+        templates.show(context, "mock/interviewer", "Interviewer: " + loop.company(), PageLayout.Section.NONE, view);
     }
 
     private static InterviewerView.Tab tab(
@@ -87,7 +87,7 @@ public final class InterviewerPages implements Routes {
                 shown.filter(s -> s.id().equals(round.id())).isPresent());
     }
 
-    private InterviewerView.Round round(MockVisit mock, LoopState loop, RoundState round) {
+    private InterviewerView.Round round(MockUserContext mock, LoopState loop, RoundState round) {
         Instant now = mock.sessions().now();
         Optional<Draft> code = mock.sessions().codes(round.id()).stream().findFirst();
         return new InterviewerView.Round(
@@ -95,7 +95,7 @@ public final class InterviewerPages implements Routes {
                 "Round " + round.plan().number() + ": " + round.plan().name(),
                 round.ended() ? "Ended" : round.paused() ? "Paused" : "In progress",
                 round.ended(),
-                Words.clock(round.used(now)),
+                HumanFormat.clock(round.used(now)),
                 round.plan().minutes(),
                 round.runningSince().isPresent(),
                 round.used(now).toSeconds(),
@@ -116,12 +116,12 @@ public final class InterviewerPages implements Routes {
                 mock.debriefs().effect(round));
     }
 
-    private InterviewerView.Script script(MockVisit mock, RoundState round, RoundItem item) {
+    private InterviewerView.Script script(MockUserContext mock, RoundState round, RoundItem item) {
         Optional<Problem> problem = mock.coding().problem(item);
         if (problem.isPresent()) {
             return script(mock, round, item, problem.get());
         }
-        Optional<InterviewerView.Script> drill = drills.of(mocks.house().content(), round, item);
+        Optional<InterviewerView.Script> drill = drills.of(mocks.app().content(), round, item);
         if (drill.isPresent()) {
             return drill.get();
         }
@@ -145,10 +145,10 @@ public final class InterviewerPages implements Routes {
                 said(item));
     }
 
-    private InterviewerView.Script script(MockVisit mock, RoundState round, RoundItem item, Problem problem) {
-        Interview interview = problem.interview();
+    private InterviewerView.Script script(MockUserContext mock, RoundState round, RoundItem item, Problem problem) {
+        InterviewerNotes interview = problem.interview();
         List<InterviewerView.Answer> clarifications = new ArrayList<>();
-        for (Interview.Question question : interview.clarifications()) {
+        for (InterviewerNotes.Question question : interview.clarifications()) {
             clarifications.add(answer(question, item.hasAsked(clarifications.size())));
         }
         List<InterviewerView.Hint> hints = new ArrayList<>();
@@ -179,15 +179,16 @@ public final class InterviewerPages implements Routes {
         return item.said().stream().map(RoundItem.Said::text).toList();
     }
 
-    private static InterviewerView.Answer answer(Interview.Question question, boolean asked) {
+    private static InterviewerView.Answer answer(InterviewerNotes.Question question, boolean asked) {
         return new InterviewerView.Answer(question.question(), Markdown.render(question.answer()), asked);
     }
 
-    private RoundState current(MockVisit mock, LoopState loop, Context context) {
+    private RoundState current(MockUserContext mock, LoopState loop, Context context) {
         int number = SessionForms.number(context, "round");
         return Optional.ofNullable(loop.rounds().get(number))
                 .flatMap(mock.sessions()::round)
-                .orElseThrow(() -> new Refusal(404, "No such round", "Round " + number + " hasn't started yet."));
+                .orElseThrow(
+                        () -> new HttpErrorException(404, "No such round", "Round " + number + " hasn't started yet."));
     }
 
     private static void back(Context context, LoopState loop, RoundState round) {
@@ -196,17 +197,17 @@ public final class InterviewerPages implements Routes {
     }
 
     private void hint(Context context) {
-        MockVisit mock = mocks.interviewer(context);
+        MockUserContext mock = mocks.interviewer(context);
         LoopState loop = mock.find().behind(context);
         RoundState round = current(mock, loop, context);
-        RoundItem item = SessionFind.item(round, SessionForms.number(context, "item"));
+        RoundItem item = SessionLookup.item(round, SessionForms.number(context, "item"));
         int hint = SessionForms.number(context, "hint");
         int hints = mock.coding()
                 .problem(item)
                 .map(p -> p.interview().hints().size())
                 .orElse(0);
         if (hint >= hints) {
-            throw new Refusal(404, "Not found", "This exercise has " + hints + " hints.");
+            throw new HttpErrorException(404, "Not found", "This exercise has " + hints + " hints.");
         }
         mock.sessions()
                 .add(
@@ -221,10 +222,10 @@ public final class InterviewerPages implements Routes {
     }
 
     private void say(Context context) {
-        MockVisit mock = mocks.interviewer(context);
+        MockUserContext mock = mocks.interviewer(context);
         LoopState loop = mock.find().behind(context);
         RoundState round = current(mock, loop, context);
-        RoundItem item = SessionFind.item(round, SessionForms.number(context, "item"));
+        RoundItem item = SessionLookup.item(round, SessionForms.number(context, "item"));
         mock.sessions()
                 .add(
                         round,
@@ -237,11 +238,11 @@ public final class InterviewerPages implements Routes {
     }
 
     private void grade(Context context) {
-        MockVisit mock = mocks.interviewer(context);
+        MockUserContext mock = mocks.interviewer(context);
         LoopState loop = mock.find().behind(context);
         RoundState round = current(mock, loop, context);
         if (!round.ended()) {
-            throw new Refusal(409, "Not now", "You can grade a round when it's over.");
+            throw new HttpErrorException(409, "Not now", "You can grade a round when it's over.");
         }
         Rubric rubric = mock.rounds().rubric(round).orElseThrow(() -> SessionActions.noRubric(round));
         mock.sessions().add(round, Kind.GRADED, grades(context, rubric));

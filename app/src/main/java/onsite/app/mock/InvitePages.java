@@ -6,16 +6,16 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.app.desk.House;
+import onsite.app.context.AppContext;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.store.Member;
 import onsite.app.store.RoundLink;
 import onsite.app.store.SessionId;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
-import onsite.app.web.Visitor;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
@@ -23,7 +23,7 @@ import onsite.exercise.interview.RoundType;
 import org.jspecify.annotations.Nullable;
 
 /// Routes that create an invitation link for a round with a friend, and list earlier ones.
-record InvitePages(SharedRounds rounds) implements Routes {
+record InvitePages(SharedRoundAccess rounds) implements Routes {
     private static final String PATH = "/together";
     private static final int NAME_MAX = 40;
     private static final int LISTED = 20;
@@ -35,19 +35,19 @@ record InvitePages(SharedRounds rounds) implements Routes {
         routes.post(PATH, this::invite);
     }
 
-    private House house() {
+    private AppContext house() {
         return rounds.house();
     }
 
     private void form(Context context) {
         List<RoundLink> links = rounds.links().of(house().people().apply(context), LISTED);
         Optional<Problem> problem = problem(context.queryParam("problem"));
-        var view = new SharedView.New(
+        var view = new SharedRoundView.New(
                 links.stream().map(RoundLink::hostName).findFirst().orElseGet(() -> memberName(context)),
                 problem.map(it -> it.slug().text()).orElse(""),
                 problem.map(Problem::name).orElse(""),
                 links.stream().map(link -> past(rounds.read(link, true))).toList());
-        house().show(context, "mock/shared-new", "Practice with a friend", Chrome.Section.MOCK, view);
+        house().show(context, "mock/shared-new", "Practice with a friend", PageLayout.Section.MOCK, view);
     }
 
     private MocksView.Past past(SharedRound shared) {
@@ -73,12 +73,13 @@ record InvitePages(SharedRounds rounds) implements Routes {
         return Optional.of(Optional.of(slug)
                 .filter(Slug::isSlug)
                 .flatMap(it -> house().catalog().problem(new Slug(it)))
-                .orElseThrow(() -> new Refusal(404, "No such problem", "Onsite has no problem with this name.")));
+                .orElseThrow(
+                        () -> new HttpErrorException(404, "No such problem", "Onsite has no problem with this name.")));
     }
 
     /// The default value of the `name` field. Empty outside a group, and if the member's name is too long.
     static String memberName(Context context) {
-        return Visitor.of(context)
+        return RequestIdentity.of(context)
                 .member()
                 .map(Member::name)
                 .filter(name -> name.length() <= NAME_MAX)
@@ -87,17 +88,17 @@ record InvitePages(SharedRounds rounds) implements Routes {
 
     /// Reads the `name` field, collapsed to one line.
     static String name(Context context) {
-        String name = Forms.text(context, "name", NAME_MAX)
+        String name = FormParams.text(context, "name", NAME_MAX)
                 .replaceAll("[\\p{C}\\s]+", " ")
                 .strip();
         if (name.isEmpty()) {
-            throw new Refusal(422, "No name", "Enter your name.");
+            throw new HttpErrorException(422, "No name", "Enter your name.");
         }
         return name;
     }
 
     private void invite(Context context) {
-        MockVisit mock = rounds.mocks().visit(context);
+        MockUserContext mock = rounds.mocks().user(context);
         String name = name(context);
         boolean design = choice(context, "type", "coding", "design");
         boolean interviews = choice(context, "role", "candidate", "interviewer");
@@ -108,13 +109,13 @@ record InvitePages(SharedRounds rounds) implements Routes {
         rounds.links()
                 .add(
                         id,
-                        mock.visit().person(),
+                        mock.user().person(),
                         name,
                         interviews,
                         plan.withFriend().json().toString(),
                         plan.type() == RoundType.DESIGN
                                 ? SharedRound.DRAWING
-                                : mock.visit()
+                                : mock.user()
                                         .usualLanguage()
                                         .orElse(Language.JAVA)
                                         .id(),
@@ -126,9 +127,9 @@ record InvitePages(SharedRounds rounds) implements Routes {
     ///
     /// @return true for `other`; false for `usual`, or if the field is missing
     private static boolean choice(Context context, String field, String usual, String other) {
-        String value = Forms.field(context, field);
+        String value = FormParams.field(context, field);
         if (!List.of("", usual, other).contains(value)) {
-            throw new Refusal(422, "Unknown " + field, "Choose " + usual + " or " + other + ".");
+            throw new HttpErrorException(422, "Unknown " + field, "Choose " + usual + " or " + other + ".");
         }
         return value.equals(other);
     }

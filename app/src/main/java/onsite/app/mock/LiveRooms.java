@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import onsite.app.store.DatabasePubSub;
 import onsite.app.store.SessionId;
-import onsite.app.store.Signals;
 import onsite.exercise.Identified;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks who is connected to each loop or shared round, on this server or, through [OtherServers], on another, and
+/// Tracks who is connected to each loop or shared round, on this server or, through [LiveRoomRelay], on another, and
 /// broadcasts to them. Thread-safe.
 ///
 /// Messages are sent under one lock, so that all connections get them in the same order; a connection's consumer must
@@ -28,7 +28,7 @@ public final class LiveRooms implements AutoCloseable {
     static final String CHANGED = message("changed").toString();
 
     private final Map<Name, Room> rooms = new HashMap<>();
-    private final OtherServers others;
+    private final LiveRoomRelay others;
 
     /// A participant's role.
     public enum Side implements Identified {
@@ -40,8 +40,8 @@ public final class LiveRooms implements AutoCloseable {
         }
     }
 
-    /// A room's name between servers: a hash of the round's id, because the id is also the invitation, and every worker
-    /// can read the servers' messages.
+    /// A room's name between servers: a hash of the round's id, because the id is also the invitation, and every
+    /// worker can read the servers' messages.
     record Name(String text) {
         static Name of(SessionId id) {
             return new Name(UUID.nameUUIDFromBytes(id.text().getBytes(StandardCharsets.US_ASCII))
@@ -55,8 +55,8 @@ public final class LiveRooms implements AutoCloseable {
         private @Nullable String code;
     }
 
-    public LiveRooms(Signals signals) {
-        this.others = new OtherServers(signals, this);
+    public LiveRooms(DatabasePubSub signals) {
+        this.others = new LiveRoomRelay(signals, this);
         others.listen();
     }
 
@@ -152,7 +152,7 @@ public final class LiveRooms implements AutoCloseable {
         return List.copyOf(rooms.keySet());
     }
 
-    OtherServers others() {
+    LiveRoomRelay others() {
         return others;
     }
 

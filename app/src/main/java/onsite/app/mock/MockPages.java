@@ -12,18 +12,18 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.practice.Exercises;
+import onsite.app.context.AppContext;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
-import onsite.app.submissions.Results;
-import onsite.app.web.Chrome;
-import onsite.app.web.Refusal;
+import onsite.app.submissions.ResultViewBuilder;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
 import onsite.app.web.Templates;
-import onsite.app.web.Visitor;
 import onsite.catalog.Catalog;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
@@ -39,20 +39,20 @@ public final class MockPages implements Routes {
     private static final int LOOPS = 20;
     private static final int SINGLES = 100;
 
-    private final Mocks mocks;
+    private final MockContext mocks;
     private final Catalog catalog;
     private final InterviewContent content;
-    private final Results results;
+    private final ResultViewBuilder results;
     private final Templates templates;
     private final RandomGenerator random;
 
-    public MockPages(Mocks mocks) {
+    public MockPages(MockContext mocks) {
         this.mocks = mocks;
-        this.catalog = mocks.house().catalog();
-        this.content = mocks.house().interview();
-        this.results = mocks.house().results();
-        this.templates = mocks.house().templates();
-        this.random = mocks.house().random();
+        this.catalog = mocks.app().catalog();
+        this.content = mocks.app().interview();
+        this.results = mocks.app().results();
+        this.templates = mocks.app().templates();
+        this.random = mocks.app().random();
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class MockPages implements Routes {
     }
 
     private void list(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         List<MocksView.Past> past = new ArrayList<>();
         Optional<MocksView.Past> open = Optional.empty();
         for (LoopState loop : mock.sessions().loops(LOOPS)) {
@@ -76,11 +76,11 @@ public final class MockPages implements Routes {
                     loop.loop().level().label(),
                     results.moment(loop.startedAt()),
                     mock.loops().state(loop, begun)));
-            if (open.isEmpty() && LoopViews.isOpen(loop, begun)) {
+            if (open.isEmpty() && LoopViewBuilder.isOpen(loop, begun)) {
                 open = Optional.of(past.getLast());
             }
         }
-        mock.sessions().singles(SINGLES).forEach(each -> past.add(past(mock, mocks.house(), each)));
+        mock.sessions().singles(SINGLES).forEach(each -> past.add(past(mock, mocks.app(), each)));
         past.sort(Comparator.comparing(
                         (MocksView.Past each) -> Instant.parse(each.at().iso()))
                 .reversed());
@@ -90,17 +90,17 @@ public final class MockPages implements Routes {
                 mock.draws().level().id(),
                 content.companies().values().stream().map(this::company).toList(),
                 List.of(Level.values()),
-                String.valueOf(random.nextInt(RoundDraws.SEEDS)),
+                String.valueOf(random.nextInt(RoundExercisePicker.SEEDS)),
                 past);
-        templates.show(context, "mock/mocks", "Mock interviews", Chrome.Section.MOCK, view);
+        templates.show(context, "mock/mocks", "Mock interviews", PageLayout.Section.MOCK, view);
     }
 
-    static MocksView.Past past(MockVisit mock, House house, RoundState round) {
+    static MocksView.Past past(MockUserContext mock, AppContext app, RoundState round) {
         return new MocksView.Past(
                 round.address(),
                 round.current().map(mock.rounds()::name).orElse(round.plan().name()),
                 round.plan().name(),
-                house.results().moment(round.startedAt()),
+                app.results().moment(round.startedAt()),
                 !round.ended()
                         ? round.paused() ? "Paused" : "In progress"
                         : round.isRevealed() ? mock.sessions().result(round).words() : "Ended");
@@ -108,11 +108,11 @@ public final class MockPages implements Routes {
 
     /// Starts a timed round with one exercise.
     private void single(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         String type = SessionForms.text(context, "type");
         RoundPlan plan = switch (type) {
             case "threads" -> mock.draws().threads();
-            case "reviews" -> RoundPlan.single(RoundType.CODE_REVIEW, Exercises.SOLUTION_REVIEWS, 10);
+            case "reviews" -> RoundPlan.single(RoundType.CODE_REVIEW, ExerciseRegistry.SOLUTION_REVIEWS, 10);
             case "incident" -> mock.draws().incident();
             case "lab" -> mock.draws().lab();
             case "assisted" -> mock.draws().assisted();
@@ -124,7 +124,7 @@ public final class MockPages implements Routes {
 
     /// Redirects to a round. An exercise with its own page, such as a system design, starts with a POST, so a 307
     /// forwards this one.
-    private static void enter(MockVisit mock, Context context, SessionId id) {
+    private static void enter(MockUserContext mock, Context context, SessionId id) {
         mock.sessions()
                 .round(id)
                 .flatMap(round -> mock.rounds().entrance(round, mock.draws().level()))
@@ -147,7 +147,7 @@ public final class MockPages implements Routes {
 
     private static MocksView.RoundLine round(Round round) {
         List<String> about = new ArrayList<>();
-        about.add(LoopViews.phase(round));
+        about.add(LoopViewBuilder.phase(round));
         round.also().stream()
                 .sorted()
                 .forEach(type -> about.add("plus one " + type.label().toLowerCase(Locale.ROOT) + " question"));
@@ -158,22 +158,22 @@ public final class MockPages implements Routes {
     }
 
     private void start(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         String name = SessionForms.text(context, "company");
         Company company = (Slug.isSlug(name) ? content.company(new Slug(name)) : Optional.<Company>empty())
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new HttpErrorException(
                         422,
                         "Unknown company",
                         "Onsite doesn't know this company. The Mock page lists all companies."));
         Level level = Level.of(SessionForms.text(context, "level"))
-                .orElseThrow(() -> new Refusal(422, "Unknown level", "Choose junior, senior or staff."));
+                .orElseThrow(() -> new HttpErrorException(422, "Unknown level", "Choose junior, senior or staff."));
         var request = new LoopRequest(company, level, context.formParam("optional") != null, seed(context));
         List<RoundType> unrated = request.rounds().stream()
                 .map(Round::type)
                 .filter(type -> !content.rubrics().containsKey(type))
                 .toList();
         if (!unrated.isEmpty()) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     409, "No rubric", "The content folder has no grading criteria for these rounds: " + unrated + ".");
         }
         var id = mock.sessions().begin(mock.draws().loop(request), company.name());
@@ -185,7 +185,7 @@ public final class MockPages implements Routes {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     422,
                     "Not a seed",
                     "The seed must be a whole number. The same seed always gives you the same questions.");
@@ -193,24 +193,24 @@ public final class MockPages implements Routes {
     }
 
     private void loop(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         LoopState loop = mock.find().loop(context);
         templates.show(
                 context,
                 "mock/mock",
                 "Mock loop: " + loop.company(),
-                Chrome.Section.MOCK,
-                mock.loops().view(loop, Visitor.link(context, "")));
+                PageLayout.Section.MOCK,
+                mock.loops().view(loop, RequestIdentity.link(context, "")));
     }
 
     private void begin(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         LoopState loop = mock.find().loop(context);
         int rounds = loop.loop().rounds().size();
         String text = context.pathParam("number");
         int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
         if (number < 1 || number > rounds) {
-            throw new Refusal(404, "No such round", "This interview has rounds 1 to " + rounds + ".");
+            throw new HttpErrorException(404, "No such round", "This interview has rounds 1 to " + rounds + ".");
         }
         boolean earlierOpen = !loop.rounds().containsKey(number)
                 && Stream.iterate(1, n -> n < number, n -> n + 1)
@@ -219,7 +219,7 @@ public final class MockPages implements Routes {
                                 .filter(RoundState::ended)
                                 .isEmpty());
         if (earlierOpen) {
-            throw new Refusal(409, "Not yet", "Finish or end the previous round first.");
+            throw new HttpErrorException(409, "Not yet", "Finish or end the previous round first.");
         }
         enter(
                 mock,
@@ -229,7 +229,7 @@ public final class MockPages implements Routes {
                         : mock.sessions().repeat(loop, anew(mock, loop, number)));
     }
 
-    private static MockLoop.LoopRound anew(MockVisit mock, LoopState loop, int number) {
+    private static MockLoop.LoopRound anew(MockUserContext mock, LoopState loop, int number) {
         List<RoundState> begun = new ArrayList<>(mock.sessions().rounds(loop));
         begun.addAll(mock.sessions().replaced(loop));
         return mock.draws().again(loop.loop(), number, begun);

@@ -3,8 +3,8 @@ package onsite.app.mock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.text.Words;
-import onsite.app.web.Moment;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.FormattedTime;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Round;
@@ -33,7 +33,7 @@ public record MocksView(
         }
 
         public String summary() {
-            return Words.count(usual, "round", "rounds");
+            return HumanFormat.count(usual, "round", "rounds");
         }
 
         public List<Company.Trait> matters() {
@@ -53,7 +53,7 @@ public record MocksView(
     public record Link(String address, String name) {}
 
     /// A loop or a single round.
-    public record Past(String address, String name, String about, Moment at, String state) {}
+    public record Past(String address, String name, String about, FormattedTime at, String state) {}
 
     public MocksView {
         companies = List.copyOf(companies);

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
-import onsite.app.rounds.GuessView;
-import onsite.app.submissions.ResultView;
+import onsite.app.rounds.ResultGuessView;
+import onsite.app.submissions.SubmissionResultView;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
@@ -24,7 +24,7 @@ public record RoundDebrief(
         String address,
         Optional<String> onward,
         Optional<NextStep> next,
-        Optional<ResultView.Evidence> failing,
+        Optional<SubmissionResultView.Evidence> failing,
         String remark,
         List<Part> parts,
         Optional<Rubric> rubric,
@@ -35,7 +35,7 @@ public record RoundDebrief(
     /// The page on which the candidate first guesses the result.
     ///
     /// @param undoMillis how long the candidate can still undo the end of the round
-    public record Guess(GuessView guess, String address, long undoMillis) {}
+    public record Guess(ResultGuessView guess, String address, long undoMillis) {}
 
     /// One exercise of the round.
     ///
@@ -53,7 +53,7 @@ public record RoundDebrief(
             List<String> strong,
             String stories,
             List<InterviewerView.Answer> followUps,
-            List<Conversation.Line> lines,
+            List<InterviewConversation.Line> lines,
             String stages,
             boolean open) {}
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionLog.Kind;
-import onsite.app.submissions.InputCheck;
-import onsite.app.web.Refusal;
+import onsite.app.submissions.CustomInputValidator;
+import onsite.app.web.HttpErrorException;
 import onsite.app.web.Routes;
 import onsite.exercise.Growth;
 import onsite.exercise.Problem;
@@ -23,19 +23,19 @@ public final class SessionActions implements Routes {
     static final String PATH = "/interview/session/{id}/";
     private static final int TESTS_MAX = 10;
 
-    private final Mocks mocks;
-    private final InputCheck inputCheck;
+    private final MockContext mocks;
+    private final CustomInputValidator inputCheck;
 
-    public SessionActions(Mocks mocks) {
+    public SessionActions(MockContext mocks) {
         this.mocks = mocks;
-        this.inputCheck = mocks.house().inputCheck();
+        this.inputCheck = mocks.app().inputCheck();
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.post(PATH + "stage", context -> add(context, Kind.STAGE, SessionActions::stage));
         routes.post(PATH + "item", context -> add(context, Kind.ITEM, (_, _, item) -> body(item)));
-        new TalkActions(mocks).addTo(routes);
+        new CandidateMessageRoutes(mocks).addTo(routes);
         routes.post(PATH + "test", context -> add(context, Kind.TEST, test(context)));
         routes.post(
                 PATH + "complexity", context -> add(context, Kind.COMPLEXITY, (_, _, item) -> costs(context, item)));
@@ -54,13 +54,13 @@ public final class SessionActions implements Routes {
 
     @FunctionalInterface
     private interface Action {
-        ObjectNode body(MockVisit mock, RoundState round, RoundItem item);
+        ObjectNode body(MockUserContext mock, RoundState round, RoundItem item);
     }
 
     private void add(Context context, Kind kind, Action action) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         RoundState round = mock.find().round(context);
-        RoundItem item = SessionFind.item(round, SessionForms.number(context, "item"));
+        RoundItem item = SessionLookup.item(round, SessionForms.number(context, "item"));
         mock.sessions().add(round, kind, action.body(mock, round, item));
         back(context, round);
     }
@@ -73,10 +73,10 @@ public final class SessionActions implements Routes {
         return JsonNodeFactory.instance.objectNode().put("item", item.index());
     }
 
-    private static ObjectNode stage(MockVisit mock, RoundState round, RoundItem item) {
+    private static ObjectNode stage(MockUserContext mock, RoundState round, RoundItem item) {
         int next = item.stage() + 1;
         if (next >= mock.rounds().stages(round, item, mock.sessions().now()).size()) {
-            throw new Refusal(409, "Last stage", "There is no stage after this one.");
+            throw new HttpErrorException(409, "Last stage", "There is no stage after this one.");
         }
         return body(item).put("stage", next);
     }
@@ -89,7 +89,7 @@ public final class SessionActions implements Routes {
         String notation = SessionForms.text(context, name);
         return Growth.of(notation)
                 .map(Growth::notation)
-                .orElseThrow(() -> new Refusal(
+                .orElseThrow(() -> new HttpErrorException(
                         422, "Unknown complexity", "Choose a " + name + " complexity: " + Growth.notations() + "."));
     }
 
@@ -97,7 +97,7 @@ public final class SessionActions implements Routes {
         return (mock, round, item) -> {
             Problem problem = problem(mock, item);
             if (item.tests().size() >= TESTS_MAX) {
-                throw new Refusal(409, "Too many tests", "You can add up to " + TESTS_MAX + " tests.");
+                throw new HttpErrorException(409, "Too many tests", "You can add up to " + TESTS_MAX + " tests.");
             }
             String text = SessionForms.required(context, "input", "an input");
             String expected = SessionForms.required(context, "expected", "the answer you expect");
@@ -106,14 +106,15 @@ public final class SessionActions implements Routes {
         };
     }
 
-    static Problem problem(MockVisit mock, RoundItem item) {
+    static Problem problem(MockUserContext mock, RoundItem item) {
         return mock.coding()
                 .problem(item)
-                .orElseThrow(() -> new Refusal(409, "No code", "This exercise has no code, or no longer exists."));
+                .orElseThrow(() ->
+                        new HttpErrorException(409, "No code", "This exercise has no code, or no longer exists."));
     }
 
     private void move(Context context, Kind kind) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         RoundState round = mock.find().round(context);
         boolean undone = kind == Kind.RESUMED
                 && !round.undoEndWithin(mock.sessions().now()).isZero();
@@ -125,10 +126,10 @@ public final class SessionActions implements Routes {
 
     /// The page sends one `guess`. Scripts may send a grade for each criterion instead.
     private void predict(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         RoundState round = mock.find().round(context);
         if (!round.ended() || round.guess().isPresent()) {
-            throw new Refusal(409, "Not now", "You can guess only once, after the round.");
+            throw new HttpErrorException(409, "Not now", "You can guess only once, after the round.");
         }
         ObjectNode body = Grade.of(SessionForms.text(context, "guess"))
                 .map(each -> JsonNodeFactory.instance.objectNode().put("guess", each.id()))
@@ -138,10 +139,10 @@ public final class SessionActions implements Routes {
     }
 
     private void grade(Context context) {
-        MockVisit mock = mocks.visit(context);
+        MockUserContext mock = mocks.user(context);
         RoundState round = mock.find().round(context);
         if (round.guess().isEmpty()) {
-            throw new Refusal(409, "Not now", "Guess how it went first.");
+            throw new HttpErrorException(409, "Not now", "Guess how it went first.");
         }
         mock.sessions()
                 .add(
@@ -152,12 +153,12 @@ public final class SessionActions implements Routes {
         back(context, round);
     }
 
-    private static Rubric rubric(MockVisit mock, RoundState round) {
+    private static Rubric rubric(MockUserContext mock, RoundState round) {
         return mock.rounds().rubric(round).orElseThrow(() -> noRubric(round));
     }
 
-    static Refusal noRubric(RoundState round) {
-        return new Refusal(
+    static HttpErrorException noRubric(RoundState round) {
+        return new HttpErrorException(
                 409,
                 "No rubric",
                 "The content folder has no grading criteria for this type of round: "

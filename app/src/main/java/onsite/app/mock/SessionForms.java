@@ -4,8 +4,8 @@ import io.javalin.http.Context;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Rubric.Criterion;
@@ -20,9 +20,9 @@ final class SessionForms {
 
     /// Reads an optional text field.
     static String text(Context context, String name) {
-        String text = Forms.field(context, name);
+        String text = FormParams.field(context, name);
         if (text.length() > TEXT_MAX) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     422, "Too long", "This text has " + text.length() + " characters. The limit is " + TEXT_MAX + ".");
         }
         return text;
@@ -32,7 +32,7 @@ final class SessionForms {
     static String required(Context context, String name, String what) {
         String text = text(context, name);
         if (text.isEmpty()) {
-            throw new Refusal(422, "Something is missing", "Write " + what + " first.");
+            throw new HttpErrorException(422, "Something is missing", "Write " + what + " first.");
         }
         return text;
     }
@@ -45,8 +45,8 @@ final class SessionForms {
         return Optional.ofNullable(field)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt)
-                .orElseThrow(
-                        () -> new Refusal(422, "Not a number", "The field '" + name + "' must be a whole number."));
+                .orElseThrow(() -> new HttpErrorException(
+                        422, "Not a number", "The field '" + name + "' must be a whole number."));
     }
 
     /// One grade for each criterion.
@@ -56,7 +56,7 @@ final class SessionForms {
             grades.put(
                     criterion.id(),
                     Grade.of(text(context, GRADE + criterion.id()))
-                            .orElseThrow(() -> new Refusal(
+                            .orElseThrow(() -> new HttpErrorException(
                                     422, "A grade is missing", "Choose a grade for " + criterion.name() + ".")));
         }
         return grades;

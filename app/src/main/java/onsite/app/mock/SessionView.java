@@ -3,7 +3,7 @@ package onsite.app.mock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 
 /// The view model of a mock round in progress.
 ///
@@ -31,7 +31,7 @@ public record SessionView(
         String room,
         Optional<CodingView> coding,
         Optional<QuestionView> question,
-        Optional<Conversation> conversation) {
+        Optional<InterviewConversation> conversation) {
 
     /// @param minutes such as `2–3`
     /// @param mostSeconds the upper end of its time budget
@@ -62,7 +62,7 @@ public record SessionView(
     }
 
     public static String clock(long seconds) {
-        return Words.clock(Duration.ofSeconds(seconds));
+        return HumanFormat.clock(Duration.ofSeconds(seconds));
     }
 
     public int stageIndex() {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
-import onsite.exercise.interview.Frame;
+import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Span;
 
@@ -29,9 +29,9 @@ public final class StageTimes {
     public record OfStage(String name, Span usual, Duration median, int exercises) {}
 
     /// @param frames a type that was never practiced is left out
-    public static List<OfRound> of(Collection<RoundState> rounds, Map<RoundType, Frame> frames) {
+    public static List<OfRound> of(Collection<RoundState> rounds, Map<RoundType, RoundOutline> frames) {
         return frames.values().stream()
-                .sorted(Comparator.comparing(Frame::round))
+                .sorted(Comparator.comparing(RoundOutline::round))
                 .map(frame -> of(items(rounds, frame.round()), frame))
                 .filter(each -> each.exercises() > 0)
                 .toList();
@@ -45,7 +45,7 @@ public final class StageTimes {
                 .toList();
     }
 
-    private static OfRound of(List<RoundItem> items, Frame frame) {
+    private static OfRound of(List<RoundItem> items, RoundOutline frame) {
         List<OfStage> stages = new ArrayList<>();
         for (int i = 0; i < frame.stages().size(); i++) {
             int stage = i;

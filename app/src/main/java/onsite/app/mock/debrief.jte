@@ -1,5 +1,5 @@
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param onsite.app.mock.RoundDebrief view
 @template.rounds.debrief(chrome = chrome, view = view.debrief(), counts = view.counts(), next = @`
   @if(view.onward().isPresent())@template.rounds.onward(address = view.onward().get())

@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
+@param PageLayout chrome
 @param onsite.app.mock.RoundDebrief.Guess view
 @template.rounds.guess(chrome = chrome, view = view.guess(), more = @`
   @if(view.undoMillis() > 0)

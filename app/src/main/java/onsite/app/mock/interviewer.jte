@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.mock.InterviewerView
-@param Chrome chrome
+@param PageLayout chrome
 @param InterviewerView view
 @template.web.layout(chrome = chrome, script = "interviewer.js", content = @`
 <div class="session-page" id="interviewer" data-token="${view.token()}">

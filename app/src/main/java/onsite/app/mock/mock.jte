@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.mock.LoopView
-@param Chrome chrome
+@param PageLayout chrome
 @param LoopView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside debrief">
@@ -11,7 +11,7 @@
     @if(!view.reasons().isEmpty())<p class="lead" id="reasons">${String.join(" ", view.reasons())}</p>@endif
     @if(view.next().isPresent())
     !{var next = view.next().get();}
-    @template.web.panel(eyebrow = "Up next", note = next.minutes() + " min", size = "low", title = next.name(), sketch = onsite.app.web.Sketch.named("mock"), text = next.action().equals("Start") ? "The clock starts right away." : "", actions = @`<form method="post" action="/mocks/${view.id()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
+    @template.web.panel(eyebrow = "Up next", note = next.minutes() + " min", size = "low", title = next.name(), sketch = onsite.app.web.ExerciseThumbnail.named("mock"), text = next.action().equals("Start") ? "The clock starts right away." : "", actions = @`<form method="post" action="/mocks/${view.id()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
     @elseif(view.step().isPresent())
     @template.practice.next(next = view.step().get(), size = "low")
     @endif

@@ -1,5 +1,5 @@
 @import onsite.app.web.Icons
-@import onsite.app.text.Words
+@import onsite.app.text.HumanFormat
 @import onsite.app.mock.InterviewerView
 @import onsite.exercise.interview.Grade
 @param InterviewerView view
@@ -68,7 +68,7 @@
       <h2 id="approach-title">Approach</h2>
       @if(script.coding().get().approach().isPresent())
       <p class="asks">${script.coding().get().approach().get().text()}</p>
-      @if(!script.coding().get().approach().get().costs().time().isEmpty())<p class="hint-line">Time O(${Words.growth(script.coding().get().approach().get().costs().time())})</p>@endif
+      @if(!script.coding().get().approach().get().costs().time().isEmpty())<p class="hint-line">Time O(${HumanFormat.growth(script.coding().get().approach().get().costs().time())})</p>@endif
       @else
       <p class="hint-line">Nothing yet.</p>
       @endif

@@ -1,5 +1,5 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.mock.SessionView
-@param Chrome chrome
+@param PageLayout chrome
 @param SessionView view
 @template.web.layout(chrome = chrome, script = "session.js", top = @`@template.mock.session-head(view = view)`, content = @`@template.speaking.bar(chrome = chrome, round = view.paused() ? "" : view.id())@template.mock.room(view = view)`)

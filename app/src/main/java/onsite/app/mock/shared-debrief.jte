@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
-@param onsite.app.mock.SharedView.Debrief view
+@param PageLayout chrome
+@param onsite.app.mock.SharedRoundView.Debrief view
 !{var seat = view.seat(); var access = view.access();}
 @template.web.layout(chrome = chrome, script = "shared-round.js", bare = !seat.host(), content = @`
 @template.mock.shared-seat(seat = seat)

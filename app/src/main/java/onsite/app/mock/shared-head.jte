@@ -1,5 +1,5 @@
 @import onsite.app.web.Icons
-@param onsite.app.mock.SharedView view
+@param onsite.app.mock.SharedRoundView view
 !{var seat = view.seat(); boolean running = seat.phase().equals("running");}
 <header class="top" id="session-head" data-follows>
   <h1 class="brand">${Icons.of("circle-check")}<span>${seat.title()}</span></h1>

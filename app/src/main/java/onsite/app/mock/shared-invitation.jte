@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
-@param onsite.app.mock.SharedView.Invitation view
+@param PageLayout chrome
+@param onsite.app.mock.SharedRoundView.Invitation view
 !{var seat = view.seat(); var access = view.access(); boolean over = seat.phase().equals("called-off");}
 !{gg.jte.Content link = @`<div class="inviting"><code id="link">${access.link()}</code><button type="button" class="${access.home() && !access.open() ? "" : "primary big"}" data-copy="link">${Icons.of("copy")}<span class="words">Copy the link</span></button></div>`;}
 @template.web.layout(chrome = chrome, script = "shared-round.js", content = @`

@@ -1,6 +1,6 @@
 <%-- Opens a round to the local network, and says what that means. --%>
-@param onsite.app.mock.SharedView.Seat seat
-@param onsite.app.mock.SharedView.Access access
+@param onsite.app.mock.SharedRoundView.Seat seat
+@param onsite.app.mock.SharedRoundView.Access access
 @param String size = ""
 @if(access.networks().isEmpty())
 <p class="notice">This computer isn't on a local network right now. Join one, and reload this page.</p>

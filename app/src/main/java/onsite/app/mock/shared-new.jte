@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param onsite.app.mock.SharedView.New view
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param onsite.app.mock.SharedRoundView.New view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section aria-labelledby="title">

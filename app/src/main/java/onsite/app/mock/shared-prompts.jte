@@ -1,7 +1,7 @@
 <%-- Hints, answers or follow-ups, each with a button that shows it to the candidate. --%>
 @import onsite.app.web.Icons
-@param onsite.app.mock.SharedView.Seat seat
-@param java.util.List<onsite.app.mock.SharedView.Prompt> prompts
+@param onsite.app.mock.SharedRoundView.Seat seat
+@param java.util.List<onsite.app.mock.SharedRoundView.Prompt> prompts
 @param String what
 @param String title
 @if(!prompts.isEmpty())

@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.web.ProblemDetail view
 @template.web.layout(chrome = chrome, bare = true, content = @`
 <div class="page narrow">

@@ -1,9 +1,9 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.design.Part
+@import onsite.design.PaletteComponent
 @import onsite.exercise.interview.Grade
-@param Chrome chrome
-@param onsite.app.mock.SharedView view
+@param PageLayout chrome
+@param onsite.app.mock.SharedRoundView view
 !{var seat = view.seat(); boolean running = seat.phase().equals("running"); boolean coding = !view.languages().isEmpty();}
 !{gg.jte.Content task = @`@if(view.task().get().statement().isPresent())<div class="blocks">@template.coding.blocks(statement = view.task().get().statement().get())</div>@else<div class="prose">${view.task().get().asks()}</div>@endif`;}
 @template.web.layout(chrome = chrome, script = "shared-round.js", top = @`@template.mock.shared-head(view = view)`, content = @`
@@ -39,7 +39,7 @@
     @else<h2 id="problem-title">Get ready</h2><p>${seat.other()} is reading the script. You'll see the question when the clock starts.</p>@endif
   </section>
   @endif
-  <section class="desk" id="coding" aria-label="${coding ? "Shared code" : "Shared drawing"}">
+  <section class="context" id="coding" aria-label="${coding ? "Shared code" : "Shared drawing"}">
     <div class="pane-head">
       @if(coding && running)
       <fieldset class="languages" id="languages"><legend class="unseen">Language</legend>@for(var language : view.languages())<label><input type="radio" name="language" value="${language.id()}" checked="${language.id().equals(view.language())}"><span>${language.label()}</span></label>@endfor</fieldset>
@@ -62,7 +62,7 @@
     <div id="picture"></div>
     <form class="actions" id="drawing">
       <label>From<select id="from" name="from"></select></label>
-      <label>to a new<select id="part" name="part">@for(Part part : Part.values())<option value="${part.id()}">${part.label()}</option>@endfor</select></label><button name="what" value="add">Add</button>
+      <label>to a new<select id="part" name="part">@for(PaletteComponent part : PaletteComponent.values())<option value="${part.id()}">${part.label()}</option>@endfor</select></label><button name="what" value="add">Add</button>
       <label>or to<select id="to" name="to"></select></label><button name="what" value="connect" title="Adds the arrow, or removes it">Connect</button>
     </form>
     <div id="mistakes" role="status"></div>

@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param onsite.app.mock.SharedView.Welcome view
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param onsite.app.mock.SharedRoundView.Welcome view
 @template.web.layout(chrome = chrome, bare = true, content = @`
 <div class="page narrow">
   <p class="muted">${view.subject()}</p>

@@ -1,8 +1,8 @@
 @import onsite.app.web.Icons
-@import onsite.app.mock.Conversation
+@import onsite.app.mock.InterviewConversation
 @import onsite.app.mock.SessionView
 @param SessionView view
-@param Conversation conversation
+@param InterviewConversation conversation
 <section class="talk" id="talk" aria-label="Interviewer">
   @if(view.items() > 1)
   <div class="pane-head" id="questions">

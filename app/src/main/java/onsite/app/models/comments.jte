@@ -1,5 +1,5 @@
-@param onsite.app.web.Chrome chrome
-@param onsite.app.models.Comments.Comment view
+@param onsite.app.web.PageLayout chrome
+@param onsite.app.models.AnswerCommentRoutes.Comment view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow">
   <h1>Comments</h1>

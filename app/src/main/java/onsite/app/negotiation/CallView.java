@@ -2,9 +2,9 @@ package onsite.app.negotiation;
 
 import java.util.List;
 import onsite.app.web.Form;
-import onsite.career.negotiation.Line;
+import onsite.career.negotiation.DialogueLine;
 import onsite.career.negotiation.Move;
-import onsite.career.negotiation.Saying;
+import onsite.career.negotiation.MoveOption;
 
 /// View model of a call with a recruiter.
 ///
@@ -41,10 +41,10 @@ public record CallView(
     public record Left(String number, String unit) {}
 
     /// One day's dialogue.
-    public record Talk(String day, List<Line> lines) {}
+    public record Talk(String day, List<DialogueLine> lines) {}
 
     /// @param amount the default or submitted amount; empty if the sentence has none
-    public record Option(Saying saying, String amount, boolean chosen, String note) {
+    public record Option(MoveOption saying, String amount, boolean chosen, String note) {
         /// Rare options are collapsed, so that the page fits on a laptop screen.
         boolean isRare() {
             return saying.kind().perk().isPresent() || saying.kind() == Move.Kind.WALK;

@@ -9,26 +9,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.rounds.GuessView;
-import onsite.app.store.Kind;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.rounds.ResultGuessView;
+import onsite.app.store.ConversationLog;
+import onsite.app.store.ConversationLog.SessionEvent;
+import onsite.app.store.EntryKind;
 import onsite.app.store.SubmissionId;
-import onsite.app.store.TalkLog;
-import onsite.app.store.TalkLog.Said;
-import onsite.app.web.Chrome;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.app.web.Moment;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.FormattedTime;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.career.negotiation.Move;
 import onsite.career.negotiation.Negotiation;
-import onsite.career.negotiation.Outcomes;
 import onsite.career.negotiation.PracticeOffer;
 import onsite.career.negotiation.Recruiter;
+import onsite.career.negotiation.StrategyResult;
 import onsite.career.offer.Money;
-import onsite.career.typed.OldNumbers;
+import onsite.career.typed.LegacyNumberParser;
 import onsite.exercise.Identified;
 
 /// Practice negotiations: their list, the call, and the debrief.
@@ -40,31 +40,33 @@ public final class NegotiationPages implements Routes {
     private static final String GUESS = "guess";
     private static final String AMOUNT = "amount";
 
-    private final House house;
+    private final AppContext app;
 
-    public NegotiationPages(House house) {
-        this.house = house;
+    public NegotiationPages(AppContext app) {
+        this.app = app;
     }
 
     /// A stored session, and the negotiation replayed from it.
-    private record Stored(TalkLog.Talk row, Negotiation practice) {
+    private record Stored(ConversationLog.StoredConversation row, Negotiation practice) {
         String id() {
             return row.id().text();
         }
 
-        Optional<Guess> guess() {
-            return Identified.of(Guess.class, row.said().getLast().fields().getOrDefault(GUESS, ""));
+        Optional<RaiseSelfAssessment> guess() {
+            return Identified.of(
+                    RaiseSelfAssessment.class, row.said().getLast().fields().getOrDefault(GUESS, ""));
         }
 
         boolean needsGuess() {
-            return guess().isEmpty() && Guess.isWorthAsking(practice);
+            return guess().isEmpty() && RaiseSelfAssessment.isWorthAsking(practice);
         }
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(
-                "/negotiation", context -> start(house.visit(context), context, TypedOffer.sent(context, List.of())));
+                "/negotiation",
+                context -> start(app.user(context), context, NegotiationOfferForm.sent(context, List.of())));
         routes.post("/negotiation", this::begin);
         routes.post("/negotiation/example", this::beginExample);
         routes.get("/negotiation/{id}", this::show);
@@ -74,125 +76,128 @@ public final class NegotiationPages implements Routes {
         routes.post("/negotiation/{id}/replay", this::replay);
     }
 
-    private void start(Visit visit, Context context, TypedOffer own) {
-        List<Stored> past = log(visit).latest(PAST).stream()
+    private void start(UserContext user, Context context, NegotiationOfferForm own) {
+        List<Stored> past = log(user).latest(PAST).stream()
                 .flatMap(row -> restored(row).stream())
                 .toList();
-        List<StartView.Call> calls = Stream.of(PracticeOffer.values())
-                .map(each -> new StartView.Call(each.id(), each.setup(0)))
+        List<NegotiationStartView.Call> calls = Stream.of(PracticeOffer.values())
+                .map(each -> new NegotiationStartView.Call(each.id(), each.setup(0)))
                 .toList();
         // The one that was practiced least recently comes next.
         List<Recruiter> met =
                 past.stream().map(each -> each.practice().setup().recruiter()).toList();
-        StartView.Call next = calls.stream()
+        NegotiationStartView.Call next = calls.stream()
                 .filter(call -> !met.contains(call.setup().recruiter()))
                 .findFirst()
                 .orElse(calls.getFirst());
         Optional<Stored> open =
                 past.stream().filter(each -> each.practice().state().isOpen()).findFirst();
-        var view = new StartView(
+        var view = new NegotiationStartView(
                 open.map(this::past),
                 next,
                 calls.stream()
                         .filter(call -> open.isPresent() || !call.equals(next))
                         .toList(),
                 own,
-                own.values().isEmpty() ? Optional.empty() : own.setup(0).map(setup -> new StartView.Call("", setup)),
+                own.values().isEmpty()
+                        ? Optional.empty()
+                        : own.setup(0).map(setup -> new NegotiationStartView.Call("", setup)),
                 List.of(Recruiter.values()),
                 past.stream().map(this::past).toList(),
-                Outcomes.ALL,
-                Outcomes.ASSUMPTIONS);
-        house.show(context, "negotiation/start", "Negotiation", Chrome.Section.MOCK, view);
+                StrategyResult.ALL,
+                StrategyResult.ASSUMPTIONS);
+        app.show(context, "negotiation/start", "Negotiation", PageLayout.Section.MOCK, view);
     }
 
-    private StartView.Past past(Stored stored) {
+    private NegotiationStartView.Past past(Stored stored) {
         Negotiation practice = stored.practice();
-        return new StartView.Past(
+        return new NegotiationStartView.Past(
                 stored.id(),
                 practice.setup().company(),
                 practice.setup().recruiter().person(),
-                Moment.of(stored.row().at(), house.now(), house.zone()),
-                Debriefs.result(practice));
+                FormattedTime.of(stored.row().at(), app.now(), app.zone()),
+                NegotiationResultPresenter.result(practice));
     }
 
     private void begin(Context context) {
-        Visit visit = house.visit(context);
-        TypedOffer typed = TypedOffer.sent(context, List.of());
+        UserContext user = app.user(context);
+        NegotiationOfferForm typed = NegotiationOfferForm.sent(context, List.of());
         if (typed.setup(0).isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
-            start(visit, context, typed);
+            start(user, context, typed);
             return;
         }
-        begin(visit, context, typed);
+        begin(user, context, typed);
     }
 
     private void beginExample(Context context) {
-        Visit visit = house.visit(context);
-        PracticeOffer example = Identified.of(PracticeOffer.class, Forms.text(context, "example", 20))
-                .orElseThrow(() -> new Refusal(422, "No such offer", "The Negotiation page lists all offers."));
-        begin(visit, context, TypedOffer.of(example.setup(0)));
+        UserContext user = app.user(context);
+        PracticeOffer example = Identified.of(PracticeOffer.class, FormParams.text(context, "example", 20))
+                .orElseThrow(
+                        () -> new HttpErrorException(422, "No such offer", "The Negotiation page lists all offers."));
+        begin(user, context, NegotiationOfferForm.of(example.setup(0)));
     }
 
-    private void begin(Visit visit, Context context, TypedOffer offer) {
+    private void begin(UserContext user, Context context, NegotiationOfferForm offer) {
         Map<String, String> fields = new HashMap<>(offer.values());
-        fields.put(SEED, String.valueOf(house.random().nextInt(SEEDS)));
-        open(visit, context, List.of(new Said(fields, house.now())));
+        fields.put(SEED, String.valueOf(app.random().nextInt(SEEDS)));
+        open(user, context, List.of(new SessionEvent(fields, app.now())));
     }
 
-    private void open(Visit visit, Context context, List<Said> said) {
-        SubmissionId id = SubmissionId.next(house.now(), house.random());
-        log(visit).begin(new TalkLog.Talk(id, said));
+    private void open(UserContext user, Context context, List<SessionEvent> said) {
+        SubmissionId id = SubmissionId.next(app.now(), app.random());
+        log(user).begin(new ConversationLog.StoredConversation(id, said));
         context.redirect("/negotiation/" + id.text() + "#latest", HttpStatus.SEE_OTHER);
     }
 
     private void show(Context context) {
-        Visit visit = house.visit(context);
-        Stored stored = find(visit, context);
+        UserContext user = app.user(context);
+        Stored stored = find(user, context);
         if (stored.practice().state().isOpen()) {
             call(context, stored, "", new Form(Map.of()));
         } else {
             String company = stored.practice().setup().company();
-            house.show(
+            app.show(
                     context,
                     "negotiation/debrief",
                     "Debrief: " + company + " offer",
-                    Chrome.Section.MOCK,
-                    Debriefs.view(stored.id(), stored.practice(), stored.guess()));
+                    PageLayout.Section.MOCK,
+                    NegotiationResultPresenter.view(stored.id(), stored.practice(), stored.guess()));
         }
     }
 
     /// @param kind the submitted move, if it was invalid
     private void call(Context context, Stored stored, String kind, Form sent) {
-        CallView view = Calls.view(stored.id(), stored.row().said().size(), stored.practice(), kind, sent);
-        house.show(context, "negotiation/call", view.company() + " offer", Chrome.Section.MOCK, view);
+        CallView view = CallPresenter.view(stored.id(), stored.row().said().size(), stored.practice(), kind, sent);
+        app.show(context, "negotiation/call", view.company() + " offer", PageLayout.Section.MOCK, view);
     }
 
     private void say(Context context) {
-        Visit visit = house.visit(context);
-        Stored stored = find(visit, context);
-        int seq = Forms.whole(context, "seq");
+        UserContext user = app.user(context);
+        Stored stored = find(user, context);
+        int seq = FormParams.integer(context, "seq");
         String id = stored.id();
         if (seq == stored.row().said().size() && stored.practice().state().isOpen()) {
-            String kind = Forms.field(context, SAY);
-            String field = Calls.field(kind);
-            var form = new Form(Forms.typed(context, Calls.FIELDS, 200));
-            if (!Calls.check(stored.practice(), kind, form)) {
+            String kind = FormParams.field(context, SAY);
+            String field = CallPresenter.field(kind);
+            var form = new Form(FormParams.typed(context, CallPresenter.FIELDS, 200));
+            if (!CallPresenter.check(stored.practice(), kind, form)) {
                 context.status(HttpStatus.UNPROCESSABLE_CONTENT);
                 call(context, stored, kind, form);
                 return;
             }
             Map<String, String> sent = Map.of(SAY, kind, AMOUNT, form.value(field));
-            log(visit).say(stored.row().id(), seq, new Said(sent, house.now()));
+            log(user).say(stored.row().id(), seq, new SessionEvent(sent, app.now()));
         }
-        String part = find(visit, context).needsGuess() ? "/guess" : "#latest";
+        String part = find(user, context).needsGuess() ? "/guess" : "#latest";
         context.redirect("/negotiation/" + id + part, HttpStatus.SEE_OTHER);
     }
 
     private void askForGuess(Context context) {
-        Stored stored = find(house.visit(context), context);
+        Stored stored = find(app.user(context), context);
         if (stored.needsGuess()) {
-            GuessView view = Guess.view(stored.id(), stored.practice());
-            house.show(context, "rounds/guess", "Your guess", Chrome.Section.MOCK, view);
+            ResultGuessView view = RaiseSelfAssessment.view(stored.id(), stored.practice());
+            app.show(context, "rounds/guess", "Your guess", PageLayout.Section.MOCK, view);
         } else {
             context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
         }
@@ -200,53 +205,53 @@ public final class NegotiationPages implements Routes {
 
     /// Only the first guess counts.
     private void guess(Context context) {
-        Visit visit = house.visit(context);
-        Stored stored = find(visit, context);
-        Identified.of(Guess.class, Forms.field(context, GUESS))
+        UserContext user = app.user(context);
+        Stored stored = find(user, context);
+        Identified.of(RaiseSelfAssessment.class, FormParams.field(context, GUESS))
                 .filter(_ -> stored.needsGuess())
-                .map(guess -> new Said(Map.of(GUESS, guess.id()), house.now()))
+                .map(guess -> new SessionEvent(Map.of(GUESS, guess.id()), app.now()))
                 .ifPresent(said ->
-                        log(visit).say(stored.row().id(), stored.row().said().size(), said));
+                        log(user).say(stored.row().id(), stored.row().said().size(), said));
         context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
     }
 
     private void replay(Context context) {
-        Visit visit = house.visit(context);
-        List<Said> said = find(visit, context).row().said();
-        int moves = Forms.whole(context, "move");
+        UserContext user = app.user(context);
+        List<SessionEvent> said = find(user, context).row().said();
+        int moves = FormParams.integer(context, "move");
         if (moves < 0 || moves >= said.size()) {
-            throw new Refusal(422, "No such move", "This practice doesn't have that many moves.");
+            throw new HttpErrorException(422, "No such move", "This practice doesn't have that many moves.");
         }
         open(
-                visit,
+                user,
                 context,
                 said.subList(0, moves + 1).stream()
-                        .map(each -> new Said(each.fields(), house.now()))
+                        .map(each -> new SessionEvent(each.fields(), app.now()))
                         .toList());
     }
 
-    private Stored find(Visit visit, Context context) {
+    private Stored find(UserContext user, Context context) {
         return SubmissionId.of(context.pathParam("id"))
-                .flatMap(log(visit)::find)
+                .flatMap(log(user)::find)
                 .flatMap(NegotiationPages::restored)
-                .orElseThrow(() -> new Refusal(404, "No such practice", "This practice doesn't exist."));
+                .orElseThrow(() -> new HttpErrorException(404, "No such practice", "This practice doesn't exist."));
     }
 
     /// Empty if the row is damaged.
-    private static Optional<Stored> restored(TalkLog.Talk row) {
+    private static Optional<Stored> restored(ConversationLog.StoredConversation row) {
         Map<String, String> first = row.said().getFirst().fields();
         String seed = first.getOrDefault(SEED, "");
         return seed.matches("\\d{1,9}")
-                ? TypedOffer.stored(first)
+                ? NegotiationOfferForm.stored(first)
                         .setup(Long.parseLong(seed))
                         .map(setup -> new Stored(row, Negotiation.replay(setup, moves(row.said(), setup.currency()))))
                 : Optional.empty();
     }
 
-    private static List<Move> moves(List<Said> said, Currency currency) {
+    private static List<Move> moves(List<SessionEvent> said, Currency currency) {
         return said.stream()
                 .skip(1)
-                .map(Said::fields)
+                .map(SessionEvent::fields)
                 .flatMap(each -> Identified.of(Move.Kind.class, each.getOrDefault(SAY, ""))
                         .map(kind -> move(kind, each.getOrDefault(AMOUNT, ""), currency))
                         .stream())
@@ -254,14 +259,14 @@ public final class NegotiationPages implements Routes {
     }
 
     private static Move move(Move.Kind kind, String amount, Currency currency) {
-        return Wanted.read(amount, kind.part(), currency)
+        return RequestedAmount.read(amount, kind.part(), currency)
                 .found()
                 .map(wanted -> new Move(kind, wanted.low(), wanted.top()))
-                .orElseGet(() ->
-                        new Move(kind, OldNumbers.money(amount).map(Money::of).orElse(Money.ZERO)));
+                .orElseGet(() -> new Move(
+                        kind, LegacyNumberParser.money(amount).map(Money::of).orElse(Money.ZERO)));
     }
 
-    private static TalkLog log(Visit visit) {
-        return visit.journal().talks(Kind.NEGOTIATION);
+    private static ConversationLog log(UserContext user) {
+        return user.journal().conversations(EntryKind.NEGOTIATION);
     }
 }

@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.negotiation.CallView
-@param Chrome chrome
+@param PageLayout chrome
 @param CallView view
 @template.web.layout(chrome = chrome, top = @`
 <header class="top">

@@ -1,8 +1,8 @@
-@import onsite.app.web.Chrome
-@import onsite.app.negotiation.ResultView
+@import onsite.app.web.PageLayout
+@import onsite.app.negotiation.NegotiationResultView
 @import onsite.career.negotiation.State
-@param Chrome chrome
-@param ResultView view
+@param PageLayout chrome
+@param NegotiationResultView view
 @template.rounds.debrief(chrome = chrome, view = view.debrief(), moment = @`
   @if(view.percent() > 0)<svg class="won-share" role="img" aria-label="${view.debrief().result()}"><rect class="missing" x="1" y="1" width="99.6%" height="26" rx="4"/><rect width="${view.percent()}%" height="28" rx="4"/></svg><p class="list-head hint-line"><span>First offer</span> <span>${view.person()}’s limit</span></p>@endif
 `, next = @`

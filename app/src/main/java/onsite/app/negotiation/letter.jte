@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
-@import onsite.app.negotiation.LetterView
-@param Chrome chrome
-@param LetterView view
+@import onsite.app.web.PageLayout
+@import onsite.app.negotiation.CounterOfferView
+@param PageLayout chrome
+@param CounterOfferView view
 !{var form = view.form(); boolean written = !view.text().isEmpty();}
 !{gg.jte.Content numbers = @`
 <form action="/counter-offer" method="${written ? "post" : "get"}" id="numbers">
@@ -52,7 +52,7 @@
   @else
   <aside aria-labelledby="result">
     <h2 id="result">Your email</h2>
-    @template.web.sketch(sketch = onsite.app.web.Sketch.named("letter"))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.named("letter"))
     <p class="muted">Enter what they offered and what you want. Onsite writes the email, and you send it.</p>
   </aside>
   @endif

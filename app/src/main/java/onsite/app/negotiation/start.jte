@@ -1,9 +1,9 @@
-@import onsite.app.web.Chrome
-@import onsite.app.web.Sketch
-@import onsite.app.negotiation.StartView
-@param Chrome chrome
-@param StartView view
-!{var own = view.own(); var sketch = Sketch.named("negotiation");}
+@import onsite.app.web.PageLayout
+@import onsite.app.web.ExerciseThumbnail
+@import onsite.app.negotiation.NegotiationStartView
+@param PageLayout chrome
+@param NegotiationStartView view
+!{var own = view.own(); var sketch = ExerciseThumbnail.named("negotiation");}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside jobs">
   <div class="whole">

@@ -1,4 +1,4 @@
-@param onsite.app.negotiation.TypedOffer form
+@param onsite.app.negotiation.NegotiationOfferForm form
 @param String stock = "Stock over four years"
 @template.web.field(form = form, name = "company", label = "Company", example = "Google")
 @template.web.field(form = form, name = "base", label = "Base salary per year", example = "180K")

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import onsite.app.drawing.LayeredDrawing;
-import onsite.app.drawing.LayeredDrawing.Box;
-import onsite.app.drawing.LayeredDrawing.Direction;
-import onsite.app.drawing.LayeredDrawing.Edge;
-import onsite.app.drawing.LayeredDrawing.Node;
-import onsite.app.drawing.LayeredDrawing.Spacing;
+import onsite.app.drawing.LayeredGraphLayout;
+import onsite.app.drawing.LayeredGraphLayout.Box;
+import onsite.app.drawing.LayeredGraphLayout.Direction;
+import onsite.app.drawing.LayeredGraphLayout.Edge;
+import onsite.app.drawing.LayeredGraphLayout.Node;
+import onsite.app.drawing.LayeredGraphLayout.Spacing;
 
 /// A diagram of a design's types, with an edge from each to its supertypes and field types.
 ///
@@ -49,9 +49,9 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
     /// @param files the candidate's
     /// @param before both at the previous stage; empty at the first
     static ClassDiagram of(Map<String, String> given, Map<String, String> files, Map<String, String> before) {
-        var sources = new TreeMap<String, Declared>();
+        var sources = new TreeMap<String, DeclaredTypeOutline>();
         SequencedMap<String, Note> notes = new LinkedHashMap<>();
-        given.forEach((file, text) -> Declared.in(file, text, given).forEach((name, source) -> {
+        given.forEach((file, text) -> DeclaredTypeOutline.in(file, text, given).forEach((name, source) -> {
             sources.put(name, source);
             boolean same = before.isEmpty() || text.equals(before.get(file));
             notes.put(name, same ? Note.of("given") : Note.of(change(before, file)));
@@ -60,7 +60,7 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
                 .filter(note -> note.getValue().tone().equals("changed"))
                 .map(Map.Entry::getKey)
                 .toList();
-        files.forEach((file, text) -> Declared.in(file, text, files).forEach((name, source) -> {
+        files.forEach((file, text) -> DeclaredTypeOutline.in(file, text, files).forEach((name, source) -> {
             sources.putIfAbsent(name, source);
             notes.putIfAbsent(name, note(before, file, text, source, moved));
         }));
@@ -69,7 +69,7 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
         }
         List<Relation> relations =
                 relations(sources).stream().limit(RELATIONS_MAX).toList();
-        LayeredDrawing drawing = LayeredDrawing.of(
+        LayeredGraphLayout drawing = LayeredGraphLayout.of(
                 sources.keySet().stream()
                         .map(name -> new Node(name, width(name, notes), HEIGHT))
                         .toList(),
@@ -81,8 +81,8 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
             lines.add(new Line(drawing.lines().get(i).path(), relations.get(i).is));
         }
         return new ClassDiagram(
-                LayeredDrawing.number(Math.ceil(drawing.width())),
-                LayeredDrawing.number(Math.ceil(drawing.height())),
+                LayeredGraphLayout.number(Math.ceil(drawing.width())),
+                LayeredGraphLayout.number(Math.ceil(drawing.height())),
                 drawing.boxes().stream()
                         .map(box -> type(box, notes.getOrDefault(box.id(), Note.NONE)))
                         .toList(),
@@ -102,10 +102,10 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
                 box.id(),
                 note.tone(),
                 note.text(),
-                LayeredDrawing.number(box.x()),
-                LayeredDrawing.number(box.y()),
-                LayeredDrawing.number(box.width()),
-                LayeredDrawing.number(box.height()));
+                LayeredGraphLayout.number(box.x()),
+                LayeredGraphLayout.number(box.y()),
+                LayeredGraphLayout.number(box.width()),
+                LayeredGraphLayout.number(box.height()));
     }
 
     private static String change(Map<String, String> before, String file) {
@@ -114,7 +114,7 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
 
     /// @param moved types that the interviewer changed
     private static Note note(
-            Map<String, String> before, String file, String text, Declared source, List<String> moved) {
+            Map<String, String> before, String file, String text, DeclaredTypeOutline source, List<String> moved) {
         if (before.isEmpty()) {
             return Note.NONE;
         }
@@ -128,7 +128,7 @@ public record ClassDiagram(String width, String height, List<Type> types, List<L
                 .orElse(Note.NONE);
     }
 
-    private static List<Relation> relations(SequencedMap<String, Declared> types) {
+    private static List<Relation> relations(SequencedMap<String, DeclaredTypeOutline> types) {
         var relations = new ArrayList<Relation>();
         types.forEach((from, type) -> types.forEach((to, other) -> {
             boolean is = type.is(to, other);

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
-import onsite.app.editor.Guidance;
+import onsite.app.editor.StageGuidance;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
@@ -19,12 +19,12 @@ import onsite.objects.ObjectDesign;
 /// Adapts object designs to the shared editor.
 final class ObjectDesignTask implements CodeTask<ObjectDesign> {
     /// Falls back to Java if the design doesn't exist in the language.
-    private static Task stage(ObjectDesign design, int stage, Language language) {
-        Task java = Task.tasks(design).get(stage - 1);
+    private static DesignStageRef stage(ObjectDesign design, int stage, Language language) {
+        DesignStageRef java = DesignStageRef.tasks(design).get(stage - 1);
         return java.in(language).orElse(java);
     }
 
-    private static Task stage(EditorRequest<ObjectDesign> request) {
+    private static DesignStageRef stage(EditorRequest<ObjectDesign> request) {
         return stage(request.exercise(), request.stage(), request.language());
     }
 
@@ -49,36 +49,37 @@ final class ObjectDesignTask implements CodeTask<ObjectDesign> {
     }
 
     private static Html part(EditorRequest<ObjectDesign> request, String name) {
-        return request.part("objectdesign/" + name, request.shared(DesignView.class, () -> view(request)));
+        return request.part("objectdesign/" + name, request.shared(ObjectDesignView.class, () -> view(request)));
     }
 
-    private static DesignView view(EditorRequest<ObjectDesign> request) {
-        Task task = stage(request);
-        return new DesignView(
+    private static ObjectDesignView view(EditorRequest<ObjectDesign> request) {
+        DesignStageRef task = stage(request);
+        return new ObjectDesignView(
                 task.design().refactoring().isPresent(),
                 task.design().languages().size() == 1,
                 task.language(),
                 task.number(),
                 request.attempt().parts(),
-                Requirement.of(task.stage()),
+                StageRequirement.of(task.stage()),
                 given(task),
                 ClassDiagram.of(
-                task.stage().given(),
-                EditorCode.files(request.code().text()),
-                task.previous()
-                        .flatMap(old -> request.attempt()
-                                .passed(old.number())
-                                .filter(passed -> passed.submission().language() == task.language())
-                                .map(passed -> old.withGiven(passed.submission().files())))
-                        .orElseGet(TreeMap::new)));
+                        task.stage().given(),
+                        EditorCode.files(request.code().text()),
+                        task.previous()
+                                .flatMap(old -> request.attempt()
+                                        .passed(old.number())
+                                        .filter(passed -> passed.submission().language() == task.language())
+                                        .map(passed -> old.withGiven(
+                                                passed.submission().files())))
+                                .orElseGet(TreeMap::new)));
     }
 
-    private static List<DesignView.Given> given(Task task) {
+    private static List<ObjectDesignView.Given> given(DesignStageRef task) {
         Map<String, String> before = task.previous()
                 .<Map<String, String>>map(old -> old.stage().given())
                 .orElse(Map.of());
         return task.stage().given().entrySet().stream()
-                .map(file -> new DesignView.Given(
+                .map(file -> new ObjectDesignView.Given(
                         file.getKey(), file.getValue(), !file.getValue().equals(before.get(file.getKey()))))
                 .toList();
     }
@@ -86,9 +87,9 @@ final class ObjectDesignTask implements CodeTask<ObjectDesign> {
     /// Until the design is solved, leaves out the parts that give away later stages.
     @Override
     public Html solution(EditorRequest<ObjectDesign> request) {
-        Task task = stage(request);
-        var interview = Interview.read(task.design().talk());
-        var solution = new DesignView.Solution(
+        DesignStageRef task = stage(request);
+        var interview = DesignInterviewNotes.read(task.design().talk());
+        var solution = new ObjectDesignView.Solution(
                 task.language(),
                 task.number(),
                 ClassDiagram.of(
@@ -109,7 +110,7 @@ final class ObjectDesignTask implements CodeTask<ObjectDesign> {
 
     @Override
     public Optional<String> starter(ObjectDesign design, int stage, Language language) {
-        return Optional.of(EditorCode.join(Starter.of(stage(design, stage, language))));
+        return Optional.of(EditorCode.join(DesignStarterFiles.of(stage(design, stage, language))));
     }
 
     @Override
@@ -120,15 +121,16 @@ final class ObjectDesignTask implements CodeTask<ObjectDesign> {
     }
 
     @Override
-    public Optional<Guidance> guidance(ObjectDesign design, int stage) {
-        return Optional.of(Interview.read(design.talk()).guidance(stage));
+    public Optional<StageGuidance> guidance(ObjectDesign design, int stage) {
+        return Optional.of(DesignInterviewNotes.read(design.talk()).guidance(stage));
     }
 
     @Override
     public Html report(EditorRequest<ObjectDesign> request, StoredSubmission stored) {
-        Task task = stage(request.exercise(), request.stage(), stored.submission().language());
+        DesignStageRef task =
+                stage(request.exercise(), request.stage(), stored.submission().language());
         Optional<StoredSubmission> before = task.previous()
-                .flatMap(old -> request.visit().journal().history().lastAccepted(old.id(), Optional.of(stored.id())));
+                .flatMap(old -> request.user().journal().history().lastAccepted(old.id(), Optional.of(stored.id())));
         return request.part(
                 "objectdesign/report", StageReport.of(stored, task, before, request.isAwaited(stored), request::next));
     }

@@ -1,7 +1,5 @@
 package onsite.app.objectdesign;
 
-import onsite.app.editor.CodeTask;
-import onsite.app.lifecycle.ExerciseType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,29 +8,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.desk.InTerminal;
+import onsite.app.context.TerminalExercise;
+import onsite.app.editor.CodeTask;
+import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Listing;
-import onsite.app.practice.Stage;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.catalog.interview.Questions;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.PracticeListing;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
-import onsite.objects.DesignProof;
 import onsite.objects.ObjectDesign;
-import onsite.objects.ObjectDesigns;
+import onsite.objects.ObjectDesignCatalog;
+import onsite.objects.ObjectDesignCheck;
 import onsite.objects.StageCheck;
 import onsite.objects.StageGrader;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 
 /// Object-oriented designs whose requirements change from stage to stage.
 public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
@@ -49,17 +49,22 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
 
     @Override
     public Names names() {
-        return new Names(Exercises.OBJECT, "objects", "Object-oriented design", "");
+        return new Names(ExerciseRegistry.OBJECT, "objects", "Object-oriented design", "");
     }
 
     @Override
-    public Listing listing() {
-        return Listing.of("Object-oriented design", 30, "/practice/object", "Design classes while the requirements change.").inChapters(ObjectDesignType::chapter, List.of(INTERVIEWS, INTERVIEWS + JAVA_ONLY, SOLID, PATTERNS));
+    public PracticeListing listing() {
+        return PracticeListing.of(
+                        "Object-oriented design",
+                        30,
+                        "/practice/object",
+                        "Design classes while the requirements change.")
+                .inChapters(ObjectDesignType::chapter, List.of(INTERVIEWS, INTERVIEWS + JAVA_ONLY, SOLID, PATTERNS));
     }
 
     @Override
     public Loaded<ObjectDesign> read(Path content) {
-        ObjectDesigns read = ObjectDesigns.read(content);
+        ObjectDesignCatalog read = ObjectDesignCatalog.read(content);
         return new Loaded<>(read.designs().values(), read.diagnostics());
     }
 
@@ -82,30 +87,36 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     /// Takes the theme from the interview question about the same design.
     @Override
     public Exercise describe(ObjectDesign design, Content content) {
-        Questions questions = content.interview().questions();
-        Optional<Question> question = Optional.ofNullable(
-                        questions.questions().get(Stage.question(design.slug()).slug()))
+        QuestionBank questions = content.interview().questions();
+        Optional<Question> question = Optional.ofNullable(questions
+                        .questions()
+                        .get(ExerciseStage.question(design.slug()).slug()))
                 .filter(each -> each.round() == RoundType.OBJECT_DESIGN);
         return new Exercise(
-                new ExerciseId(Exercises.OBJECT, design.slug()),
-                design.name(),
-                Stream.concat(design.aliases().stream(), SEARCHED.stream()).toList(),
-                design.difficulty(),
-                design.refactoring().or(() -> question.map(questions::theme)).orElse("Object design"),
-                question.map(Question::theme).stream().toList(),
-                List.of(RoundType.OBJECT_DESIGN),
-                Duration.ofMinutes(design.minutes()),
-                Optional.empty(),
-                Requirement.asked(design.stages().getFirst())).in(design.languages());
+                        new ExerciseId(ExerciseRegistry.OBJECT, design.slug()),
+                        design.name(),
+                        Stream.concat(design.aliases().stream(), SEARCHED.stream())
+                                .toList(),
+                        design.difficulty(),
+                        design.refactoring()
+                                .or(() -> question.map(questions::theme))
+                                .orElse("Object design"),
+                        question.map(Question::theme).stream().toList(),
+                        List.of(RoundType.OBJECT_DESIGN),
+                        Duration.ofMinutes(design.minutes()),
+                        Optional.empty(),
+                        StageRequirement.asked(design.stages().getFirst()))
+                .in(design.languages());
     }
 
     @Override
-    public Verifier<ObjectDesign> verifier(Path content, SharedWorkshop shared) {
+    public Verifier<ObjectDesign> verifier(Path content, SharedProgramRunner shared) {
         return (design, depth) -> verify(design, shared, depth);
     }
 
-    private Found verify(ObjectDesign design, SharedWorkshop shared, CheckDepth depth) throws IOException, InterruptedException {
-        try (Workplace place = shared.workshop().enter(Progress.NONE)) {
+    private Found verify(ObjectDesign design, SharedProgramRunner shared, CheckDepth depth)
+            throws IOException, InterruptedException {
+        try (Slot slot = shared.runner().acquire(JudgingListener.NONE)) {
             var complaints = new ArrayList<String>();
             var undecided = new ArrayList<String>();
             var notes = new ArrayList<String>();
@@ -113,11 +124,11 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
                 ObjectDesign spoken = design.in(language).orElseThrow();
                 String name = design.languages().size() == 1 ? "" : language.label() + ": ";
                 if (language != Language.JAVA
-                        && place.languages().of(language).missing().isPresent()) {
+                        && slot.languages().of(language).missing().isPresent()) {
                     undecided.add(name + "not checked, because it isn't installed");
                 } else {
-                    complaints.addAll(new DesignProof(check, place, depth).complaints(spoken));
-                    notes.add(name + DesignProof.contents(spoken));
+                    complaints.addAll(new ObjectDesignCheck(check, slot, depth).complaints(spoken));
+                    notes.add(name + ObjectDesignCheck.contents(spoken));
                 }
             }
             notes.addAll(undecided);
@@ -131,15 +142,16 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     }
 
     @Override
-    public Optional<Grader> grader(ObjectDesign design, int stage, SharedWorkshop shared) {
-        return Optional.of(new StageGrader(design, design.stages().get(stage - 1), check, shared::workshop));
+    public Optional<Grader> grader(ObjectDesign design, int stage, SharedProgramRunner shared) {
+        return Optional.of(new StageGrader(design, design.stages().get(stage - 1), check, shared::runner));
     }
 
     @Override
-    public Optional<InTerminal> inTerminal(Slug slug, Path content) {
+    public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
         return Files.isDirectory(content.resolve("objects").resolve(slug.text()))
-                ? Optional.ofNullable(ObjectDesigns.read(content).designs().get(slug))
-                        .map(DesignText::new)
+                ? Optional.ofNullable(
+                                ObjectDesignCatalog.read(content).designs().get(slug))
+                        .map(ObjectDesignTerminalView::new)
                 : Optional.empty();
     }
 }

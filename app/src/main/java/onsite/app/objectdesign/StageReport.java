@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import onsite.app.practice.MessageView;
+import onsite.app.practice.CompilerMessageView;
 import onsite.app.practice.NextStep;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.Gist;
-import onsite.app.submissions.VerdictSign;
-import onsite.app.text.Legible;
+import onsite.app.submissions.VerdictBadge;
+import onsite.app.submissions.VerdictSummary;
+import onsite.app.text.DisplaySanitizer;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Verdict;
-import onsite.objects.Remark;
+import onsite.objects.DesignRemark;
 import onsite.objects.Scenario;
 
 /// The view model of a submission for one stage: the verdict, then its evidence.
@@ -40,17 +40,17 @@ public record StageReport(
         int stages,
         String address,
         String language,
-        Optional<VerdictSign> verdict,
+        Optional<VerdictBadge> verdict,
         boolean accepted,
         boolean pending,
         boolean explaining,
         String passed,
         String message,
-        List<MessageView> messages,
-        Optional<Story> story,
+        List<CompilerMessageView> messages,
+        Optional<FailingScenario> story,
         List<String> lost,
         String printed,
-        List<Remark> remarks,
+        List<DesignRemark> remarks,
         String unmeasured,
         Optional<Comparison> rework,
         Optional<ClassDiagram> classes,
@@ -59,7 +59,7 @@ public record StageReport(
 
     /// @param good lines that the reference solution had to change
     /// @param tangled lines that a badly structured solution had to change
-    public record Comparison(Rework yours, int good, int tangled) {
+    public record Comparison(ReworkMetric yours, int good, int tangled) {
         /// The value of the longest bar.
         public int most() {
             return Math.max(1, Math.max(yours.lines(), Math.max(good, tangled)));
@@ -80,7 +80,7 @@ public record StageReport(
     /// @param passed the submission that had passed the previous stage when this one was made
     static StageReport of(
             StoredSubmission stored,
-            Task task,
+            DesignStageRef task,
             Optional<StoredSubmission> passed,
             boolean awaited,
             Supplier<Optional<NextStep>> upNext) {
@@ -90,7 +90,7 @@ public record StageReport(
         Verdict verdict = judged.map(Judgement::verdict).orElse(Verdict.JUDGE_ERROR);
         boolean accepted = verdict == Verdict.ACCEPTED;
         Optional<Judgement.Failure> failure = judged.flatMap(Judgement::failure);
-        Optional<Story> story = failure.flatMap(each -> Story.of(each, verdict));
+        Optional<FailingScenario> story = failure.flatMap(each -> FailingScenario.of(each, verdict));
         boolean explaining = stored.judged().filter(each -> !each.explained()).isPresent();
         return new StageReport(
                 stored.id().text(),
@@ -103,16 +103,16 @@ public record StageReport(
                 judged.isEmpty() && awaited,
                 explaining,
                 judged.filter(each -> !each.cases().isEmpty())
-                        .map(each -> Gist.passed(each, "scenario"))
+                        .map(each -> VerdictSummary.passed(each, "scenario"))
                         .orElse(""),
                 story.isPresent() ? "" : failure.map(Judgement.Failure::message).orElse(""),
                 judged.filter(each -> each.verdict() == Verdict.COMPILE_ERROR)
-                        .map(MessageView::of)
+                        .map(CompilerMessageView::of)
                         .orElse(List.of()),
                 story,
                 before.isPresent() ? judged.map(each -> lost(each, task)).orElse(List.of()) : List.of(),
                 judged.map(StageReport::printed).orElse(""),
-                judged.map(Remark::of).orElse(List.of()),
+                judged.map(DesignRemark::of).orElse(List.of()),
                 accepted ? unmeasured(task, passed.isPresent() && before.isEmpty()) : "",
                 before.flatMap(old -> comparison(old, stored, task)),
                 judged.filter(each -> !each.cases().isEmpty()).map(_ -> classes(before, stored, task)),
@@ -122,7 +122,7 @@ public record StageReport(
                 accepted && task.isLast() && !explaining ? upNext.get() : Optional.empty());
     }
 
-    private static String unmeasured(Task task, boolean switched) {
+    private static String unmeasured(DesignStageRef task, boolean switched) {
         String review =
                 "Onsite checked what your code does. It only reviews the design of Java code, so compare yours with the solution.";
         String rework =
@@ -131,16 +131,17 @@ public record StageReport(
         return ((task.stage().isReviewed() ? "" : review) + " " + (switched ? rework : "")).strip();
     }
 
-    private static VerdictSign sign(Judgement judgement, Optional<Story> story, StoredSubmission stored, Task task) {
-        return VerdictSign.of(
+    private static VerdictBadge sign(
+            Judgement judgement, Optional<FailingScenario> story, StoredSubmission stored, DesignStageRef task) {
+        return VerdictBadge.of(
                 judgement.verdict(),
-                story.flatMap(Story::place)
+                story.flatMap(FailingScenario::place)
                         .flatMap(place -> place.unwritten(stored.submission().files()))
                         .map(method -> "Write " + method + " first")
                         .orElseGet(() -> headline(judgement, task)));
     }
 
-    private static String headline(Judgement judgement, Task task) {
+    private static String headline(Judgement judgement, DesignStageRef task) {
         return switch (judgement.verdict()) {
             case ACCEPTED ->
                 task.isLast()
@@ -150,11 +151,11 @@ public record StageReport(
             case JUDGE_ERROR -> "Not judged";
             case RUN_TIME_ERROR -> "Your code crashed";
             case WRONG_ANSWER, TIME_LIMIT_EXCEEDED, MEMORY_LIMIT_EXCEEDED, OUTPUT_LIMIT_EXCEEDED ->
-                judgement.failure().map(Story::inShort).orElse(judgement.label());
+                judgement.failure().map(FailingScenario::inShort).orElse(judgement.label());
         };
     }
 
-    private static List<String> lost(Judgement judgement, Task task) {
+    private static List<String> lost(Judgement judgement, DesignStageRef task) {
         List<String> old = task.stage().scenarios().stream()
                 .filter(scenario -> scenario.stage() < task.number())
                 .map(Scenario::name)
@@ -171,10 +172,10 @@ public record StageReport(
     private static String printed(Judgement judgement) {
         return judgement.cases().isEmpty()
                 ? ""
-                : Legible.of(judgement.cases().getLast().printed());
+                : DisplaySanitizer.of(judgement.cases().getLast().printed());
     }
 
-    private static ClassDiagram classes(Optional<StoredSubmission> before, StoredSubmission now, Task task) {
+    private static ClassDiagram classes(Optional<StoredSubmission> before, StoredSubmission now, DesignStageRef task) {
         return ClassDiagram.of(
                 task.stage().given(),
                 now.submission().files(),
@@ -184,14 +185,15 @@ public record StageReport(
                         .orElseGet(TreeMap::new));
     }
 
-    private static Optional<Comparison> comparison(StoredSubmission before, StoredSubmission now, Task task) {
+    private static Optional<Comparison> comparison(StoredSubmission before, StoredSubmission now, DesignStageRef task) {
         return task.previous()
-                .map(Task::stage)
+                .map(DesignStageRef::stage)
                 .map(old -> new Comparison(
-                        Rework.between(
+                        ReworkMetric.between(
                                 before.submission().files(), now.submission().files()),
-                        Rework.between(old.reference(), task.stage().reference())
+                        ReworkMetric.between(old.reference(), task.stage().reference())
                                 .lines(),
-                        Rework.between(old.tangled(), task.stage().tangled()).lines()));
+                        ReworkMetric.between(old.tangled(), task.stage().tangled())
+                                .lines()));
     }
 }

@@ -1,6 +1,6 @@
-@import onsite.app.objectdesign.DesignView
+@import onsite.app.objectdesign.ObjectDesignView
 @import onsite.exercise.Language
-@param DesignView view
+@param ObjectDesignView view
 <div id="advice" class="blocks" data-fresh>
 @if(view.stage() > 1)
 <h2>${view.changed().isEmpty() ? "Your interface stays the same" : view.changed() + (view.changed().contains(" and ") ? " have changed" : " has changed")}</h2>

@@ -1,5 +1,5 @@
 @import onsite.app.objectdesign.StageReport
-@import onsite.app.objectdesign.Story
+@import onsite.app.objectdesign.FailingScenario
 @param StageReport view
 @template.submissions.frame(id = view.id(), language = view.language(), files = true, verdict = view.verdict(), pending = view.pending(), gist = view.passed(), messages = view.messages(), next = view.upNext(), solution = view.accepted() && view.next().isEmpty() ? view.address() : "", explaining = !view.explaining() ? "" : view.accepted() ? "Reviewing your design…" : "Finding the shortest scenario that fails…", evidence = @`
 @if(view.next().isPresent())
@@ -9,7 +9,7 @@
 @if(!view.explaining())
 @if(view.messages().isEmpty() && !view.message().isEmpty())<p class="say">${view.message()}</p>@endif
 @if(view.story().isPresent())
-!{Story story = view.story().get();}
+!{FailingScenario story = view.story().get();}
 <section class="${story.steps().size() > 2 ? "tall" : null}">
   <h2 class="told">${story.sentence()}</h2>
   <p class="hint-line">${story.name().isEmpty() ? "The shortest scenario that fails." : "Scenario: " + story.name() + "."}</p>

@@ -1,5 +1,5 @@
-@import onsite.app.objectdesign.DesignView
-@param DesignView.Solution view
+@import onsite.app.objectdesign.ObjectDesignView
+@param ObjectDesignView.Solution view
 <h2>A good design at stage ${view.stage()}</h2>
 @template.objectdesign.classes(diagram = view.classes(), id = "ours")
 @for(var file : view.files().entrySet())

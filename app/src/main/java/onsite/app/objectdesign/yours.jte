@@ -1,5 +1,5 @@
-@import onsite.app.objectdesign.DesignView
+@import onsite.app.objectdesign.ObjectDesignView
 @import onsite.exercise.Language
-@param DesignView view
+@param ObjectDesignView view
 @template.objectdesign.classes(diagram = view.classes(), id = "yours")
 <p class="hint-line">Onsite draws this from your code. Open arrows point to the types of fields. @if(view.language() == Language.GO)Closed arrows point to interfaces whose methods a type has.@else Closed arrows point to what a class implements or extends.@endif@if(view.language() == Language.PYTHON) It may miss attributes that have no type hint.@endif</p>

@@ -22,25 +22,25 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.SavedText;
+import onsite.app.text.TextFileDecoder;
 import onsite.career.offer.Comparison;
+import onsite.career.offer.Compensation;
+import onsite.career.offer.ExchangeRates;
 import onsite.career.offer.Money;
 import onsite.career.offer.Offer;
-import onsite.career.offer.Outlook;
-import onsite.career.offer.Pay;
-import onsite.career.offer.Rates;
+import onsite.career.offer.OptionsValuation;
 import onsite.career.offer.StockOptions;
 import onsite.career.offer.YearOfPay;
 import onsite.career.typed.Amount;
-import onsite.career.typed.Reading;
-import onsite.career.typed.Typed;
+import onsite.career.typed.InputParser;
+import onsite.career.typed.ParseResult;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -66,7 +66,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
     private String price = "100";
 
     @Option(names = "--years", paramLabel = "N", description = "how many years to compare, from 1 to 10 (default: 4)")
-    private String years = String.valueOf(Pay.YEARS);
+    private String years = String.valueOf(Compensation.YEARS);
 
     @Option(
             names = "--rate",
@@ -108,7 +108,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws JsonProcessingException {
         BigDecimal pricePercent = value("--share-price", sharePrice());
-        int count = value("--years", Typed.count(years, 1, 10));
+        int count = value("--years", InputParser.count(years, 1, 10));
         List<Offer> offers = offers();
         Comparison comparison = Comparison.of(offers, count, pricePercent, rates(offers));
         PrintStream out = terminal.out();
@@ -117,44 +117,47 @@ public final class CompareOffersCommand implements Callable<Integer> {
                     .enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN)
                     .writeValueAsString(report(comparison)));
         } else {
-            new ComparisonText(comparison, out).print();
+            new ComparisonPrinter(comparison, out).print();
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
-    private static <T> T value(String option, Reading<T> reading) {
-        return reading.found().orElseThrow(() -> new BadInput(option + ": " + reading.problem()));
+    private static <T> T value(String option, ParseResult<T> reading) {
+        return reading.found().orElseThrow(() -> new BadInputException(option + ": " + reading.problem()));
     }
 
-    private Reading<BigDecimal> sharePrice() {
+    private ParseResult<BigDecimal> sharePrice() {
         // A share price may exceed the usual limit on percentages.
-        return price.matches("[0-9]{4}|10000") ? Reading.of(new BigDecimal(price)) : Typed.percent(price);
+        return price.matches("[0-9]{4}|10000") ? ParseResult.of(new BigDecimal(price)) : InputParser.percent(price);
     }
 
     /// Prices are in the currency that they name, or else in the one offer currency without a rate.
-    private Rates rates(List<Offer> offers) {
+    private ExchangeRates rates(List<Offer> offers) {
         Map<Currency, String> prices = new LinkedHashMap<>();
         for (String rate : rates) {
             String[] sides = rate.split("=", 2);
             if (sides.length < 2) {
-                throw new BadInput("--rate needs a currency and its price, such as EUR=1.08.");
+                throw new BadInputException("--rate needs a currency and its price, such as EUR=1.08.");
             }
-            if (prices.put(value("--rate", Typed.currency(sides[0])), sides[1]) != null) {
-                throw new BadInput("--rate has " + sides[0] + " twice. Keep one.");
+            if (prices.put(value("--rate", InputParser.currency(sides[0])), sides[1]) != null) {
+                throw new BadInputException("--rate has " + sides[0] + " twice. Keep one.");
             }
         }
         if (prices.isEmpty()) {
-            return Rates.NONE;
+            return ExchangeRates.NONE;
         }
         List<Currency> rest = Stream.concat(
                         offers.stream().map(Offer::currency).filter(each -> !prices.containsKey(each)),
                         prices.values().stream()
                                 .flatMap(text ->
-                                        Typed.price(text, Optional.empty()).found().flatMap(Amount::currency).stream()))
+                                        InputParser.price(text, Optional.empty())
+                                                .found()
+                                                .flatMap(Amount::currency)
+                                                .stream()))
                 .distinct()
                 .toList();
         if (rest.size() != 1 || prices.containsKey(rest.getFirst())) {
-            throw new BadInput("Give a --rate for every currency except the one to compare in"
+            throw new BadInputException("Give a --rate for every currency except the one to compare in"
                     + (rest.size() > 1
                             ? ". These have none: "
                                     + rest.stream().map(Currency::toString).collect(Collectors.joining(", "))
@@ -163,11 +166,12 @@ public final class CompareOffersCommand implements Callable<Integer> {
         }
         Currency base = rest.getFirst();
         LocalDate on = value(
-                "--rate-date", RateForm.day(rateDate, LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())));
-        Map<Currency, Rates.Rate> read = new HashMap<>();
+                "--rate-date",
+                ExchangeRateForm.day(rateDate, LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())));
+        Map<Currency, ExchangeRates.Rate> read = new HashMap<>();
         prices.forEach((currency, text) ->
-                read.put(currency, new Rates.Rate(value("--rate", RateForm.price(text, base)), on)));
-        return new Rates(base, read);
+                read.put(currency, new ExchangeRates.Rate(value("--rate", ExchangeRateForm.price(text, base)), on)));
+        return new ExchangeRates(base, read);
     }
 
     private List<Offer> offers() {
@@ -180,27 +184,27 @@ public final class CompareOffersCommand implements Callable<Integer> {
             }
             try {
                 String text = text(file);
-                OfferFile.read(text, new OfferValues(text, OfferValues.Source.FILE), diagnostics.in(file))
+                OfferFile.read(text, new OfferValueParser(text, OfferValueParser.Source.FILE), diagnostics.in(file))
                         .ifPresent(offers::add);
-            } catch (UnreadableException e) {
+            } catch (UnreadableFileException e) {
                 diagnostics.add(file, e);
             }
         }
         if (!diagnostics.isEmpty()) {
-            throw new BadInput(
+            throw new BadInputException(
                     diagnostics.all().stream().map(Diagnostic::toString).collect(Collectors.joining("\n")));
         }
         return offers;
     }
 
-    private static String text(Path file) throws UnreadableException {
+    private static String text(Path file) throws UnreadableFileException {
         try {
-            if (!Files.isRegularFile(file) || Files.size(file) > Folder.FILE_BYTES_MAX) {
-                throw new UnreadableException(0, "this isn't an offer: name a text file of at most 1 MiB");
+            if (!Files.isRegularFile(file) || Files.size(file) > UntrustedFolder.FILE_BYTES_MAX) {
+                throw new UnreadableFileException(0, "this isn't an offer: name a text file of at most 1 MiB");
             }
-            return SavedText.decode(Files.readAllBytes(file));
+            return TextFileDecoder.decode(Files.readAllBytes(file));
         } catch (IOException e) {
-            throw new BadInput(file + " can't be read: " + e.getMessage() + ".", e);
+            throw new BadInputException(file + " can't be read: " + e.getMessage() + ".", e);
         }
     }
 
@@ -209,7 +213,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
                 comparison.pays().stream().map(pay -> report(comparison, pay)).toList());
     }
 
-    private static OfferReport report(Comparison comparison, Pay pay) {
+    private static OfferReport report(Comparison comparison, Compensation pay) {
         boolean isConverted = comparison.isComparable() && !comparison.isInOneCurrency();
         return new OfferReport(
                 pay.offer().company(),
@@ -230,7 +234,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
     }
 
     private static List<ExitReport> report(StockOptions options) {
-        return Outlook.of(options).sales().stream()
+        return OptionsValuation.of(options).sales().stream()
                 .map(sale -> new ExitReport(number(sale.price()), number(sale.payout())))
                 .toList();
     }

@@ -5,23 +5,23 @@ import java.math.RoundingMode;
 import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.offers.OfferValues.Factor;
-import onsite.app.offers.OfferValues.Months;
-import onsite.app.offers.OfferValues.Percent;
-import onsite.app.offers.OfferValues.Price;
-import onsite.app.offers.OfferValues.Salary;
-import onsite.app.offers.OfferValues.Target;
-import onsite.app.offers.OfferValues.Yearly;
-import onsite.career.offer.Exit;
-import onsite.career.offer.Frequency;
+import onsite.app.offers.OfferValueParser.Factor;
+import onsite.app.offers.OfferValueParser.Months;
+import onsite.app.offers.OfferValueParser.Percent;
+import onsite.app.offers.OfferValueParser.Price;
+import onsite.app.offers.OfferValueParser.Salary;
+import onsite.app.offers.OfferValueParser.Target;
+import onsite.app.offers.OfferValueParser.Yearly;
+import onsite.career.offer.ExitScenario;
 import onsite.career.offer.Grant;
 import onsite.career.offer.Money;
 import onsite.career.offer.Offer;
 import onsite.career.offer.Stock;
 import onsite.career.offer.StockOptions;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.career.offer.VestingFrequency;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
 
 /// The schema of an offer's YAML file. `docs/offers.md` describes the keys.
@@ -63,7 +63,7 @@ record OfferFile(
             Optional<Price> price,
             Optional<List<Percent>> schedule,
             Optional<Months> cliffMonths,
-            Frequency frequency,
+            VestingFrequency frequency,
             Months afterMonths) {
         Award {
             if (value.isEmpty() && (shares.isEmpty() || price.isEmpty())) {
@@ -99,7 +99,7 @@ record OfferFile(
         }
 
         /// First without the cliff, so that each mistake is reported at its own line.
-        void check(Lines at) {
+        void check(YamlLocations at) {
             at.of(this, "schedule")
                     .built(() -> grant(FOUR_YEARS, 0))
                     .ifPresent(_ -> at.of(this, "cliffMonths").built(() -> grant(FOUR_YEARS, cliff())));
@@ -133,7 +133,8 @@ record OfferFile(
                     cap.map(Factor::number),
                     numbers(dilution),
                     exits.stream()
-                            .map(each -> new Exit(each.value(), each.percent().number()))
+                            .map(each -> new ExitScenario(
+                                    each.value(), each.percent().number()))
                             .toList(),
                     (int) Math.min(vestingYears, 100),
                     cliffMonths.map(Months::count).orElse(12));
@@ -153,31 +154,31 @@ record OfferFile(
 
     /// @param values created for the same text
     /// @return empty if there is any error; all errors are reported
-    static Optional<Offer> read(String text, OfferValues values, Mistakes mistakes) {
+    static Optional<Offer> read(String text, OfferValueParser values, ErrorSink mistakes) {
         // In {value: 280,000}, YAML sees the key 000.
-        Mistakes explained = (line, sentence) ->
+        ErrorSink explained = (line, sentence) ->
                 mistakes.at(line, sentence.matches("'[0-9][^']*' is not a key.*") ? SPLIT : sentence);
-        return values.teach(new Binder(explained))
+        return values.registerParsers(new YamlBinder(explained))
                 .lenient("an offer")
                 .example("company", "Acme")
                 .example("base", "180K")
                 .example("strike", "5")
-                .usual("level", "")
-                .usual("currency", values.currency())
-                .usual("bonusPercent", new Target(BigDecimal.ZERO, Money.ZERO))
-                .usual("signOn", List.of())
-                .usual("equity", new Equity(List.of()))
-                .usual("benefitsPerYear", new Yearly(Money.ZERO))
-                .usual("grants", List.of())
-                .usual("frequency", Frequency.QUARTERLY)
-                .usual("afterMonths", new Months(0))
-                .usual("preferredPrice", new Price(BigDecimal.ZERO))
-                .usual("preferences", Money.ZERO)
-                .usual("participating", false)
-                .usual("dilution", List.of())
-                .usual("exits", List.of())
-                .usual("vestingYears", 4L)
-                .usual("percent", new Percent(BigDecimal.ZERO))
+                .defaultValue("level", "")
+                .defaultValue("currency", values.currency())
+                .defaultValue("bonusPercent", new Target(BigDecimal.ZERO, Money.ZERO))
+                .defaultValue("signOn", List.of())
+                .defaultValue("equity", new Equity(List.of()))
+                .defaultValue("benefitsPerYear", new Yearly(Money.ZERO))
+                .defaultValue("grants", List.of())
+                .defaultValue("frequency", VestingFrequency.QUARTERLY)
+                .defaultValue("afterMonths", new Months(0))
+                .defaultValue("preferredPrice", new Price(BigDecimal.ZERO))
+                .defaultValue("preferences", Money.ZERO)
+                .defaultValue("participating", false)
+                .defaultValue("dilution", List.of())
+                .defaultValue("exits", List.of())
+                .defaultValue("vestingYears", 4L)
+                .defaultValue("percent", new Percent(BigDecimal.ZERO))
                 .check(Award.class, Award::check)
                 .check(Options.class, (options, at) -> at.of(options).built(options::stock))
                 .check(OfferFile.class, OfferFile::checkCommas)
@@ -186,7 +187,7 @@ record OfferFile(
     }
 
     /// To YAML, `[50,000]` is 50 in the first year and nothing in the second.
-    private void checkCommas(Lines at) {
+    private void checkCommas(YamlLocations at) {
         List<YamlValue> years = at.of(this, "signOn").elements();
         for (int year = 1; year < years.size(); year++) {
             YamlValue each = years.get(year);

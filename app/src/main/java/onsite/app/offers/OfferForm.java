@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Form;
 import onsite.career.offer.Offer;
-import onsite.career.typed.Reading;
-import onsite.career.typed.Reading.Choice;
+import onsite.career.typed.ParseResult;
+import onsite.career.typed.ParseResult.Choice;
 
 /// The offer form. It's validated by converting it to the downloadable YAML file, one line per field, so an error's
 /// line number identifies its field.
@@ -90,7 +90,7 @@ public final class OfferForm extends Form {
         super(fields);
         write(new HashMap<>(fields));
         checkRounds();
-        var values = new OfferValues(yaml(), OfferValues.Source.FORM);
+        var values = new OfferValueParser(yaml(), OfferValueParser.Source.FORM);
         offer = lines.isEmpty()
                 ? Optional.empty()
                 : OfferFile.read(yaml(), values, (line, sentence) -> complain(line, sentence, values));
@@ -128,11 +128,11 @@ public final class OfferForm extends Form {
         return fields(OPTIONS).stream().anyMatch(this::has);
     }
 
-    /// Parses a saved offer. If an older version accepted input that's now considered ambiguous, the offer keeps its
-    /// meaning, and the form has errors.
+    /// Parses a saved offer. If an older version accepted input that's now considered ambiguous, the offer keeps
+    /// its meaning, and the form has errors.
     Optional<Offer> saved() {
-        return offer.or(
-                () -> OfferFile.read(yaml(), new OfferValues(yaml(), OfferValues.Source.OLD_FORM), (_, _) -> {}));
+        return offer.or(() ->
+                OfferFile.read(yaml(), new OfferValueParser(yaml(), OfferValueParser.Source.OLD_FORM), (_, _) -> {}));
     }
 
     /// The first validation error, if any.
@@ -149,7 +149,7 @@ public final class OfferForm extends Form {
         if (Pattern.compile(comma).matcher(rounds).find()) {
             accept(
                     "dilution",
-                    Reading.ask(
+                    ParseResult.ask(
                             "Does the comma in " + rounds + " start the decimals, or the next round?",
                             Choice.of(rounds.replaceAll(comma, ".")),
                             Choice.of(rounds.replaceAll(comma, ", "))));
@@ -162,22 +162,22 @@ public final class OfferForm extends Form {
     }
 
     /// Skips the file parser's "is missing" errors, because the form has its own messages for them.
-    private void complain(int line, String sentence, OfferValues values) {
+    private void complain(int line, String sentence, OfferValueParser values) {
         String field = line == 0 ? WHOLE : fieldOfLine.get(line - 1);
         values.asked(sentence).ifPresent(asked -> ask(field, asked));
         if (!sentence.matches("(?s)\\w+ is missing: .*")) {
-            complain(field, Words.capital(sentence) + ".");
+            complain(field, HumanFormat.capitalize(sentence) + ".");
         }
     }
 
     /// In a list, a suggested correction replaces only the ambiguous number.
-    private void ask(String field, OfferValues.Asked asked) {
+    private void ask(String field, OfferValueParser.Asked asked) {
         Matcher number = Pattern.compile("(?<![0-9.])" + Pattern.quote(asked.about()) + "(?![0-9.%A-Za-z])")
                 .matcher(value(field));
         List<Choice> choices = asked.question().choices().stream()
                 .map(each -> new Choice(each.label(), number.replaceFirst(Matcher.quoteReplacement(each.text()))))
                 .toList();
-        accept(field, new Reading.Question<>(asked.question().sentence(), choices));
+        accept(field, new ParseResult.Question<>(asked.question().sentence(), choices));
     }
 
     /// Writes the lines whose fields have a value, and the headings above them.

@@ -7,31 +7,31 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.store.Entries;
-import onsite.app.store.Entry;
-import onsite.app.store.Kind;
-import onsite.app.store.Kind.Fields;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.store.EntryKind;
+import onsite.app.store.EntryKind.Fields;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.Chrome;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 
 /// Routes to compare, add, edit and delete the candidate's offers.
 public final class OfferPages implements Routes {
-    private final House house;
+    private final AppContext app;
 
-    public OfferPages(House house) {
-        this.house = house;
+    public OfferPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get("/offers", this::compare);
-        routes.post("/offers", context -> save(house.visit(context), context, id()));
+        routes.post("/offers", context -> save(app.user(context), context, id()));
         routes.get("/offers/new", this::add);
         routes.post("/offers/examples", this::addExamples);
         routes.post("/offers/weights", this::weigh);
@@ -45,139 +45,141 @@ public final class OfferPages implements Routes {
     }
 
     private void compare(Context context) {
-        Visit visit = house.visit(context);
-        var page = new ComparisonPage(visit.journal());
-        compare(visit, context, page, page.rateForm());
+        UserContext user = app.user(context);
+        var page = new ComparisonPresenter(user.journal());
+        compare(user, context, page, page.rateForm());
     }
 
-    private void compare(Visit visit, Context context, ComparisonPage page, Optional<RateForm> rates) {
-        OffersView view = page.view(context, rates, removed(visit, context));
-        house.show(context, "offers/offers", "Offers", Chrome.Section.JOBS, view);
+    private void compare(
+            UserContext user, Context context, ComparisonPresenter page, Optional<ExchangeRateForm> rates) {
+        OffersView view = page.view(context, rates, removed(user, context));
+        app.show(context, "offers/offers", "Offers", PageLayout.Section.JOBS, view);
     }
 
     private void saveRates(Context context) {
-        Visit visit = house.visit(context);
-        var page = new ComparisonPage(visit.journal());
-        Optional<RateForm> rates = page.rateForm().map(form -> form.sent(context));
-        LocalDate today = LocalDate.ofInstant(house.now(), house.zone());
+        UserContext user = app.user(context);
+        var page = new ComparisonPresenter(user.journal());
+        Optional<ExchangeRateForm> rates = page.rateForm().map(form -> form.sent(context));
+        LocalDate today = LocalDate.ofInstant(app.now(), app.zone());
         Optional<Map<String, String>> wishes = rates.flatMap(form -> form.read(today));
         if (rates.isPresent() && wishes.isEmpty()) {
-            context.status(Wishes.status(rates.get().form()));
-            compare(visit, context, page, rates);
+            context.status(OfferPreferences.status(rates.get().form()));
+            compare(user, context, page, rates);
             return;
         }
-        wishes.ifPresent(fields -> Wishes.put(visit.journal(), fields, house.now()));
+        wishes.ifPresent(fields -> OfferPreferences.put(user.journal(), fields, app.now()));
         context.redirect("/offers", HttpStatus.SEE_OTHER);
     }
 
-    private Optional<OffersView.Removed> removed(Visit visit, Context context) {
+    private Optional<OffersView.Removed> removed(UserContext user, Context context) {
         return Optional.ofNullable(context.queryParam("removed"))
-                .flatMap(offers(visit)::find)
-                .filter(Entry::removed)
+                .flatMap(offers(user)::find)
+                .filter(JournalEntry::removed)
                 .map(entry -> new OffersView.Removed(
                         entry.id(), new OfferForm(entry.body().fields()).value("company")));
     }
 
     /// Other pages may prefill the company.
     private void add(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         String company = context.queryParam("company");
         Map<String, String> fields = company == null ? Map.of() : Map.of("company", company);
-        form(visit, context, "", new OfferForm(fields), false, false);
+        form(user, context, "", new OfferForm(fields), false, false);
     }
 
     private void edit(Context context) {
-        Visit visit = house.visit(context);
-        Entry<Fields> entry = entry(visit, context);
-        form(visit, context, entry.id(), new OfferForm(entry.body().fields()), true, false);
+        UserContext user = app.user(context);
+        JournalEntry<Fields> entry = entry(user, context);
+        form(user, context, entry.id(), new OfferForm(entry.body().fields()), true, false);
     }
 
     /// @param complains whether to show validation errors
     /// @param outdated whether another version was saved in the meantime
-    private void form(Visit visit, Context context, String id, OfferForm form, boolean complains, boolean outdated) {
+    private void form(
+            UserContext user, Context context, String id, OfferForm form, boolean complains, boolean outdated) {
         String company = form.value("company");
         String title = id.isEmpty() ? "Add an offer" : company.isEmpty() ? "Edit offer" : company;
-        house.show(
+        app.show(
                 context,
                 "offers/offer",
                 title,
-                Chrome.Section.JOBS,
+                PageLayout.Section.JOBS,
                 new OfferView(
                         id,
                         title,
                         complains ? form : new Form(form.values()),
                         form.hasOptions(),
-                        offers(visit)
+                        offers(user)
                                 .find(id)
                                 .flatMap(entry -> new OfferForm(entry.body().fields()).saved())
-                                .map(offer -> OfferColumns.alone(id, offer)),
-                        Forms.seen(offers(visit).find(id).map(Entry::at)),
+                                .map(offer -> OfferChartBuilder.alone(id, offer)),
+                        FormParams.seen(offers(user).find(id).map(JournalEntry::at)),
                         outdated));
     }
 
     private void saveAgain(Context context) {
-        Visit visit = house.visit(context);
-        save(visit, context, entry(visit, context).id());
+        UserContext user = app.user(context);
+        save(user, context, entry(user, context).id());
     }
 
-    private void save(Visit visit, Context context, String id) {
-        Map<String, String> fields = Forms.typed(context, OfferForm.FIELDS, OfferForm.CHARACTERS_MAX);
+    private void save(UserContext user, Context context, String id) {
+        Map<String, String> fields = FormParams.typed(context, OfferForm.FIELDS, OfferForm.CHARACTERS_MAX);
         var form = new OfferForm(fields);
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
-            form(visit, context, offers(visit).find(id).isPresent() ? id : "", form, true, false);
+            form(user, context, offers(user).find(id).isPresent() ? id : "", form, true, false);
             return;
         }
-        Optional<Entry<Fields>> before =
-                offers(visit).find(id).filter(entry -> !entry.body().fields().equals(fields));
-        if (before.filter(entry -> Forms.isOutdated(context, entry.at())).isPresent()) {
+        Optional<JournalEntry<Fields>> before =
+                offers(user).find(id).filter(entry -> !entry.body().fields().equals(fields));
+        if (before.filter(entry -> FormParams.isOutdated(context, entry.at())).isPresent()) {
             context.status(HttpStatus.CONFLICT);
-            form(visit, context, id, form, false, true);
+            form(user, context, id, form, false, true);
             return;
         }
-        add(visit, id, fields);
+        add(user, id, fields);
         context.redirect("/offers", HttpStatus.SEE_OTHER);
     }
 
     private void download(Context context) {
-        Visit visit = house.visit(context);
-        Entry<Fields> entry = entry(visit, context);
+        UserContext user = app.user(context);
+        JournalEntry<Fields> entry = entry(user, context);
         context.header("Content-Disposition", "attachment; filename=\"offer.yaml\"")
                 .contentType("application/yaml; charset=utf-8")
                 .result(new OfferForm(entry.body().fields()).yaml());
     }
 
     private void copy(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         String id = id();
-        add(visit, id, entry(visit, context).body().fields());
+        add(user, id, entry(user, context).body().fields());
         context.redirect("/offers/" + id, HttpStatus.SEE_OTHER);
     }
 
     private void remove(Context context) {
-        Visit visit = house.visit(context);
-        String id = entry(visit, context).id();
-        offers(visit).remove(id, house.now());
+        UserContext user = app.user(context);
+        String id = entry(user, context).id();
+        offers(user).remove(id, app.now());
         context.redirect("/offers?removed=" + id, HttpStatus.SEE_OTHER);
     }
 
     private void restore(Context context) {
-        Visit visit = house.visit(context);
-        offers(visit).restore(entry(visit, context).id(), house.now());
+        UserContext user = app.user(context);
+        offers(user).restore(entry(user, context).id(), app.now());
         context.redirect("/offers", HttpStatus.SEE_OTHER);
     }
 
     private void addExamples(Context context) {
-        Visit visit = house.visit(context);
-        ExampleOffers.ALL.forEach(fields -> add(visit, id(), fields));
+        UserContext user = app.user(context);
+        ExampleOffers.ALL.forEach(fields -> add(user, id(), fields));
         context.redirect("/offers", HttpStatus.SEE_OTHER);
     }
 
     private void weigh(Context context) {
-        Visit visit = house.visit(context);
-        Map<String, String> wishes = new HashMap<>(Wishes.of(visit.journal()));
+        UserContext user = app.user(context);
+        Map<String, String> wishes = new HashMap<>(OfferPreferences.of(user.journal()));
         for (String name : context.formParamMap().keySet()) {
-            String value = Forms.field(context, name);
+            String value = FormParams.field(context, name);
             if (name.matches("(weight|rate)-[a-z]+(-[0-9a-z]{16,40})?")
                     && value.matches("[0-5]")
                     // An unchanged field must not overwrite what another tab saved.
@@ -185,25 +187,25 @@ public final class OfferPages implements Routes {
                 wishes.put(name, value);
             }
         }
-        Wishes.put(visit.journal(), wishes, house.now());
+        OfferPreferences.put(user.journal(), wishes, app.now());
         context.redirect("/offers#fit", HttpStatus.SEE_OTHER);
     }
 
-    private void add(Visit visit, String id, Map<String, String> fields) {
-        offers(visit).put(id, new Fields(fields), house.now());
+    private void add(UserContext user, String id, Map<String, String> fields) {
+        offers(user).put(id, new Fields(fields), app.now());
     }
 
     private String id() {
-        return SubmissionId.next(house.now(), house.random()).text();
+        return SubmissionId.next(app.now(), app.random()).text();
     }
 
-    private Entry<Fields> entry(Visit visit, Context context) {
-        return offers(visit)
+    private JournalEntry<Fields> entry(UserContext user, Context context) {
+        return offers(user)
                 .find(context.pathParam("id"))
-                .orElseThrow(() -> new Refusal(404, "No such offer", "This offer doesn't exist."));
+                .orElseThrow(() -> new HttpErrorException(404, "No such offer", "This offer doesn't exist."));
     }
 
-    private static Entries<Fields> offers(Visit visit) {
-        return visit.journal().entries(Kind.OFFER);
+    private static JournalEntries<Fields> offers(UserContext user) {
+        return user.journal().entries(EntryKind.OFFER);
     }
 }

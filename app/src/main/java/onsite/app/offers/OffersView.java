@@ -21,7 +21,7 @@ public record OffersView(
         List<Column> offers,
         List<Column> ranked,
         Optional<Panel> panel,
-        Optional<RateForm> rates,
+        Optional<ExchangeRateForm> rates,
         List<Exits> exits,
         List<Criterion> criteria,
         List<String> fits,

@@ -10,23 +10,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.store.Entries;
-import onsite.app.store.Entry;
-import onsite.app.store.Kind;
-import onsite.app.store.Kind.Fields;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.store.EntryKind;
+import onsite.app.store.EntryKind.Fields;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.Chrome;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.career.offer.Amounts;
 import onsite.career.offer.Money;
+import onsite.career.offer.MoneyFormat;
 import onsite.career.typed.Amount;
-import onsite.career.typed.Reading;
-import onsite.career.typed.Typed;
+import onsite.career.typed.InputParser;
+import onsite.career.typed.ParseResult;
 import onsite.exercise.interview.Span;
 
 /// Routes for the pay page: market data, the candidate's own data points, and their private goal and minimum.
@@ -35,10 +35,10 @@ public final class PayPages implements Routes {
     private static final List<String> POINT = List.of("company", "level", "place", "total", "source");
     public static final List<String> PRIVATE = List.of("goal", "limit", "currency");
 
-    private final House house;
+    private final AppContext app;
 
-    public PayPages(House house) {
-        this.house = house;
+    public PayPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -50,22 +50,22 @@ public final class PayPages implements Routes {
     }
 
     private void show(Context context) {
-        Visit visit = house.visit(context);
-        show(visit, context, new Form(wishes(visit)));
+        UserContext user = app.user(context);
+        show(user, context, new Form(wishes(user)));
     }
 
     /// The saved preferences, with a default currency filled in.
-    private static Map<String, String> wishes(Visit visit) {
-        Map<String, String> wishes = new HashMap<>(Wishes.of(visit.journal()));
+    private static Map<String, String> wishes(UserContext user) {
+        Map<String, String> wishes = new HashMap<>(OfferPreferences.of(user.journal()));
         wishes.putIfAbsent(
                 "currency",
-                Wishes.currency(wishes, new ComparisonPage(visit.journal()).offers())
+                OfferPreferences.currency(wishes, new ComparisonPresenter(user.journal()).offers())
                         .getCurrencyCode());
         return wishes;
     }
 
-    private void show(Visit visit, Context context, Form form) {
-        Optional<PayTable> table = PayTable.read(house.content().root());
+    private void show(UserContext user, Context context, Form form) {
+        Optional<PayTable> table = PayTable.read(app.content().root());
         int place = table.map(PayTable::places).orElse(List.of()).stream()
                 .map(PayTable.Place::name)
                 .toList()
@@ -75,10 +75,10 @@ public final class PayPages implements Routes {
                 table,
                 Math.max(0, place),
                 table.map(found -> rows(found, Math.max(0, place))).orElse(List.of()),
-                points(visit).current().stream().map(PayPages::point).toList(),
+                points(user).current().stream().map(PayPages::point).toList(),
                 form,
-                Wishes.of(visit.journal()));
-        house.show(context, "offers/pay", "What companies pay", Chrome.Section.JOBS, view);
+                OfferPreferences.of(user.journal()));
+        app.show(context, "offers/pay", "What companies pay", PageLayout.Section.JOBS, view);
     }
 
     /// The range of the middle level.
@@ -115,16 +115,16 @@ public final class PayPages implements Routes {
     }
 
     private static String rounded(int thousandPercents) {
-        return Amounts.words(Money.of(Math.round(thousandPercents / 500.0) * 5000L), DOLLARS);
+        return MoneyFormat.words(Money.of(Math.round(thousandPercents / 500.0) * 5000L), DOLLARS);
     }
 
-    private static PayView.Point point(Entry<Fields> entry) {
+    private static PayView.Point point(JournalEntry<Fields> entry) {
         Map<String, String> fields = entry.body().fields();
         return new PayView.Point(
                 entry.id(),
                 fields.getOrDefault("company", ""),
-                Wishes.Sum.saved(fields.getOrDefault("total", ""), DOLLARS)
-                        .map(Wishes.Sum::words)
+                OfferPreferences.Sum.saved(fields.getOrDefault("total", ""), DOLLARS)
+                        .map(OfferPreferences.Sum::words)
                         .orElse(""),
                 Stream.of("level", "place", "source")
                         .map(field -> fields.getOrDefault(field, ""))
@@ -133,36 +133,36 @@ public final class PayPages implements Routes {
     }
 
     private void addPoint(Context context) {
-        Visit visit = house.visit(context);
-        Map<String, String> fields = Forms.typed(context, POINT, OfferForm.CHARACTERS_MAX);
-        Map<String, String> shown = wishes(visit);
+        UserContext user = app.user(context);
+        Map<String, String> fields = FormParams.typed(context, POINT, OfferForm.CHARACTERS_MAX);
+        Map<String, String> shown = wishes(user);
         shown.putAll(fields);
         var form = new Form(shown);
         form.require("company", "Enter the name of the company.");
-        form.read("total", text -> Typed.salary(text, Optional.empty()));
+        form.read("total", text -> InputParser.salary(text, Optional.empty()));
         form.require("total", "Enter what somebody earns per year, such as 250K.");
-        if (isRight(visit, context, form)) {
-            String id = SubmissionId.next(house.now(), house.random()).text();
-            points(visit).put(id, new Fields(fields), house.now());
+        if (isRight(user, context, form)) {
+            String id = SubmissionId.next(app.now(), app.random()).text();
+            points(user).put(id, new Fields(fields), app.now());
             context.redirect("/pay#own", HttpStatus.SEE_OTHER);
         }
     }
 
     private void keep(Context context) {
-        Visit visit = house.visit(context);
-        Form form = Wishes.changed(Wishes.of(visit.journal()), context, PRIVATE);
-        Currency currency =
-                form.read("currency", Typed::currency).orElseGet(() -> Wishes.currency(wishes(visit), List.of()));
-        Optional<Amount> goal = form.read("goal", text -> Typed.salary(text, Optional.of(currency)));
-        Optional<Amount> limit = form.read("limit", text -> Typed.salary(text, Optional.of(currency)));
+        UserContext user = app.user(context);
+        Form form = OfferPreferences.changed(OfferPreferences.of(user.journal()), context, PRIVATE);
+        Currency currency = form.read("currency", InputParser::currency)
+                .orElseGet(() -> OfferPreferences.currency(wishes(user), List.of()));
+        Optional<Amount> goal = form.read("goal", text -> InputParser.salary(text, Optional.of(currency)));
+        Optional<Amount> limit = form.read("limit", text -> InputParser.salary(text, Optional.of(currency)));
         if (goal.isPresent() && limit.isPresent()) {
             askForCurrency(form, "goal", goal.get(), limit.get(), currency);
             askForCurrency(form, "limit", limit.get(), goal.get(), currency);
         }
-        if (isRight(visit, context, form)) {
+        if (isRight(user, context, form)) {
             Map<String, String> wishes = new HashMap<>(form.values());
             wishes.put("currency", currency.getCurrencyCode());
-            Wishes.put(visit.journal(), wishes, house.now());
+            OfferPreferences.put(user.journal(), wishes, app.now());
             context.redirect("/pay#private", HttpStatus.SEE_OTHER);
         }
     }
@@ -174,33 +174,33 @@ public final class PayPages implements Routes {
             String text = form.value(field);
             form.accept(
                     field,
-                    Reading.ask(
+                    ParseResult.ask(
                             "Is %s in %s, like your other number, or in %s?".formatted(text, named, usual),
-                            Reading.Choice.of(text + " " + named),
-                            Reading.Choice.of(text + " " + usual)));
+                            ParseResult.Choice.of(text + " " + named),
+                            ParseResult.Choice.of(text + " " + usual)));
         }
     }
 
     /// Shows the form again if it has errors.
-    private boolean isRight(Visit visit, Context context, Form form) {
+    private boolean isRight(UserContext user, Context context, Form form) {
         if (form.hasComplaints()) {
-            context.status(Wishes.status(form));
-            show(visit, context, form);
+            context.status(OfferPreferences.status(form));
+            show(user, context, form);
         }
         return !form.hasComplaints();
     }
 
     private void removePoint(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         String id = context.pathParam("id");
-        if (points(visit).find(id).isEmpty()) {
-            throw new Refusal(404, "No such number", "This data point doesn't exist.");
+        if (points(user).find(id).isEmpty()) {
+            throw new HttpErrorException(404, "No such number", "This data point doesn't exist.");
         }
-        points(visit).remove(id, house.now());
+        points(user).remove(id, app.now());
         context.redirect("/pay#own", HttpStatus.SEE_OTHER);
     }
 
-    private static Entries<Fields> points(Visit visit) {
-        return visit.journal().entries(Kind.DATA_POINT);
+    private static JournalEntries<Fields> points(UserContext user) {
+        return user.journal().entries(EntryKind.DATA_POINT);
     }
 }

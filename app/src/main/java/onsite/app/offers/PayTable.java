@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.ContentFile;
-import onsite.catalog.yaml.Lines;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.interview.Span;
 
 /// Market pay by company and level, from `content/compensation.yaml`.
@@ -62,15 +62,15 @@ public record PayTable(
                         (binder, text) -> binder.range("year", 2000, 2199)
                                 .range("pay", 1, 100_000)
                                 .range("percent", 1, 1000)
-                                .usual("senior", List.of())
-                                .usual("vesting", List.of())
-                                .usual("startups", List.of())
+                                .defaultValue("senior", List.of())
+                                .defaultValue("vesting", List.of())
+                                .defaultValue("startups", List.of())
                                 .check(PayTable.class, PayTable::requireAllLevels)
                                 .read(text, PayTable.class))
                 .flatMap(table -> table);
     }
 
-    private static void requireAllLevels(PayTable table, Lines at) {
+    private static void requireAllLevels(PayTable table, YamlLocations at) {
         for (Company company : table.companies()) {
             if (company.pay().size() != table.levels().size()) {
                 at.of(company, "pay").mistake("pay needs " + table.levels().size() + " numbers, one per level");

@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.offers.OfferForm
 @import onsite.app.offers.OfferView
-@param Chrome chrome
+@param PageLayout chrome
 @param OfferView view
 !{var form = view.form();}
 @template.web.layout(chrome = chrome, script = "unsaved.js", content = @`
@@ -61,7 +61,7 @@
     <p class="chart-key"><span class="swatch cash"></span>Cash <span class="swatch stock"></span>Stock <span class="swatch mean"></span>Average</p>
     @if(view.saved().get().weak())<p class="hint-line">The red box shows how far year 1 falls below the average.</p>@endif
     @else
-    @template.web.sketch(sketch = onsite.app.web.Sketch.named("offer"))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.named("offer"))
     <p class="muted">Save, and you'll see each year's pay.</p>
     @endif
   </aside>

@@ -1,8 +1,8 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.web.Sketch
+@import onsite.app.web.ExerciseThumbnail
 @import onsite.app.offers.OffersView
-@param Chrome chrome
+@param PageLayout chrome
 @param OffersView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside jobs ${view.offers().isEmpty() ? "" : "aside-first"}">
@@ -16,7 +16,7 @@
   @if(view.offers().isEmpty())
   <form method="post" action="/offers/examples" class="whole">
     <h1 class="unseen">Offers</h1>
-    @template.web.panel(eyebrow = "No offers yet", title = "What does it really pay?", text = "Enter an offer to see what it pays each year, and what to ask for.", sketch = Sketch.named("offer"), actions = @`<a class="button primary big" href="/offers/new">Add an offer</a> <button class="link or">Try it with three examples</button>`)
+    @template.web.panel(eyebrow = "No offers yet", title = "What does it really pay?", text = "Enter an offer to see what it pays each year, and what to ask for.", sketch = ExerciseThumbnail.named("offer"), actions = @`<a class="button primary big" href="/offers/new">Add an offer</a> <button class="link or">Try it with three examples</button>`)
   </form>
   <section class="whole" aria-labelledby="waiting">
     <div class="list-head"><h2 id="waiting">While you wait for one</h2></div>

@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.offers.PayView
-@param Chrome chrome
+@param PageLayout chrome
 @param PayView view
 !{var form = view.form();}
 @template.web.layout(chrome = chrome, script = "unsaved.js", content = @`

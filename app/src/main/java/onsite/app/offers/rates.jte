@@ -1,13 +1,13 @@
-@import onsite.app.offers.RateForm
-@param RateForm rates
+@import onsite.app.offers.ExchangeRateForm
+@param ExchangeRateForm rates
 @template.web.fold(title = "Exchange rates", id = "rates", open = rates.isOpen(), content = @`
 <form method="post" action="/offers/rates" class="inside">
   <input type="hidden" name="fx-base" value="${rates.base().getCurrencyCode()}">
   @template.offers.was(saved = rates.saved(), names = rates.fields())
   @for(var currency : rates.others())
   <div class="fields paired">
-    @template.web.field(form = rates.form(), name = RateForm.field(currency), label = "1 " + currency + " in " + rates.base())
-    @template.web.field(form = rates.form(), name = RateForm.field(currency) + "-on", label = "Date of the " + currency + " rate", example = "today")
+    @template.web.field(form = rates.form(), name = ExchangeRateForm.field(currency), label = "1 " + currency + " in " + rates.base())
+    @template.web.field(form = rates.form(), name = ExchangeRateForm.field(currency) + "-on", label = "Date of the " + currency + " rate", example = "today")
   </div>
   @endfor
   <p class="hint-line">Onsite doesn't look up rates. It also leaves out taxes and the cost of living, which can matter more.</p>

@@ -6,31 +6,31 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.desk.House;
+import onsite.app.context.AppContext;
+import onsite.app.store.AuthToken;
 import onsite.app.store.Member;
-import onsite.app.store.Ticket;
-import onsite.app.web.Chrome;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
-import onsite.app.web.Visitor;
 
 /// One's own account: name, email, password, tokens, signing out and leaving.
 public final class AccountPages implements Routes {
     static final String PATH = "/account";
     private static final int TOKENS_MAX = 20;
 
-    private final House house;
-    private final Credentials credentials;
+    private final AppContext app;
+    private final AuthService auth;
 
     /// @param token a newly created one, shown only once
     /// @param changed whether the password was just changed
-    public record View(Member member, Form form, List<TicketRow> tokens, String token, boolean changed) {}
+    public record View(Member member, Form form, List<AuthTokenRow> tokens, String token, boolean changed) {}
 
-    AccountPages(House house, Credentials credentials) {
-        this.house = house;
-        this.credentials = credentials;
+    AccountPages(AppContext app, AuthService auth) {
+        this.app = app;
+        this.auth = auth;
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class AccountPages implements Routes {
     }
 
     private static Member member(Context context) {
-        return Visitor.of(context).signedIn();
+        return RequestIdentity.of(context).signedIn();
     }
 
     private static Form form(Context context) {
@@ -55,8 +55,8 @@ public final class AccountPages implements Routes {
         return new Form(Map.of("name", member.name(), "email", member.email().orElse("")));
     }
 
-    private List<Ticket> tokens(Context context) {
-        return house.store().tickets().of(member(context).person(), Ticket.Kind.TOKEN, house.now());
+    private List<AuthToken> tokens(Context context) {
+        return app.store().authTokens().of(member(context).person(), AuthToken.Kind.TOKEN, app.now());
     }
 
     private void show(Context context, Form form, String token) {
@@ -66,32 +66,32 @@ public final class AccountPages implements Routes {
         var view = new View(
                 member(context),
                 form,
-                TicketRow.of(tokens(context), house),
+                AuthTokenRow.of(tokens(context), app),
                 token,
                 context.queryParam("changed") != null);
-        house.show(context, "people/account", "Your account", Chrome.Section.SETUP, view);
+        app.show(context, "people/account", "Your account", PageLayout.Section.SETUP, view);
         context.header("Cache-Control", "no-store");
     }
 
     private void rename(Context context) {
-        Form form = Fields.form(context);
+        Form form = AccountFields.form(context);
         form.require("name", "Enter your name.");
         if (form.hasComplaints()) {
             show(context, form, "");
         } else {
-            house.store().members().setName(member(context).person(), form.value("name"));
+            app.store().members().setName(member(context).person(), form.value("name"));
             context.redirect(PATH, HttpStatus.SEE_OTHER);
         }
     }
 
     private void changeEmail(Context context) {
         Member member = member(context);
-        Form form = new Form(
-                Map.of("name", member.name(), "email", Fields.form(context).value("email")));
-        var _ = Fields.email(form);
+        Form form = new Form(Map.of(
+                "name", member.name(), "email", AccountFields.form(context).value("email")));
+        var _ = AccountFields.email(form);
         if (!form.hasComplaints()) {
-            if (credentials.isPassword(member, Fields.password(context, "proof"))) {
-                credentials.changeEmail(member, form);
+            if (auth.isPassword(member, AccountFields.password(context, "proof"))) {
+                auth.changeEmail(member, form);
             } else {
                 form.complain("proof", "That isn't your password.");
             }
@@ -106,9 +106,10 @@ public final class AccountPages implements Routes {
     private void changePassword(Context context) {
         Member member = member(context);
         Form form = form(context);
-        String password = Fields.newPassword(context, form, member.email().orElse(""));
+        String password =
+                AccountFields.newPassword(context, form, member.email().orElse(""));
         if (!form.hasComplaints()) {
-            Optional<String> cookie = credentials.change(member, Fields.password(context, "current"), password);
+            Optional<String> cookie = auth.change(member, AccountFields.password(context, "current"), password);
             if (cookie.isPresent()) {
                 SignInPages.enter(context, cookie.get(), PATH + "?changed");
                 return;
@@ -119,38 +120,41 @@ public final class AccountPages implements Routes {
     }
 
     private void addToken(Context context) {
-        String note = Fields.line(Forms.text(context, "note", Fields.NAME_MAX), Fields.NAME_MAX);
+        String note =
+                AccountFields.line(FormParams.text(context, "note", AccountFields.NAME_MAX), AccountFields.NAME_MAX);
         if (tokens(context).size() >= TOKENS_MAX) {
-            throw new Refusal(409, "Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
+            throw new HttpErrorException(
+                    409, "Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
         }
-        String token =
-                house.store().tickets().issue(Ticket.Kind.TOKEN, member(context).person(), note, house.now());
+        String token = app.store()
+                .authTokens()
+                .issue(AuthToken.Kind.TOKEN, member(context).person(), note, app.now());
         show(context, form(context), token);
     }
 
     private void withdrawToken(Context context) {
-        house.store().tickets().withdraw(TicketRow.named(context, tokens(context)));
+        app.store().authTokens().withdraw(AuthTokenRow.named(context, tokens(context)));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
     private void signOut(Context context) {
-        Cookies.SIGN_IN.read(context).ifPresent(credentials::signOut);
+        AuthCookie.SIGN_IN.read(context).ifPresent(auth::signOut);
         leave(context, "/sign-in");
     }
 
     private void signOutEverywhere(Context context) {
-        credentials.signOutEverywhere(member(context).person());
+        auth.signOutEverywhere(member(context).person());
         leave(context, "/sign-in");
     }
 
     private void delete(Context context) {
-        new Roster(house.store()).remove(member(context), Forms.field(context, "confirmation"));
+        new MemberAdministration(app.store()).remove(member(context), FormParams.field(context, "confirmation"));
         leave(context, "/sign-in?left");
     }
 
     /// Clears cached pages and unsaved text, which the next user of this computer shouldn't see.
     private static void leave(Context context, String next) {
-        Cookies.SIGN_IN.clear(context);
+        AuthCookie.SIGN_IN.clear(context);
         context.header("Clear-Site-Data", "\"cache\", \"storage\"");
         context.redirect(next, HttpStatus.SEE_OTHER);
     }

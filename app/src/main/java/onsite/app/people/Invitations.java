@@ -3,11 +3,11 @@ package onsite.app.people;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.store.AuthToken;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
-import onsite.app.store.Ticket;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
 
 /// Issues and accepts invitations, the only way to an account. Each is single-use; viewing it doesn't consume it.
 public record Invitations(Store store, Clock clock) {
@@ -30,39 +30,39 @@ public record Invitations(Store store, Clock clock) {
     /// @param sender empty for the command line
     /// @return the path of the invitation
     String send(Optional<Member> sender, Role role, String note) {
-        return PATH + store.tickets().invite(sender.map(Member::person), role, note, clock.instant());
+        return PATH + store.authTokens().invite(sender.map(Member::person), role, note, clock.instant());
     }
 
     /// The pending invitations that a member may see and revoke: a teacher's own, or all for an administrator.
-    List<Ticket> managedBy(Member member) {
+    List<AuthToken> managedBy(Member member) {
         return member.role() == Role.ADMINISTRATOR
-                ? store.tickets().invitations(clock.instant())
-                : store.tickets().of(member.person(), Ticket.Kind.INVITATION, clock.instant());
+                ? store.authTokens().invitations(clock.instant())
+                : store.authTokens().of(member.person(), AuthToken.Kind.INVITATION, clock.instant());
     }
 
-    Optional<Ticket> find(String secret) {
-        return store.tickets().find(Ticket.Kind.INVITATION, secret, clock.instant());
+    Optional<AuthToken> find(String secret) {
+        return store.authTokens().find(AuthToken.Kind.INVITATION, secret, clock.instant());
     }
 
-    /// @throws Refusal if it's malformed, used, revoked or expired
-    Ticket open(String secret) {
-        return find(Fields.whole(secret))
-                .orElseThrow(() -> new Refusal(
+    /// @throws HttpErrorException if it's malformed, used, revoked or expired
+    AuthToken open(String secret) {
+        return find(AccountFields.whole(secret))
+                .orElseThrow(() -> new HttpErrorException(
                         404,
                         "This invitation no longer works",
                         "It was used or withdrawn, or it's more than %d days old. If you've joined already, sign in. Otherwise, ask for a new one."
-                                .formatted(Ticket.Kind.INVITATION.life().toDays())));
+                                .formatted(AuthToken.Kind.INVITATION.life().toDays())));
     }
 
     /// Consumes the invitation. Call this inside a transaction that also stores the member's credentials.
     Member accept(String secret, String name) {
-        Ticket invitation = open(secret);
-        store.tickets().withdraw(invitation);
+        AuthToken invitation = open(secret);
+        store.authTokens().withdraw(invitation);
         if (invitation.role() == Role.ADMINISTRATOR) {
             // Revoke the other bootstrap invitations: every start logged one, and logs are kept for a long time.
-            store.tickets().invitations(clock.instant()).stream()
+            store.authTokens().invitations(clock.instant()).stream()
                     .filter(other -> other.person().isEmpty() && other.note().equals(FIRST))
-                    .forEach(store.tickets()::withdraw);
+                    .forEach(store.authTokens()::withdraw);
         }
         return store.members().add(name, invitation.role(), clock.instant());
     }

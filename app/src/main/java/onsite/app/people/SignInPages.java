@@ -6,18 +6,18 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.desk.House;
+import onsite.app.context.AppContext;
+import onsite.app.store.AuthToken;
+import onsite.app.store.AuthTokenStore;
 import onsite.app.store.Member;
-import onsite.app.store.Ticket;
-import onsite.app.store.Tickets;
-import onsite.app.web.Access;
-import onsite.app.web.Chrome;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.app.web.Moment;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.FormattedTime;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
+import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
-import onsite.app.web.Visitor;
 
 /// The pages for people who aren't signed in: joining, signing in, and choosing a new password.
 public final class SignInPages implements Routes {
@@ -25,10 +25,10 @@ public final class SignInPages implements Routes {
     private static final String PATH = "/sign-in";
     private static final int NEXT_MAX = 1_001;
 
-    private final House house;
-    private final Credentials credentials;
+    private final AppContext app;
+    private final AuthService auth;
     private final Invitations invitations;
-    private final Optional<Provider> provider;
+    private final Optional<OidcProvider> provider;
 
     /// The single sign-on link.
     public record SingleSignOn(String name, String address) {}
@@ -40,37 +40,38 @@ public final class SignInPages implements Routes {
 
     public record Reset(Form form, String email) {}
 
-    SignInPages(House house, Credentials credentials, Optional<Provider> provider) {
-        this.house = house;
-        this.credentials = credentials;
-        this.invitations = new Invitations(house.store(), house.clock());
+    SignInPages(AppContext app, AuthService auth, Optional<OidcProvider> provider) {
+        this.app = app;
+        this.auth = auth;
+        this.invitations = new Invitations(app.store(), app.clock());
         this.provider = provider;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, context -> ask(context, new Form(Map.of())), Access.ANYONE);
-        routes.post(PATH, this::signIn, Access.ANYONE);
+        routes.get(PATH, context -> ask(context, new Form(Map.of())), RouteAccess.ANYONE);
+        routes.post(PATH, this::signIn, RouteAccess.ANYONE);
         String join = Invitations.PATH + "{secret}";
-        routes.get(join, this::greet, Access.ANYONE);
-        routes.post(join, this::join, Access.ANYONE);
+        routes.get(join, this::greet, RouteAccess.ANYONE);
+        routes.post(join, this::join, RouteAccess.ANYONE);
         String reset = RESET + "{secret}";
-        routes.get(reset, context -> offer(context, new Form(Map.of())), Access.ANYONE);
-        routes.post(reset, this::reset, Access.ANYONE);
+        routes.get(reset, context -> offer(context, new Form(Map.of())), RouteAccess.ANYONE);
+        routes.post(reset, this::reset, RouteAccess.ANYONE);
     }
 
     static void enter(Context context, String cookie, String next) {
-        Cookies.SIGN_IN.set(context, cookie);
-        context.redirect(Fields.next(next), HttpStatus.SEE_OTHER);
+        AuthCookie.SIGN_IN.set(context, cookie);
+        context.redirect(AccountFields.next(next), HttpStatus.SEE_OTHER);
     }
 
     private static String next(Context context) {
-        return Fields.next(Forms.typed(context, List.of("next"), NEXT_MAX).getOrDefault("next", ""));
+        return AccountFields.next(
+                FormParams.typed(context, List.of("next"), NEXT_MAX).getOrDefault("next", ""));
     }
 
     private Optional<SingleSignOn> provider(String parameter, String value) {
         return provider.map(
-                it -> new SingleSignOn(it.name(), Forms.address(ProviderPages.PATH, Map.of(parameter, value))));
+                it -> new SingleSignOn(it.name(), FormParams.address(OidcRoutes.PATH, Map.of(parameter, value))));
     }
 
     private void ask(Context context, Form form) {
@@ -81,8 +82,8 @@ public final class SignInPages implements Routes {
     }
 
     private void signIn(Context context) {
-        Form form = Fields.form(context);
-        Optional<String> cookie = credentials.signIn(form.value("email"), Fields.password(context, "password"));
+        Form form = AccountFields.form(context);
+        Optional<String> cookie = auth.signIn(form.value("email"), AccountFields.password(context, "password"));
         if (cookie.isPresent()) {
             enter(context, cookie.get(), next(context));
         } else {
@@ -95,27 +96,27 @@ public final class SignInPages implements Routes {
 
     private void greet(Context context) {
         String secret = context.pathParam("secret");
-        Optional<Member> member = Visitor.of(context).member();
+        Optional<Member> member = RequestIdentity.of(context).member();
         if (member.isPresent()
-                && Tickets.isWhole(secret)
+                && AuthTokenStore.isWellFormed(secret)
                 && invitations.find(secret).isEmpty()) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     404,
                     "You've already joined",
                     "You're signed in as %s. This invitation no longer works, and you don't need it."
                             .formatted(member.get().name()));
         }
-        Ticket invitation = invitations.open(secret);
+        AuthToken invitation = invitations.open(secret);
         // Without a sender, the note says where the invitation came from.
-        invite(context, Fields.invited(invitation.person().isPresent() ? invitation.note() : ""));
+        invite(context, AccountFields.invited(invitation.person().isPresent() ? invitation.note() : ""));
     }
 
     private void invite(Context context, Form form) {
         String secret = context.pathParam("secret");
-        Ticket invitation = invitations.open(secret);
+        AuthToken invitation = invitations.open(secret);
         String invited = invitation
                         .person()
-                        .flatMap(house.store().members()::find)
+                        .flatMap(app.store().members()::find)
                         .map(sender -> sender.name() + " invited you")
                         .orElse("You're invited")
                 + switch (invitation.role()) {
@@ -124,20 +125,21 @@ public final class SignInPages implements Routes {
                     case ADMINISTRATOR -> " to be an administrator.";
                 };
         String until =
-                Moment.of(invitation.expires(), house.now(), house.zone()).day();
-        String title = "Join " + Visitor.of(context).group().orElseThrow().name();
+                FormattedTime.of(invitation.expires(), app.now(), app.zone()).day();
+        String title =
+                "Join " + RequestIdentity.of(context).group().orElseThrow().name();
         show(context, "join", title, form, new Join(form, invited, until, provider("invitation", secret)));
     }
 
     private void join(Context context) {
         String secret = context.pathParam("secret");
         var _ = invitations.open(secret);
-        Form form = Fields.form(context);
-        String email = Fields.email(form);
+        Form form = AccountFields.form(context);
+        String email = AccountFields.email(form);
         form.require("name", "Enter your name.");
-        String password = Fields.newPassword(context, form, email);
+        String password = AccountFields.newPassword(context, form, email);
         if (!form.hasComplaints()) {
-            Optional<String> cookie = credentials.join(secret, form.value("name"), email, password);
+            Optional<String> cookie = auth.join(secret, form.value("name"), email, password);
             if (cookie.isPresent()) {
                 enter(context, cookie.get(), "/");
                 return;
@@ -148,7 +150,7 @@ public final class SignInPages implements Routes {
     }
 
     private String resetting(Context context) {
-        Member member = credentials.resetting(context.pathParam("secret"));
+        Member member = auth.resetting(context.pathParam("secret"));
         return member.email().orElse("");
     }
 
@@ -158,11 +160,11 @@ public final class SignInPages implements Routes {
 
     private void reset(Context context) {
         var form = new Form(Map.of());
-        String password = Fields.newPassword(context, form, resetting(context));
+        String password = AccountFields.newPassword(context, form, resetting(context));
         if (form.hasComplaints()) {
             offer(context, form);
         } else {
-            enter(context, credentials.reset(context.pathParam("secret"), password), "/");
+            enter(context, auth.reset(context.pathParam("secret"), password), "/");
         }
     }
 
@@ -170,6 +172,6 @@ public final class SignInPages implements Routes {
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
         }
-        house.show(context, "people/" + template, title, Chrome.Section.NONE, view);
+        app.show(context, "people/" + template, title, PageLayout.Section.NONE, view);
     }
 }

@@ -1,5 +1,5 @@
 @import onsite.app.store.Role
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.people.AccountPages.View view
 !{var member = view.member();}
 !{var form = view.form();}

@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
+@param PageLayout chrome
 @param gg.jte.Content content
 @param String lead
 @param String note = ""

@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.people.SignInPages.Join view
 @template.people.door(chrome = chrome, lead = view.invited(), note = "This invitation works once, until " + view.until() + ".", content = @`
 <form method="post">

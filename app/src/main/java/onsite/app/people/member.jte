@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.people.MemberPages.One view
 !{var member = view.member();}
 !{String path = "/people/" + member.person().n();}

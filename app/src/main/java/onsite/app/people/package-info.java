@@ -1,10 +1,11 @@
 /// Authentication and accounts on a group's server: invitations, members, and signing in. Single-user mode loads none
 /// of this.
 ///
-/// In: every request. Out: its [onsite.app.web.Visitor]. [Gate] enforces the [onsite.app.web.Access] that a route
-/// declares; a route that declares nothing is for members only. [Credentials] issues session cookies, after a password
-/// check ([Passwords]) or an OpenID Connect sign-in ([Provider]). [Invitations] are the only way to an account, and
-/// [Roster] ensures that an administrator remains. All state is in the database, so any server can handle any request.
+/// In: every request. Out: its [onsite.app.web.RequestIdentity]. [AuthFilter] enforces the [onsite.app.web.RouteAccess]
+/// that a route declares; a route that declares nothing is for members only. [AuthService] issues session cookies,
+/// after a password check ([PasswordHasher]) or an OpenID Connect sign-in ([OidcProvider]). [Invitations] are the only
+/// way to an account, and [MemberAdministration] ensures that an administrator remains. All state is in the database,
+/// so any server can handle any request.
 ///
 /// `PermissionsTest` tries every route in every role.
 @NullMarked

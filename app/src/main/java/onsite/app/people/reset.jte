@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.people.SignInPages.Reset view
 @template.people.door(chrome = chrome, lead = "For " + view.email() + ". This signs you out everywhere else.", content = @`
 <form method="post">

@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.people.SignInPages.SignIn view
 @template.people.door(chrome = chrome, lead = view.left() ? "Your account and your journal are deleted. Good luck with your interviews!" : "Welcome back to " + chrome.visitor().group().orElseThrow().name() + ".", note = "New here? Open the link in your invitation.", content = @`
 @if(view.left())<p><a href="/sign-in">Sign in to another account</a></p>@else

@@ -1,9 +1,9 @@
 package onsite.app.plan;
 
-import onsite.app.practice.Exercises;
-import onsite.app.practice.KnownList;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeState;
 import onsite.app.practice.ProblemQuery;
-import onsite.app.practice.Remembered;
+import onsite.app.practice.WellKnownList;
 import onsite.exercise.ExerciseId;
 
 /// The candidate's progress on the problem list that their plan follows.
@@ -11,7 +11,7 @@ import onsite.exercise.ExerciseId;
 /// @param id of the list
 /// @param problems the list's size, including problems that Onsite lacks
 public record ListProgress(String id, String name, int solved, int problems) {
-    static ListProgress of(KnownList list, Exercises exercises, Remembered remembered) {
+    static ListProgress of(WellKnownList list, ExerciseRegistry exercises, PracticeState remembered) {
         long solved = exercises
                 .all(ExerciseId.PROBLEM)
                 .filter(each -> list.has(each) && remembered.isDone(each.id()))

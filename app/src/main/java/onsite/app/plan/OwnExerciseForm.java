@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.app.store.OwnExercise;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.career.typed.Typed;
+import onsite.app.web.FormParams;
+import onsite.career.typed.InputParser;
 import onsite.exercise.Difficulty;
 
 /// The form that adds an exercise from another site.
@@ -24,8 +24,8 @@ final class OwnExerciseForm extends Form {
     }
 
     static OwnExerciseForm typed(Context context) {
-        return new OwnExerciseForm(
-                Forms.typed(context, List.of("name", "link", "topic", "difficulty", "minutes"), Integer.MAX_VALUE));
+        return new OwnExerciseForm(FormParams.typed(
+                context, List.of("name", "link", "topic", "difficulty", "minutes"), Integer.MAX_VALUE));
     }
 
     /// Empty if validation fails.
@@ -43,7 +43,7 @@ final class OwnExerciseForm extends Form {
         if (difficulty.isEmpty()) {
             complain("difficulty", "Choose easy, medium or hard.");
         }
-        int minutes = read("minutes", text -> Typed.duration(text, ChronoUnit.MINUTES))
+        int minutes = read("minutes", text -> InputParser.duration(text, ChronoUnit.MINUTES))
                 .map(time -> (int) time.toMinutes())
                 .orElse(0);
         if (minutes < 1 || minutes > OwnExercise.MINUTES_MAX) {

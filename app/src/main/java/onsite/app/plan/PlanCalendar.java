@@ -4,25 +4,25 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
 import onsite.app.store.StoredTarget;
 import onsite.app.web.CalendarFile;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
-import onsite.coach.plan.Session;
+import onsite.coach.plan.StudySession;
 
 /// Exports a plan as iCalendar: an all-day event for each study day, and one for the interview. Event ids are stable,
 /// so reimporting a new plan replaces the old events.
 public final class PlanCalendar {
     private PlanCalendar() {}
 
-    static String of(Plan plan, StoredTarget target, Journal journal, Planning planning) {
-        FixedDates dates = FixedDates.of(journal, planning);
-        int revision =
-                journal.entries(Kind.TARGET).count() + journal.applications().revision();
+    static String of(Plan plan, StoredTarget target, Journal journal, StudyPlanService planning) {
+        UpcomingDates dates = UpcomingDates.of(journal, planning);
+        int revision = journal.entries(EntryKind.TARGET).count()
+                + journal.applications().revision();
         var calendar = new CalendarFile("Plan", revision, planning.now());
         for (PlanDay day : plan.days()) {
             calendar.add(
@@ -56,7 +56,7 @@ public final class PlanCalendar {
         return calendar.text();
     }
 
-    private static String line(Session session) {
+    private static String line(StudySession session) {
         return session.minutes()
                 + " min, "
                 + session.kind().id()

@@ -6,13 +6,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
 import onsite.app.store.Store;
 import onsite.app.store.StoredTarget;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanOutcome;
 import picocli.CommandLine.Command;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         },
         sortOptions = false)
 public final class PlanCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--company", paramLabel = "C", description = "such as google or stripe")
     private String company = "";
@@ -67,36 +67,37 @@ public final class PlanCommand implements Callable<Integer> {
             description = "write an iCalendar file instead; - for standard output")
     private String calendar = "";
 
-    public PlanCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public PlanCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (Store store = Store.open(surroundings.home().database())) {
-            Planning planning = Planning.open(surroundings, store);
-            Optional<StoredTarget> before = store.journal().entries(Kind.TARGET).only();
-            var words = new TargetWords(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
+        try (Store store = Store.open(context.home().database())) {
+            StudyPlanService planning = StudyPlanService.open(context, store);
+            Optional<StoredTarget> before =
+                    store.journal().entries(EntryKind.TARGET).only();
+            var words = new TargetInput(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
             StoredTarget target = read(planning, words, before);
             switch (planning.plan(target)) {
-                case PlanOutcome.Refused(String sentence) -> throw new BadInput(sentence);
+                case PlanOutcome.Refused(String sentence) -> throw new BadInputException(sentence);
                 case Plan plan -> show(plan, target, store.journal(), planning);
             }
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
-    static StoredTarget read(Planning planning, TargetWords words, Optional<StoredTarget> before) {
+    static StoredTarget read(StudyPlanService planning, TargetInput words, Optional<StoredTarget> before) {
         try {
             return planning.read(words, before);
-        } catch (TargetWords.UnclearException e) {
-            throw new BadInput(String.valueOf(e.getMessage()), e);
+        } catch (TargetInput.InvalidTargetException e) {
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void show(Plan plan, StoredTarget target, Journal journal, Planning planning) {
+    private void show(Plan plan, StoredTarget target, Journal journal, StudyPlanService planning) {
         Optional<ListProgress> progress = planning.progress(target);
-        var terminal = surroundings.terminal();
+        var terminal = context.terminal();
         if (calendar.equals("-")) {
             terminal.out().print(PlanCalendar.of(plan, target, journal, planning));
         } else if (!calendar.isEmpty()) {
@@ -104,8 +105,8 @@ public final class PlanCommand implements Callable<Integer> {
         } else if (json) {
             terminal.out().println(PlanJson.of(plan, progress));
         } else {
-            FixedDates.of(journal, planning).lines().forEach(terminal.out()::println);
-            PlanText.print(plan, progress, terminal);
+            UpcomingDates.of(journal, planning).lines().forEach(terminal.out()::println);
+            PlanPrinter.print(plan, progress, terminal);
         }
     }
 
@@ -113,12 +114,11 @@ public final class PlanCommand implements Callable<Integer> {
         try {
             Path file = Path.of(calendar);
             Files.writeString(file, text);
-            surroundings
-                    .terminal()
+            context.terminal()
                     .out()
                     .println("Wrote " + file + " with " + plan.days().size() + " study days.");
         } catch (IOException | InvalidPathException e) {
-            throw new BadInput(calendar + " can't be written. Name a file in an existing folder.", e);
+            throw new BadInputException(calendar + " can't be written. Name a file in an existing folder.", e);
         }
     }
 }

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.LocalDate;
 import java.util.Optional;
 import onsite.coach.loop.Discipline;
-import onsite.coach.plan.Counts;
+import onsite.coach.plan.DifficultyCounts;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
-import onsite.coach.plan.Session;
+import onsite.coach.plan.StudySession;
 import onsite.exercise.ExerciseId;
 
 /// Serializes a plan as JSON, which scripts rely on. `goals` and `discipline` remain for backward compatibility.
@@ -17,7 +17,7 @@ public final class PlanJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// How many problems fit into 84 hours of coding.
-    private static final Counts USUAL = new Counts(60, 60, 20);
+    private static final DifficultyCounts USUAL = new DifficultyCounts(60, 60, 20);
 
     private static final double USUAL_MINUTES = 84 * 60;
 
@@ -43,15 +43,16 @@ public final class PlanJson {
     }
 
     /// How many problems fit into the time for coding.
-    private static Counts goals(Plan plan) {
+    private static DifficultyCounts goals(Plan plan) {
         int minutes = plan.days().stream()
                 .flatMap(day -> day.sessions().stream())
                 .filter(session -> Discipline.of(session.round()) == Discipline.CODING)
-                .mapToInt(Session::minutes)
+                .mapToInt(StudySession::minutes)
                 .sum();
         double part = minutes / USUAL_MINUTES;
-        return new Counts((int) Math.round(USUAL.easy() * part), (int) Math.round(USUAL.medium() * part), (int)
-                Math.round(USUAL.hard() * part));
+        return new DifficultyCounts(
+                (int) Math.round(USUAL.easy() * part), (int) Math.round(USUAL.medium() * part), (int)
+                        Math.round(USUAL.hard() * part));
     }
 
     /// @param day empty on a day off
@@ -75,7 +76,7 @@ public final class PlanJson {
         return node;
     }
 
-    private static ObjectNode session(Session session) {
+    private static ObjectNode session(StudySession session) {
         ObjectNode node = JSON.createObjectNode();
         node.put("kind", session.kind().id());
         node.put("round", session.round().id());

@@ -14,16 +14,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
-import onsite.app.store.DayList.Step;
+import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.OwnExercise;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Form;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.PlanOutcome;
-import onsite.coach.plan.Standing;
+import onsite.coach.plan.PlanProgress;
 
 /// The view model of the Plan page.
 ///
@@ -39,31 +39,32 @@ public record PlanView(
         Optional<NextStep> next,
         Optional<PlanOutcome> outcome,
         List<Step> today,
-        Exercises exercises,
+        ExerciseRegistry exercises,
         List<OwnExercise> own,
         Map<String, String> topics,
-        Optional<Interviews.Notice> interview,
-        FixedDates dates,
-        Reasons reasons,
+        Optional<UpcomingInterviews.Notice> interview,
+        UpcomingDates dates,
+        RecommendationReasons reasons,
         Optional<ListProgress> list) {
 
     /// Such as `Google: 84 days until your interview on May 25, 2026`.
     public static String heading(Plan plan) {
         LocalDate date = plan.target().date();
-        return Words.capital(plan.target().loop().name())
+        return HumanFormat.capitalize(plan.target().loop().name())
                 + ": "
-                + Words.count((int) ChronoUnit.DAYS.between(plan.from(), date), "day", "days")
+                + HumanFormat.count((int) ChronoUnit.DAYS.between(plan.from(), date), "day", "days")
                 + " until your interview on "
                 + date(date, "MMMM d, uuuu");
     }
 
     /// The plan's summary, as label-value pairs.
     public static Map<String, String> facts(Plan plan) {
-        Standing standing = plan.standing();
+        PlanProgress standing = plan.standing();
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(
                 "Time left",
-                Words.count(plan.days().size(), "study day", "study days") + ", " + Words.minutes(plan.minutes()));
+                HumanFormat.count(plan.days().size(), "study day", "study days") + ", "
+                        + HumanFormat.minutes(plan.minutes()));
         String problems = Stream.of(plan.planned().words().split(", ", -1))
                 .filter(count -> !count.startsWith("0 "))
                 .collect(Collectors.joining(", "));
@@ -79,9 +80,9 @@ public record PlanView(
 
     private static String fact(int minutes, int problems) {
         if (problems == 0) {
-            return minutes == 0 ? "Nothing yet" : Words.minutes(minutes);
+            return minutes == 0 ? "Nothing yet" : HumanFormat.minutes(minutes);
         }
-        return Words.minutes(minutes) + ", " + Words.count(problems, "problem", "problems");
+        return HumanFormat.minutes(minutes) + ", " + HumanFormat.count(problems, "problem", "problems");
     }
 
     /// Study days by the Monday of their week.

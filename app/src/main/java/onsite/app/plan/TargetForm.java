@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.store.StoredTarget;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
+import onsite.app.web.FormParams;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Level;
 
@@ -42,7 +42,7 @@ public record TargetForm(
         lists = List.copyOf(lists);
     }
 
-    static TargetForm of(Optional<StoredTarget> target, Planning planning) {
+    static TargetForm of(Optional<StoredTarget> target, StudyPlanService planning) {
         return form(
                 planning,
                 company -> target.flatMap(StoredTarget::company)
@@ -69,43 +69,43 @@ public record TargetForm(
     }
 
     /// Refills the form from the request, so that nothing has to be retyped.
-    static TargetForm typed(Context context, Planning planning) {
+    static TargetForm typed(Context context, StudyPlanService planning) {
         return form(
                 planning,
-                Forms.field(context, "company")::equals,
-                Forms.field(context, "level")::equals,
+                FormParams.field(context, "company")::equals,
+                FormParams.field(context, "level")::equals,
                 answered(context, "date"),
-                Forms.field(context, "hours"),
+                FormParams.field(context, "hours"),
                 context.formParams("off")::contains,
-                Forms.field(context, "dates-off"),
+                FormParams.field(context, "dates-off"),
                 context.formParams("language")::contains,
                 context.formParams("known")::contains,
-                Forms.field(context, "list")::equals);
+                FormParams.field(context, "list")::equals);
     }
 
-    static TargetWords words(Context context) {
+    static TargetInput words(Context context) {
         List<String> off = new ArrayList<>(context.formParams("off"));
-        off.add(Forms.field(context, "dates-off"));
-        return new TargetWords(
-                Forms.field(context, "company"),
+        off.add(FormParams.field(context, "dates-off"));
+        return new TargetInput(
+                FormParams.field(context, "company"),
                 "",
-                Forms.field(context, "level"),
+                FormParams.field(context, "level"),
                 answered(context, "date"),
                 "",
-                Forms.field(context, "hours"),
+                FormParams.field(context, "hours"),
                 String.join(",", off),
                 String.join(",", context.formParams("language")),
                 String.join(",", context.formParams("known")),
-                Forms.field(context, "list"));
+                FormParams.field(context, "list"));
     }
 
     /// A field's value, or the user's choice if the value was ambiguous.
     private static String answered(Context context, String field) {
-        return Forms.typed(context, List.of(field), Integer.MAX_VALUE).getOrDefault(field, "");
+        return FormParams.typed(context, List.of(field), Integer.MAX_VALUE).getOrDefault(field, "");
     }
 
     private static TargetForm form(
-            Planning planning,
+            StudyPlanService planning,
             Predicate<String> company,
             Predicate<String> level,
             String date,

@@ -3,13 +3,13 @@ package onsite.app.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import onsite.app.command.CommandContext;
 import onsite.app.command.ProblemPreparation;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Kind;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Store;
 import onsite.app.store.StoredTarget;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.PlanOutcome;
@@ -21,46 +21,47 @@ import picocli.CommandLine.Option;
 
 @Command(name = "today", description = "Shows today's plan.")
 public final class TodayCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    public TodayCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public TodayCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (Store store = Store.open(surroundings.home().database())) {
-            Planning planning = Planning.open(surroundings, store);
+        try (Store store = Store.open(context.home().database())) {
+            StudyPlanService planning = StudyPlanService.open(context, store);
             if (!json) {
-                FixedDates.of(store.journal(), planning)
+                UpcomingDates.of(store.journal(), planning)
                         .withinAWeek()
                         .lines()
-                        .forEach(surroundings.terminal().out()::println);
+                        .forEach(context.terminal().out()::println);
             }
             StoredTarget target = store.journal()
-                    .entries(Kind.TARGET)
+                    .entries(EntryKind.TARGET)
                     .only()
-                    .orElseThrow(() -> new BadInput("You haven't set a target yet. Run ./onsite and open the Plan"
-                            + " page, or try ./onsite plan --weeks 12 --hours 3."));
+                    .orElseThrow(
+                            () -> new BadInputException("You haven't set a target yet. Run ./onsite and open the Plan"
+                                    + " page, or try ./onsite plan --weeks 12 --hours 3."));
             switch (planning.plan(target)) {
-                case PlanOutcome.Refused(String sentence) -> throw new BadInput(sentence);
+                case PlanOutcome.Refused(String sentence) -> throw new BadInputException(sentence);
                 case Plan plan -> show(plan, planning, target);
             }
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
-    private void show(Plan plan, Planning planning, StoredTarget target) {
+    private void show(Plan plan, StudyPlanService planning, StoredTarget target) {
         Optional<PlanDay> today = plan.days().stream()
                 .filter(day -> day.date().equals(planning.today()))
                 .findFirst();
         if (json) {
-            surroundings.terminal().out().println(PlanJson.today(plan, planning.today(), today));
+            context.terminal().out().println(PlanJson.today(plan, planning.today(), today));
         } else {
-            PlanText.today(plan, today, surroundings.terminal());
+            PlanPrinter.today(plan, today, context.terminal());
             today.ifPresent(day -> prepare(day, target));
         }
     }
@@ -72,6 +73,6 @@ public final class TodayCommand implements Callable<Integer> {
                 .map(ExerciseId::slug)
                 .toList();
         Language language = target.languages().stream().findFirst().orElse(Language.JAVA);
-        new ProblemPreparation(problems, language).begin(surroundings);
+        new ProblemPreparation(problems, language).begin(context);
     }
 }

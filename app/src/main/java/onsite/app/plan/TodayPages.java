@@ -15,22 +15,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.PerPerson;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.PerPersonCache;
+import onsite.app.context.UserContext;
 import onsite.app.plan.TodaysList.Line;
 import onsite.app.practice.DayOfPractice;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
-import onsite.app.practice.Remembered;
-import onsite.app.store.DayList.Step;
-import onsite.app.store.Kind;
+import onsite.app.practice.PracticeState;
+import onsite.app.store.DailyTodoList.Step;
+import onsite.app.store.EntryKind;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.Words;
-import onsite.app.web.Chrome;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.career.application.Dates;
+import onsite.career.application.DateLabels;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -40,26 +40,27 @@ public final class TodayPages implements Routes {
     private static final String PATH = "/today";
     private static final int UNFINISHED = 3;
 
-    private final House house;
-    private final PerPerson<Planning> plans;
-    private final PerPerson<TodaysList> lists;
+    private final AppContext app;
+    private final PerPersonCache<StudyPlanService> plans;
+    private final PerPersonCache<TodaysList> lists;
     private final Function<Context, Html> assigned;
     private final Executor whenJudgeIsOpen;
 
     /// Generated tests stay on disk, so each problem is prepared only once.
-    private final PerPerson<Set<ExerciseId>> prepared = new PerPerson<>(_ -> ConcurrentHashMap.newKeySet());
+    private final PerPersonCache<Set<ExerciseId>> prepared = new PerPersonCache<>(_ -> ConcurrentHashMap.newKeySet());
 
     /// @param assigned renders a group's assignments
-    /// @param whenJudgeIsOpen defers a task until the judge has started, because starting it would slow the first page
+    /// @param whenJudgeIsOpen defers a task until the judge has started, because starting it would slow the first
+    ///     page
     public TodayPages(
-            House house,
-            PerPerson<Planning> plans,
-            PerPerson<TodaysList> lists,
+            AppContext app,
+            PerPersonCache<StudyPlanService> plans,
+            PerPersonCache<TodaysList> lists,
             Function<Context, Html> assigned,
             Executor whenJudgeIsOpen) {
         this.assigned = assigned;
         this.whenJudgeIsOpen = whenJudgeIsOpen;
-        this.house = house;
+        this.app = app;
         this.plans = plans;
         this.lists = lists;
     }
@@ -72,20 +73,20 @@ public final class TodayPages implements Routes {
     }
 
     private void change(Context context, Consumer<TodaysList> change) {
-        change.accept(lists.of(house.visit(context)));
+        change.accept(lists.of(app.user(context)));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
     private void show(Context context) {
-        Visit visit = house.visit(context);
-        LocalDate today = plans.of(visit).today();
-        Optional<StoredTarget> target = visit.journal().entries(Kind.TARGET).only();
+        UserContext user = app.user(context);
+        LocalDate today = plans.of(user).today();
+        Optional<StoredTarget> target = user.journal().entries(EntryKind.TARGET).only();
         // Done first: after a server start, this doesn't have to wait for the practice history.
-        List<Line> followUps = lists.of(visit).followUps();
-        Remembered remembered = visit.practice().now();
-        List<Line> practice = lists.of(visit).lines();
+        List<Line> followUps = lists.of(user).followUps();
+        PracticeState remembered = user.practice().now();
+        List<Line> practice = lists.of(user).lines();
         List<Line> lines = Stream.concat(practice.stream(), followUps.stream()).toList();
-        Optional<NextStep> next = visit.next().now();
+        Optional<NextStep> next = user.next().now();
         Optional<Step> now = lines.stream()
                 .filter(line -> !line.done())
                 .map(Line::step)
@@ -95,63 +96,64 @@ public final class TodayPages implements Routes {
         String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
         var view = new TodayView(
                 next,
-                now.map(plans.of(visit).reasons(target)::of).orElse(""),
+                now.map(plans.of(user).reasons(target)::of).orElse(""),
                 next.filter(NextStep::listed).isPresent() ? "" : rest,
-                own.filter(step -> !step.kind().equals(Suggestions.CARDS))
+                own.filter(step -> !step.kind().equals(PracticeSuggestions.CARDS))
                         .filter(step -> !step.exercises().isEmpty())
                         .isPresent(),
                 own.filter(step -> step.exercises().isEmpty()).isPresent(),
-                lists.of(visit).fixed().withinAWeek(),
+                lists.of(user).fixed().withinAWeek(),
                 lines.stream()
-                        .map(line -> row(visit, line, now, remembered, today))
+                        .map(line -> row(user, line, now, remembered, today))
                         .toList(),
                 summary(lines),
-                target.map(there -> tomorrow(visit, there, today)).orElse(""),
-                target.filter(there -> there.date().isAfter(today)).map(there -> countdown(visit, there, today)),
+                target.map(there -> tomorrow(user, there, today)).orElse(""),
+                target.filter(there -> there.date().isAfter(today)).map(there -> countdown(user, there, today)),
                 target.filter(there -> there.date().equals(today)).isPresent(),
                 WeekView.of(remembered, target, today),
-                unfinished(visit, remembered, lines),
-                target.flatMap(plans.of(visit)::progress),
+                unfinished(user, remembered, lines),
+                target.flatMap(plans.of(user)::progress),
                 assigned.apply(context));
-        house.show(context, "plan/today", "Today", Chrome.Section.TODAY, view);
-        prepare(visit, practice);
+        app.show(context, "plan/today", "Today", PageLayout.Section.TODAY, view);
+        prepare(user, practice);
     }
 
     /// Generates the tests of today's remaining problems in advance.
-    private void prepare(Visit visit, List<Line> lines) {
-        Set<ExerciseId> known = prepared.of(visit);
+    private void prepare(UserContext user, List<Line> lines) {
+        Set<ExerciseId> known = prepared.of(user);
         List<ExerciseId> problems = lines.stream()
                 .filter(line -> !line.done())
                 .flatMap(line -> line.step().ids().stream())
                 .filter(id -> id.is(ExerciseId.PROBLEM) && !known.contains(id))
                 .toList();
         if (known.addAll(problems)) {
-            Language language = visit.usualLanguage().orElse(Language.JAVA);
+            Language language = user.usualLanguage().orElse(Language.JAVA);
             for (ExerciseId problem : problems.reversed()) { // the judge starts with the newest
-                whenJudgeIsOpen.execute(() -> house.submissions().prepare(problem, language));
+                whenJudgeIsOpen.execute(() -> app.submissions().prepare(problem, language));
             }
         }
     }
 
-    private List<TodayView.Link> unfinished(Visit visit, Remembered remembered, List<Line> lines) {
+    private List<TodayView.Link> unfinished(UserContext user, PracticeState remembered, List<Line> lines) {
         return remembered.unsolved().entrySet().stream()
                 .filter(tried ->
                         lines.stream().noneMatch(line -> line.step().ids().contains(tried.getKey())))
                 .sorted(Map.Entry.comparingByKey())
-                .flatMap(tried -> visit.practice().exercises().find(tried.getKey()).stream()
+                .flatMap(tried -> user.practice().exercises().find(tried.getKey()).stream()
                         .map(exercise -> new TodayView.Link(
-                                Exercises.address(exercise.id()),
+                                ExerciseRegistry.address(exercise.id()),
                                 exercise.name(),
-                                Words.count(tried.getValue(), "try", "tries"))))
+                                HumanFormat.count(tried.getValue(), "try", "tries"))))
                 .limit(UNFINISHED)
                 .toList();
     }
 
-    private Optional<Exercise> exercise(Visit visit, Step step) {
-        return step.ids().stream().findFirst().flatMap(visit.practice().exercises()::find);
+    private Optional<Exercise> exercise(UserContext user, Step step) {
+        return step.ids().stream().findFirst().flatMap(user.practice().exercises()::find);
     }
 
-    private TodayView.Row row(Visit visit, Line line, Optional<Step> next, Remembered remembered, LocalDate today) {
+    private TodayView.Row row(
+            UserContext user, Line line, Optional<Step> next, PracticeState remembered, LocalDate today) {
         Step step = line.step();
         return new TodayView.Row(
                 line.done() ? "done" : next.filter(step::equals).isPresent() ? "now" : "",
@@ -159,10 +161,10 @@ public final class TodayPages implements Routes {
                 step.title(),
                 line.isCards()
                         ? line.done() ? cards(remembered.on(today)) : ""
-                        : exercise(visit, step)
-                                .map(visit.practice().exercises()::label)
-                                .orElseGet(() -> lists.of(visit).urgency(step)),
-                Words.minutes(step.minutes()));
+                        : exercise(user, step)
+                                .map(user.practice().exercises()::label)
+                                .orElseGet(() -> lists.of(user).urgency(step)),
+                HumanFormat.minutes(step.minutes()));
     }
 
     private static String cards(DayOfPractice day) {
@@ -172,7 +174,6 @@ public final class TodayPages implements Routes {
         return day.recalled() == 0 ? "" : day.recalled() + " remembered";
     }
 
-
     private static String summary(List<Line> lines) {
         int left = lines.stream()
                 .filter(line -> !line.done())
@@ -180,13 +181,13 @@ public final class TodayPages implements Routes {
                 .sum();
         long done = lines.stream().filter(Line::done).count();
         if (done == 0) {
-            return Words.minutes(left);
+            return HumanFormat.minutes(left);
         }
-        return done + " of " + lines.size() + " done" + (left == 0 ? "" : ", " + Words.minutes(left) + " left");
+        return done + " of " + lines.size() + " done" + (left == 0 ? "" : ", " + HumanFormat.minutes(left) + " left");
     }
 
-    private String tomorrow(Visit visit, StoredTarget target, LocalDate today) {
-        List<String> titles = lists.of(visit).planned(target, today.plusDays(1)).stream()
+    private String tomorrow(UserContext user, StoredTarget target, LocalDate today) {
+        List<String> titles = lists.of(user).planned(target, today.plusDays(1)).stream()
                 .map(Step::title)
                 .toList();
         return switch (titles.size()) {
@@ -202,14 +203,14 @@ public final class TodayPages implements Routes {
         };
     }
 
-    private TodayView.Countdown countdown(Visit visit, StoredTarget target, LocalDate today) {
+    private TodayView.Countdown countdown(UserContext user, StoredTarget target, LocalDate today) {
         int left = (int) ChronoUnit.DAYS.between(today, target.date());
         int days = (int) ChronoUnit.DAYS.between(target.startedOn(), target.date());
         return new TodayView.Countdown(
                 left,
                 (left == 1 ? "day to " : "days to ")
-                        + plans.of(visit).company(target).orElse("your interview"),
-                Dates.full(target.date()),
+                        + plans.of(user).company(target).orElse("your interview"),
+                DateLabels.full(target.date()),
                 Math.clamp(days - left + 1, 1, Math.max(days, 1)),
                 Math.max(days, 1));
     }

@@ -25,7 +25,7 @@ public record TodayView(
         String rest,
         boolean replaceable,
         boolean finishable,
-        FixedDates dates,
+        UpcomingDates dates,
         List<Row> list,
         String summary,
         String tomorrow,

@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Known;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.LearnedExercise;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.Remembered;
-import onsite.app.store.DayList;
-import onsite.app.store.DayList.Step;
-import onsite.app.store.Entry;
+import onsite.app.practice.PracticeState;
+import onsite.app.store.DailyTodoList;
+import onsite.app.store.DailyTodoList.Step;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
+import onsite.app.store.JournalEntry;
 import onsite.app.store.StoreException;
 import onsite.app.store.StoredTarget;
-import onsite.career.application.Board;
-import onsite.career.application.Dates;
+import onsite.career.application.ApplicationBoard;
+import onsite.career.application.DateLabels;
 import onsite.career.application.FollowUp;
 import onsite.catalog.Decks;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
-import onsite.coach.plan.Session;
+import onsite.coach.plan.StudySession;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
@@ -51,19 +51,19 @@ public final class TodaysList {
     /// A shorter mock round doesn't count as practice.
     private static final Duration ROUND_MIN = Duration.ofMinutes(5);
 
-    private final Planning planning;
+    private final StudyPlanService planning;
     private final PracticeHistory practice;
-    private final Suggestions suggestions;
+    private final PracticeSuggestions suggestions;
     private final Journal journal;
 
-    public TodaysList(Journal journal, Decks decks, PracticeHistory practice, Planning planning) {
+    public TodaysList(Journal journal, Decks decks, PracticeHistory practice, StudyPlanService planning) {
         this.planning = planning;
         this.practice = practice;
-        this.suggestions = new Suggestions(journal, decks, practice, planning);
+        this.suggestions = new PracticeSuggestions(journal, decks, practice, planning);
         this.journal = journal;
     }
 
-    Suggestions suggestions() {
+    PracticeSuggestions suggestions() {
         return suggestions;
     }
 
@@ -77,7 +77,7 @@ public final class TodaysList {
     /// @param done today
     record Line(Step step, boolean done) {
         boolean isCards() {
-            return step.kind().equals(Suggestions.CARDS);
+            return step.kind().equals(PracticeSuggestions.CARDS);
         }
     }
 
@@ -105,13 +105,13 @@ public final class TodaysList {
                 .toList();
     }
 
-    private Board board() {
+    private ApplicationBoard board() {
         return journal.applications().board(practice.zone(), planning.date());
     }
 
     /// Interviews and deadlines from today on.
-    FixedDates fixed() {
-        return FixedDates.of(journal, planning);
+    UpcomingDates fixed() {
+        return UpcomingDates.of(journal, planning);
     }
 
     /// Such as `Due today`, for one of [#followUps]; empty if the step stands for several.
@@ -121,7 +121,7 @@ public final class TodaysList {
                 .filter(each -> step.address()
                         .equals("/applications/" + each.application().id()))
                 .findFirst()
-                .map(each -> Dates.due(each.on(), today))
+                .map(each -> DateLabels.due(each.on(), today))
                 .orElse("");
     }
 
@@ -130,7 +130,7 @@ public final class TodaysList {
     }
 
     boolean isInterviewDay() {
-        return journal.entries(Kind.TARGET)
+        return journal.entries(EntryKind.TARGET)
                 .only()
                 .filter(target -> target.date().equals(planning.today()))
                 .isPresent();
@@ -142,7 +142,7 @@ public final class TodaysList {
     }
 
     List<Line> lines() {
-        Remembered remembered = practice.now();
+        PracticeState remembered = practice.now();
         return list(remembered).steps().stream()
                 .map(step -> new Line(step, isDone(step, remembered)))
                 .filter(line -> line.isCards() || stillExists(line.step()))
@@ -154,9 +154,10 @@ public final class TodaysList {
         return step.ids().stream().allMatch(id -> practice.exercises().find(id).isPresent());
     }
 
-    private synchronized DayList list(Remembered remembered) {
-        Optional<DayList> kept = journal.entries(Kind.DAY).find(today()).map(Entry::body);
-        Optional<StoredTarget> target = journal.entries(Kind.TARGET).only();
+    private synchronized DailyTodoList list(PracticeState remembered) {
+        Optional<DailyTodoList> kept =
+                journal.entries(EntryKind.DAY).find(today()).map(JournalEntry::body);
+        Optional<StoredTarget> target = journal.entries(EntryKind.TARGET).only();
         // Without a plan, the list follows the next interview among the applications.
         Instant targetAt =
                 target.map(StoredTarget::at).or(suggestions::interviewDay).orElse(Instant.EPOCH);
@@ -179,7 +180,7 @@ public final class TodaysList {
         if (remembered.exercises().isEmpty()) { // newcomers want to start with a problem
             steps.sort(Comparator.comparing(step -> !isProblem(step)));
         }
-        var list = new DayList(steps, targetAt);
+        var list = new DailyTodoList(steps, targetAt);
         if (!steps.isEmpty()) {
             keep(list);
         }
@@ -187,18 +188,18 @@ public final class TodaysList {
     }
 
     /// Trims a card step to the daily limit on new cards.
-    private Step withoutCardsOfLaterDays(Step step, Remembered remembered) {
-        int left = step.kind().equals(Suggestions.CARDS)
+    private Step withoutCardsOfLaterDays(Step step, PracticeState remembered) {
+        int left = step.kind().equals(PracticeSuggestions.CARDS)
                 ? suggestions.queue(remembered).left()
                 : 0;
         return 0 < left && left < step.exercises().size()
-                ? Suggestions.cards(step.ids().subList(0, left), Math.min(step.minutes(), 2 * left))
+                ? PracticeSuggestions.cards(step.ids().subList(0, left), Math.min(step.minutes(), 2 * left))
                 : step;
     }
 
     private static boolean isSame(Step one, Step other) {
         return one.title().equals(other.title())
-                || one.kind().equals(Suggestions.CARDS) && other.kind().equals(Suggestions.CARDS);
+                || one.kind().equals(PracticeSuggestions.CARDS) && other.kind().equals(PracticeSuggestions.CARDS);
     }
 
     private static boolean isProblem(Step step) {
@@ -209,9 +210,9 @@ public final class TodaysList {
         return planning.today().toString();
     }
 
-    private void keep(DayList list) {
+    private void keep(DailyTodoList list) {
         try {
-            journal.entries(Kind.DAY).put(today(), list, planning.now());
+            journal.entries(EntryKind.DAY).put(today(), list, planning.now());
         } catch (StoreException e) {
             log.warn("today's list may change: {}", e.getMessage());
         }
@@ -229,27 +230,27 @@ public final class TodaysList {
                 : List.of();
     }
 
-    static List<Step> steps(List<Session> sessions, Exercises exercises) {
+    static List<Step> steps(List<StudySession> sessions, ExerciseRegistry exercises) {
         return sessions.stream().map(session -> step(session, exercises)).toList();
     }
 
-    private static Step step(Session session, Exercises exercises) {
-        return session.kind() == Session.Kind.CARDS
-                ? Suggestions.cards(session.items(), session.minutes())
+    private static Step step(StudySession session, ExerciseRegistry exercises) {
+        return session.kind() == StudySession.Kind.CARDS
+                ? PracticeSuggestions.cards(session.items(), session.minutes())
                 : new Step(
                         session.kind().id(),
                         session.title(),
-                        session.kind() == Session.Kind.MOCK
+                        session.kind() == StudySession.Kind.MOCK
                                 ? MOCK + session.round().id()
-                                : Exercises.address(session.items().getFirst()),
+                                : ExerciseRegistry.address(session.items().getFirst()),
                         session.items().stream().map(ExerciseId::text).toList(),
                         minutes(session, exercises),
                         false);
     }
 
-    /// A step's displayed minutes. The planner uses rough allowances, but users should see the same time as in lists
-    /// and on the exercise's page. Only a review is shorter.
-    private static int minutes(Session session, Exercises exercises) {
+    /// A step's displayed minutes. The planner uses rough allowances, but users should see the same time as in
+    /// lists and on the exercise's page. Only a review is shorter.
+    private static int minutes(StudySession session, ExerciseRegistry exercises) {
         return switch (session.kind()) {
             case NEW, RETRY ->
                 exercises
@@ -260,12 +261,12 @@ public final class TodaysList {
         };
     }
 
-    private boolean isDone(Step step, Remembered remembered) {
+    private boolean isDone(Step step, PracticeState remembered) {
         if (step.done()) {
             return true;
         }
         LocalDate today = planning.today();
-        if (step.kind().equals(Suggestions.CARDS)) {
+        if (step.kind().equals(PracticeSuggestions.CARDS)) {
             int reviews = remembered.on(today).reviews();
             return reviews >= step.exercises().size()
                     || suggestions.queue(remembered).left() == 0;
@@ -277,7 +278,7 @@ public final class TodaysList {
                 && step.ids().stream()
                         .allMatch(id -> remembered
                                 .of(id)
-                                .map(Known::day)
+                                .map(LearnedExercise::day)
                                 .filter(today::equals)
                                 .isPresent());
     }
@@ -292,15 +293,15 @@ public final class TodaysList {
     /// Replaces the next exercise with another one of the same kind: a later one from the plan if
     /// possible.
     synchronized void pickAnother() {
-        Remembered remembered = practice.now();
-        DayList list = list(remembered);
+        PracticeState remembered = practice.now();
+        DailyTodoList list = list(remembered);
         List<Step> steps = new ArrayList<>(list.steps());
         Optional<Step> next = open().findFirst();
-        if (next.isEmpty() || next.get().ids().isEmpty() || next.get().kind().equals(Suggestions.CARDS)) {
+        if (next.isEmpty() || next.get().ids().isEmpty() || next.get().kind().equals(PracticeSuggestions.CARDS)) {
             return;
         }
         Set<ExerciseId> offered = new HashSet<>();
-        journal.entries(Kind.DAY)
+        journal.entries(EntryKind.DAY)
                 .all(today())
                 .forEach(each -> each.body().steps().forEach(step -> offered.addAll(step.ids())));
         String kind = next.get().ids().getFirst().kind();
@@ -310,18 +311,18 @@ public final class TodaysList {
                 .filter(exercise -> !offered.contains(exercise.id()))
                 .findFirst()
                 .ifPresent(exercise -> {
-                    steps.set(steps.indexOf(next.get()), Suggestions.step(Session.Kind.NEW, exercise));
-                    keep(new DayList(steps, list.targetAt()));
+                    steps.set(steps.indexOf(next.get()), PracticeSuggestions.step(StudySession.Kind.NEW, exercise));
+                    keep(new DailyTodoList(steps, list.targetAt()));
                 });
     }
 
     /// Checks off the next step if Onsite can't tell on its own that it's done.
     synchronized void finishNext() {
-        DayList list = list(practice.now());
+        DailyTodoList list = list(practice.now());
         List<Step> steps = new ArrayList<>(list.steps());
         open().findFirst().filter(step -> step.exercises().isEmpty()).ifPresent(step -> {
             steps.set(steps.indexOf(step), step.finished());
-            keep(new DayList(steps, list.targetAt()));
+            keep(new DailyTodoList(steps, list.targetAt()));
         });
     }
 }

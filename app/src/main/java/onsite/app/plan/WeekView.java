@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.practice.Remembered;
+import onsite.app.practice.PracticeState;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 
 /// The bar chart of this week's practice time, from Monday to Sunday.
 ///
@@ -28,7 +28,7 @@ public record WeekView(String total, List<Bar> bars) {
         bars = List.copyOf(bars);
     }
 
-    static WeekView of(Remembered remembered, Optional<StoredTarget> target, LocalDate today) {
+    static WeekView of(PracticeState remembered, Optional<StoredTarget> target, LocalDate today) {
         List<LocalDate> days = today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY))
                 .datesUntil(today.with(TemporalAdjusters.next(DayOfWeek.MONDAY)))
                 .toList();
@@ -53,10 +53,10 @@ public record WeekView(String total, List<Bar> bars) {
 
     private static String total(int done, int planned) {
         if (done == 0) {
-            return planned == 0 ? "" : Words.minutes(planned) + " planned";
+            return planned == 0 ? "" : HumanFormat.minutes(planned) + " planned";
         }
         if (planned == 0) {
-            return Words.minutes(done);
+            return HumanFormat.minutes(done);
         }
         return (done < 60 ? done + " min" : hours(done)) + " of " + hours(planned) + " h";
     }
@@ -70,11 +70,11 @@ public record WeekView(String total, List<Bar> bars) {
                 planned * HEIGHT / most,
                 day.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.US)
                         + ": "
-                        + Words.minutes(done)
-                        + (planned == 0 ? "" : " of " + Words.minutes(planned)));
+                        + HumanFormat.minutes(done)
+                        + (planned == 0 ? "" : " of " + HumanFormat.minutes(planned)));
     }
 
-    private static int done(Remembered remembered, LocalDate day) {
+    private static int done(PracticeState remembered, LocalDate day) {
         return remembered.on(day).minutesInAll();
     }
 

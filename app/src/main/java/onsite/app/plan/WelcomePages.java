@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.PerPerson;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.PerPersonCache;
+import onsite.app.context.UserContext;
 import onsite.app.plan.WelcomeView.Answer;
-import onsite.app.practice.Remembered;
-import onsite.app.store.Kind;
+import onsite.app.practice.PracticeState;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Role;
 import onsite.app.store.StoredTarget;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
+import onsite.app.web.FormParams;
 import onsite.app.web.Html;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
-import onsite.app.web.Visitor;
 import onsite.exercise.Language;
 
 /// Onboarding: four questions, one at a time, and then a plan. The URL holds the answers so far, so the browser's Back
@@ -47,14 +47,14 @@ public final class WelcomePages implements Routes {
             new Answer("4", "4 hours"),
             new Answer("8", "All day"));
 
-    private final House house;
-    private final PerPerson<Planning> plans;
+    private final AppContext app;
+    private final PerPersonCache<StudyPlanService> plans;
     private final Function<Context, Html> assigned;
 
     /// @param assigned renders a group's assignments; users who have some skip onboarding
-    public WelcomePages(House house, PerPerson<Planning> plans, Function<Context, Html> assigned) {
+    public WelcomePages(AppContext app, PerPersonCache<StudyPlanService> plans, Function<Context, Html> assigned) {
         this.assigned = assigned;
-        this.house = house;
+        this.app = app;
         this.plans = plans;
     }
 
@@ -66,20 +66,20 @@ public final class WelcomePages implements Routes {
     }
 
     private String home(Context context) {
-        if (!isFirstVisit(house.visit(context))) {
+        if (!isFirstVisit(app.user(context))) {
             return "/today";
         }
-        if (Visitor.of(context).is(Role.TEACHER)) {
+        if (RequestIdentity.of(context).is(Role.TEACHER)) {
             return "/teaching"; // they have no interview to plan for
         }
         return assigned.apply(context).isEmptyContent() ? PATH : "/today";
     }
 
-    private boolean isFirstVisit(Visit visit) {
-        Remembered remembered = visit.practice().now();
+    private boolean isFirstVisit(UserContext user) {
+        PracticeState remembered = user.practice().now();
         return remembered.days().isEmpty()
                 && remembered.exercises().isEmpty()
-                && visit.journal().entries(Kind.TARGET).only().isEmpty();
+                && user.journal().entries(EntryKind.TARGET).only().isEmpty();
     }
 
     /// Shows the first question that has no answer yet.
@@ -92,27 +92,27 @@ public final class WelcomePages implements Routes {
             }
             given.put(name, answer);
         }
-        show(context, question(house.visit(context), given));
+        show(context, question(app.user(context), given));
     }
 
     private void show(Context context, WelcomeView view) {
-        house.show(context, "plan/welcome", "Welcome", Chrome.Section.NONE, view);
+        app.show(context, "plan/welcome", "Welcome", PageLayout.Section.NONE, view);
     }
 
-    private WelcomeView question(Visit visit, Map<String, String> given) {
-        LocalDate today = plans.of(visit).today();
+    private WelcomeView question(UserContext user, Map<String, String> given) {
+        LocalDate today = plans.of(user).today();
         return switch (given.size()) {
             case 0 ->
                 view(
-                        visit,
+                        user,
                         given,
                         "Where are you interviewing?",
                         COMPANY,
-                        companies(visit),
+                        companies(user),
                         Optional.of(new Answer("", "Somewhere else, or I don't know yet")));
             case 1 ->
                 view(
-                        visit,
+                        user,
                         given,
                         "When is your first interview?",
                         DATE,
@@ -121,10 +121,10 @@ public final class WelcomePages implements Routes {
                                 new Answer(today.plusMonths(1).toString(), "In a month"),
                                 new Answer(today.plusMonths(3).toString(), "In 3 months")),
                         Optional.of(new Answer(today.plusWeeks(WEEKS_USUAL).toString(), "I don't have a date yet")));
-            case 2 -> view(visit, given, "How much time do you have each day?", HOURS, TIMES, Optional.empty());
+            case 2 -> view(user, given, "How much time do you have each day?", HOURS, TIMES, Optional.empty());
             default ->
                 view(
-                        visit,
+                        user,
                         given,
                         "Which language will you code in?",
                         LANGUAGE,
@@ -136,7 +136,7 @@ public final class WelcomePages implements Routes {
     }
 
     private WelcomeView view(
-            Visit visit,
+            UserContext user,
             Map<String, String> given,
             String question,
             String field,
@@ -144,31 +144,31 @@ public final class WelcomePages implements Routes {
             Optional<Answer> unsure) {
         return new WelcomeView(
                 given,
-                soFar(visit, given),
+                soFar(user, given),
                 question,
                 field,
                 answers,
                 unsure,
-                plans.of(visit).today().plusDays(1).toString(),
+                plans.of(user).today().plusDays(1).toString(),
                 Optional.empty());
     }
 
     /// Startups come last.
-    private List<Answer> companies(Visit visit) {
+    private List<Answer> companies(UserContext user) {
         List<Answer> answers = new ArrayList<>();
-        plans.of(visit).companies().stream()
+        plans.of(user).companies().stream()
                 .filter(company -> !company.slug().text().equals("startups"))
                 .forEach(company -> answers.add(new Answer(company.slug().text(), company.name())));
-        plans.of(visit).companies().stream()
+        plans.of(user).companies().stream()
                 .filter(company -> company.slug().text().equals("startups"))
                 .forEach(company -> answers.add(new Answer(company.slug().text(), "A startup")));
         return answers;
     }
 
     /// Such as `Google, January 28, 2 hours a day`.
-    private String soFar(Visit visit, Map<String, String> given) {
+    private String soFar(UserContext user, Map<String, String> given) {
         List<String> words = new ArrayList<>();
-        companies(visit).stream()
+        companies(user).stream()
                 .filter(answer -> answer.value().equals(given.get(COMPANY)))
                 .forEach(answer -> words.add(answer.label()));
         date(given.getOrDefault(DATE, "")).map(DAY::format).ifPresent(words::add);
@@ -187,24 +187,24 @@ public final class WelcomePages implements Routes {
     }
 
     private void finish(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         try {
-            StoredTarget read = plans.of(visit).read(TargetForm.words(context), Optional.empty());
-            StoredTarget target = visit.journal()
-                    .entries(Kind.TARGET)
+            StoredTarget read = plans.of(user).read(TargetForm.words(context), Optional.empty());
+            StoredTarget target = user.journal()
+                    .entries(EntryKind.TARGET)
                     .only()
-                    .map(before -> read.replacing(before, plans.of(visit).today()))
+                    .map(before -> read.replacing(before, plans.of(user).today()))
                     .orElse(read);
-            visit.journal().entries(Kind.TARGET).put(plans.of(visit).checked(target), target.at());
+            user.journal().entries(EntryKind.TARGET).put(plans.of(user).checked(target), target.at());
             context.redirect("/today", HttpStatus.SEE_OTHER);
-        } catch (TargetWords.UnclearException e) {
+        } catch (TargetInput.InvalidTargetException e) {
             // Asks that question again, and keeps the answers before it.
             Map<String, String> given = new LinkedHashMap<>();
             Stream.of(COMPANY, DATE, HOURS)
                     .takeWhile(name -> !name.equals(e.field()))
-                    .forEach(name -> given.put(name, Forms.field(context, name)));
+                    .forEach(name -> given.put(name, FormParams.field(context, name)));
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
-            show(context, question(visit, given).with(String.valueOf(e.getMessage())));
+            show(context, question(user, given).with(String.valueOf(e.getMessage())));
         }
     }
 }

@@ -1,6 +1,6 @@
 @import onsite.app.web.Icons
 @import onsite.career.application.Appointment
-@param onsite.app.plan.FixedDates dates
+@param onsite.app.plan.UpcomingDates dates
 @if(!dates.all().isEmpty())
 <section class="fixed-dates" aria-labelledby="fixed">
   <div class="list-head"><h2 id="fixed">Interviews and deadlines</h2></div>

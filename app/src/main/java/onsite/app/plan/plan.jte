@@ -1,12 +1,12 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.web.Sketch
-@import onsite.app.text.Words
+@import onsite.app.web.ExerciseThumbnail
+@import onsite.app.text.HumanFormat
 @import onsite.app.plan.PlanView
 @import onsite.coach.plan.Plan
 @import onsite.coach.plan.PlanOutcome
 @import onsite.exercise.Difficulty
-@param Chrome chrome
+@param PageLayout chrome
 @param PlanView view
 !{var fields = view.form().fields(); var adding = view.adding(); var outcome = view.outcome().orElse(null);}
 @template.web.layout(chrome = chrome, content = @`
@@ -46,12 +46,12 @@
     @endfor
   </div>
   @else
-  @template.web.panel(eyebrow = "Start here", note = "1 min", title = "When's your interview?", text = outcome instanceof PlanOutcome.Refused refused ? refused.sentence() : "Answer four questions, and get a plan for every day until then.", sketch = Sketch.named("appointment"), actions = @`<a class="button primary big" href="/welcome">Make a plan</a>`)
+  @template.web.panel(eyebrow = "Start here", note = "1 min", title = "When's your interview?", text = outcome instanceof PlanOutcome.Refused refused ? refused.sentence() : "Answer four questions, and get a plan for every day until then.", sketch = ExerciseThumbnail.named("appointment"), actions = @`<a class="button primary big" href="/welcome">Make a plan</a>`)
   @endif
 
   <div class="folds">
     @if(outcome instanceof Plan plan)
-    @template.web.fold(title = "Your time", note = Words.count(plan.days().size(), "study day", "study days"), content = @`
+    @template.web.fold(title = "Your time", note = HumanFormat.count(plan.days().size(), "study day", "study days"), content = @`
     <div class="inside">
       <dl class="facts">@for(var fact : PlanView.facts(plan).entrySet())<div><dt>${fact.getKey()}</dt><dd>${fact.getValue()}</dd></div>@endfor</dl>
       @if(!plan.gaveWay().isEmpty())
@@ -89,7 +89,7 @@
           @template.web.field(form = adding, name = "name", label = "Name", length = 120)
           @template.web.field(form = adding, name = "link", label = "Link", example = "https://…", length = 500)
           @template.web.select(form = adding, name = "topic", label = "Topic", options = @`<option value="">None</option>@for(var option : view.form().known())<option value="${option.value()}" selected="${option.value().equals(adding.value("topic"))}">${option.label()}</option>@endfor`)
-          @template.web.select(form = adding, name = "difficulty", label = "Difficulty", options = @`@for(var each : Difficulty.values())<option value="${each.id()}" selected="${each.id().equals(adding.value("difficulty"))}">${Words.capital(each.id())}</option>@endfor`)
+          @template.web.select(form = adding, name = "difficulty", label = "Difficulty", options = @`@for(var each : Difficulty.values())<option value="${each.id()}" selected="${each.id().equals(adding.value("difficulty"))}">${HumanFormat.capitalize(each.id())}</option>@endfor`)
           @template.web.field(form = adding, name = "minutes", label = "Minutes")
         </div>
         <button class="big">Add</button>

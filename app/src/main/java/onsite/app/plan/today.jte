@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.plan.TodayView
-@param Chrome chrome
+@param PageLayout chrome
 @param TodayView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">

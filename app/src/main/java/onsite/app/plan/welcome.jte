@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.plan.WelcomeView
-@param Chrome chrome
+@param PageLayout chrome
 @param WelcomeView view
 !{var given = @`@for(var answer : view.given().entrySet())<input type="hidden" name="${answer.getKey()}" value="${answer.getValue()}">@endfor`;}
 @template.web.layout(chrome = chrome, bare = true, content = @`

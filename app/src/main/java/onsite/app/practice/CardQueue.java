@@ -22,7 +22,8 @@ import onsite.exercise.ExerciseId;
 /// @param later when the next card is due, if none is now
 /// @param exercises due exercises of other types: problems first, then the most overdue
 /// @param done the number of reviews today
-public record CardQueue(List<Card> due, List<Card> fresh, Optional<Instant> later, List<Known> exercises, int done) {
+public record CardQueue(
+        List<Card> due, List<Card> fresh, Optional<Instant> later, List<LearnedExercise> exercises, int done) {
     /// This many new cards a day eventually cause about a hundred reviews a day, which take about 15 minutes.
     public static final int NEW_A_DAY = 10;
 
@@ -32,7 +33,8 @@ public record CardQueue(List<Card> due, List<Card> fresh, Optional<Instant> late
         exercises = List.copyOf(exercises);
     }
 
-    public static CardQueue of(Remembered remembered, Decks decks, Exercises exercises, Instant now, ZoneId zone) {
+    public static CardQueue of(
+            PracticeState remembered, Decks decks, ExerciseRegistry exercises, Instant now, ZoneId zone) {
         LocalDate today = StudyDay.of(now, zone);
         List<Card> due = new ArrayList<>();
         List<Card> fresh = new ArrayList<>();
@@ -64,8 +66,8 @@ public record CardQueue(List<Card> due, List<Card> fresh, Optional<Instant> late
                         .filter(known -> !known.exercise().is(ExerciseId.CARD))
                         .filter(known -> !known.dueAt(zone).isAfter(now))
                         .filter(known -> finder.apply(known.exercise()).isPresent())
-                        .sorted(Comparator.comparing(
-                                        (Known known) -> !known.exercise().is(ExerciseId.PROBLEM))
+                        .sorted(Comparator.comparing((LearnedExercise known) ->
+                                        !known.exercise().is(ExerciseId.PROBLEM))
                                 .thenComparing(known -> known.memory().due()))
                         .toList(),
                 remembered.on(today).reviews());

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.yaml.Binder;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.yaml.YamlBinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +17,16 @@ public final class ContentFile {
     private ContentFile() {}
 
     /// Empty if there is no such file, or if it can't be read.
-    public static <T> Optional<T> read(Path content, String name, BiFunction<Binder, String, T> reader) {
+    public static <T> Optional<T> read(Path content, String name, BiFunction<YamlBinder, String, T> reader) {
         var diagnostics = new Diagnostics();
         Optional<T> read = Optional.empty();
         try {
-            Folder folder = Folder.open(content);
+            UntrustedFolder folder = UntrustedFolder.open(content);
             if (folder.has(name)) {
-                var binder = new Binder(diagnostics.in(Path.of(name)));
+                var binder = new YamlBinder(diagnostics.in(Path.of(name)));
                 read = Optional.of(reader.apply(binder, folder.read(name)));
             }
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(Path.of(name), e);
         }
         diagnostics.all().forEach(each -> log.warn("{}", each));

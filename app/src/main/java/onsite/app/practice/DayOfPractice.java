@@ -1,6 +1,6 @@
 package onsite.app.practice;
 
-import onsite.app.store.Done;
+import onsite.app.store.PracticeEntry;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 
@@ -15,7 +15,7 @@ import onsite.exercise.ExerciseId;
 public record DayOfPractice(int reviews, int recalled, int submissions, int others, long millis, int minutes) {
     public static final DayOfPractice NOTHING = new DayOfPractice(0, 0, 0, 0, 0, 0);
 
-    static DayOfPractice of(Done done) {
+    static DayOfPractice of(PracticeEntry done) {
         int finished = done.rating().isPresent() ? 1 : 0;
         int minutes = (int) done.spent().toMinutes();
         if (done.exercise().is(ExerciseId.CARD)) {

@@ -19,8 +19,8 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
 
     /// The inputs of the cache key: the exercise's files, and the code that checks them.
     ///
-    /// @param prover the class that calls the engine. A cached pass expires when this class changes, or a module that
-    ///     it uses
+    /// @param prover the class that calls the engine. A cached pass expires when this class changes, or a module
+    ///     that it uses
     public record Inputs(Path folder, Class<?> prover) {}
 
     @FunctionalInterface

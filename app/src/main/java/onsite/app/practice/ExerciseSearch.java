@@ -61,7 +61,7 @@ public final class ExerciseSearch {
     /// @param missing the number of terms that its names don't contain
     /// @param name with the matches highlighted
     /// @param where the alias or text snippet that matches the other terms; may be empty
-    public record Match(Rank rank, long missing, Excerpt name, Excerpt where) implements Comparable<Match> {
+    public record Match(Rank rank, long missing, SearchExcerpt name, SearchExcerpt where) implements Comparable<Match> {
         private static final Comparator<Match> ORDER =
                 Comparator.comparing(Match::rank).thenComparingLong(Match::missing);
 
@@ -74,7 +74,7 @@ public final class ExerciseSearch {
     public record Found(Exercise exercise, Match match) {}
 
     /// All matching exercises, best first.
-    public static List<Exercise> find(Exercises exercises, String text) {
+    public static List<Exercise> find(ExerciseRegistry exercises, String text) {
         return new ExerciseSearch()
                 .find(exercises.all(), text).stream().map(Found::exercise).toList();
     }
@@ -91,14 +91,16 @@ public final class ExerciseSearch {
     /// @param query matches every exercise if it's empty
     Optional<Match> match(Exercise exercise, Query query) {
         if (query.words().isEmpty()) {
-            return Optional.of(new Match(Rank.NAMED, 0, Excerpt.whole(exercise.name(), List.of()), Excerpt.NONE));
+            return Optional.of(
+                    new Match(Rank.NAMED, 0, SearchExcerpt.whole(exercise.name(), List.of()), SearchExcerpt.NONE));
         }
         List<String> names = Stream.concat(
                         Stream.of(exercise.name(), exercise.id().slug().text()), exercise.aliases().stream())
                 .toList();
-        String named = Excerpt.lower(String.join("\n", names));
-        String facts = named + "\n" + Excerpt.lower(String.join("\n", exercise.topics()) + "\n" + exercise.group());
-        Excerpt name = Excerpt.whole(exercise.name(), query.words());
+        String named = SearchExcerpt.lower(String.join("\n", names));
+        String facts =
+                named + "\n" + SearchExcerpt.lower(String.join("\n", exercise.topics()) + "\n" + exercise.group());
+        SearchExcerpt name = SearchExcerpt.whole(exercise.name(), query.words());
         long missing = query.words().stream().filter(word -> !has(named, word)).count();
         List<String> elsewhere =
                 query.needed().stream().filter(word -> !has(facts, word)).toList();
@@ -115,9 +117,9 @@ public final class ExerciseSearch {
         if (best == Rank.IN_FACTS && !elsewhere.isEmpty()) {
             String text =
                     texts.computeIfAbsent(exercise.id(), _ -> plain(exercise.text() + "\n\n" + exercise.question()));
-            String lower = Excerpt.lower(text);
+            String lower = SearchExcerpt.lower(text);
             return elsewhere.stream().allMatch(word -> has(lower, word))
-                    ? Optional.of(new Match(Rank.IN_TEXT, missing, name, Excerpt.around(text, elsewhere)))
+                    ? Optional.of(new Match(Rank.IN_TEXT, missing, name, SearchExcerpt.around(text, elsewhere)))
                     : Optional.empty();
         }
         Rank rank = best == Rank.IN_FACTS && query.needed().stream().allMatch(word -> has(named, word))
@@ -133,30 +135,30 @@ public final class ExerciseSearch {
 
     private static Rank rank(String name, Query query) {
         String typed = String.join("", query.words());
-        String joined = BETWEEN_WORDS.matcher(Excerpt.lower(name)).replaceAll("");
+        String joined = BETWEEN_WORDS.matcher(SearchExcerpt.lower(name)).replaceAll("");
         return joined.equals(typed)
                 ? Rank.ALIAS
                 : has(joined, typed) && joined.startsWith(typed) ? Rank.BEGINS : Rank.IN_FACTS;
     }
 
     /// The first alias with a word that the name lacks.
-    private static Excerpt alias(Exercise exercise, Query query) {
-        String name = Excerpt.lower(exercise.name());
+    private static SearchExcerpt alias(Exercise exercise, Query query) {
+        String name = SearchExcerpt.lower(exercise.name());
         List<String> lacking =
                 query.needed().stream().filter(word -> !has(name, word)).toList();
         return exercise.aliases().stream()
-                .filter(alias -> lacking.stream().anyMatch(word -> has(Excerpt.lower(alias), word)))
+                .filter(alias -> lacking.stream().anyMatch(word -> has(SearchExcerpt.lower(alias), word)))
                 .findFirst()
-                .map(alias -> Excerpt.whole(alias, query.words()))
-                .orElse(Excerpt.NONE);
+                .map(alias -> SearchExcerpt.whole(alias, query.words()))
+                .orElse(SearchExcerpt.NONE);
     }
 
     /// Whether the term is a prefix of a word in the text. A number must match in full.
     private static boolean has(String lower, String word) {
         boolean number = isDigit(word, word.length() - 1);
-        int at = Excerpt.beginning(lower, word, 0);
+        int at = SearchExcerpt.beginning(lower, word, 0);
         while (number && at >= 0 && isDigit(lower, at + word.length())) {
-            at = Excerpt.beginning(lower, word, at + 1);
+            at = SearchExcerpt.beginning(lower, word, at + 1);
         }
         return at >= 0;
     }

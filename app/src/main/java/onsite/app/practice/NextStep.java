@@ -1,7 +1,7 @@
 package onsite.app.practice;
 
 import java.util.Optional;
-import onsite.app.web.Sketch;
+import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
 
@@ -19,7 +19,7 @@ public record NextStep(
         Optional<ExerciseId> exercise,
         String title,
         String text,
-        Sketch sketch,
+        ExerciseThumbnail sketch,
         int minutes,
         String note,
         String button,

@@ -26,7 +26,7 @@ public record NextSteps(List<NextStep> listed, Supplier<List<NextStep>> more) {
 
     /// Like [#now], but never the exercise that was just done.
     public Optional<NextStep> after(ExerciseId done) {
-        return first(step -> !step.is(Stage.whole(done)));
+        return first(step -> !step.is(ExerciseStage.whole(done)));
     }
 
     /// [#now] if it fits in the time. Otherwise another step from today's list, or one that uses most of the time.

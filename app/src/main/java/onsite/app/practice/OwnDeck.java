@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
 import onsite.exercise.Deck;
@@ -20,7 +20,7 @@ public final class OwnDeck {
 
     /// Empty if they wrote none.
     public static Optional<Deck> of(Journal journal) {
-        List<Card> cards = journal.entries(Kind.OWN_CARD).current().stream()
+        List<Card> cards = journal.entries(EntryKind.OWN_CARD).current().stream()
                 .filter(saved -> Slug.isSlug(saved.id()))
                 .map(saved -> new Card(
                         new Slug(saved.id()),

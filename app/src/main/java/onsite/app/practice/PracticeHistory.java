@@ -17,16 +17,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import onsite.app.rounds.PastRounds;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.Done;
 import onsite.app.store.Journal;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.StoreException;
 import onsite.coach.loop.Discipline;
-import onsite.coach.mastery.Mastery;
+import onsite.coach.mastery.MasteryEstimator;
 import onsite.coach.mastery.PracticedExercise;
 import onsite.coach.mastery.TopicMastery;
-import onsite.coach.memory.Scheduler;
-import onsite.coach.plan.History;
-import onsite.coach.plan.History.Past;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.plan.StudyHistory;
+import onsite.coach.plan.StudyHistory.Past;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import org.slf4j.Logger;
@@ -41,9 +41,9 @@ public final class PracticeHistory {
     private final Journal journal;
     private final SubmissionRatings ratings;
     private final PastRounds rounds;
-    private final Memories memories;
-    private final Exercises exercises;
-    private final Scheduler scheduler;
+    private final PracticeStateCache memories;
+    private final ExerciseRegistry exercises;
+    private final ReviewScheduler scheduler;
     private final ZoneId zone;
     private final InstantSource clock;
 
@@ -56,15 +56,15 @@ public final class PracticeHistory {
     public PracticeHistory(
             Journal journal,
             PastRounds rounds,
-            Exercises exercises,
-            Scheduler scheduler,
+            ExerciseRegistry exercises,
+            ReviewScheduler scheduler,
             ZoneId zone,
             InstantSource clock) {
         this.journal = journal;
         this.ratings = new SubmissionRatings(journal, id -> exercises.find(id).map(Exercise::expected), zone);
         this.rounds = rounds;
         this.exercises = exercises;
-        this.memories = new Memories(
+        this.memories = new PracticeStateCache(
                 journal.done(),
                 this::discipline,
                 scheduler,
@@ -75,11 +75,11 @@ public final class PracticeHistory {
         this.clock = clock;
     }
 
-    public Scheduler scheduler() {
+    public ReviewScheduler scheduler() {
         return scheduler;
     }
 
-    public Exercises exercises() {
+    public ExerciseRegistry exercises() {
         return exercises;
     }
 
@@ -111,7 +111,7 @@ public final class PracticeHistory {
                         .thenRun(this::rate));
     }
 
-    public Remembered now() {
+    public PracticeState now() {
         try {
             rate();
         } catch (StoreException e) { // the next call tries again
@@ -141,11 +141,12 @@ public final class PracticeHistory {
     }
 
     /// Looks up an exercise's state, ignoring the candidate's self-assigned grades in mock rounds.
-    public Function<ExerciseId, Optional<Known>> withoutSelfGrades(Remembered remembered) {
+    public Function<ExerciseId, Optional<LearnedExercise>> withoutSelfGrades(PracticeState remembered) {
         Map<ExerciseId, Set<String>> graded = rounds.all().stream()
                 .filter(round -> round.interviewer().isEmpty())
                 .flatMap(round -> round.done().stream())
-                .collect(Collectors.groupingBy(Done::exercise, Collectors.mapping(Done::cause, Collectors.toSet())));
+                .collect(Collectors.groupingBy(
+                        PracticeEntry::exercise, Collectors.mapping(PracticeEntry::cause, Collectors.toSet())));
         return id -> {
             Set<String> causes = graded.get(id);
             return causes == null ? remembered.of(id) : memories.without(id, causes);
@@ -159,8 +160,8 @@ public final class PracticeHistory {
     /// The planner's input.
     ///
     /// @param startedOn the first day of the plan
-    public History history(LocalDate startedOn, Instant now) {
-        Remembered remembered = now();
+    public StudyHistory history(LocalDate startedOn, Instant now) {
+        PracticeState remembered = now();
         Map<ExerciseId, Past> past = new HashMap<>();
         remembered.exercises().forEach((id, known) -> past.put(id, past(known)));
         remembered
@@ -173,10 +174,10 @@ public final class PracticeHistory {
         Map<String, Double> mastery = mastery(remembered::of, now).entrySet().stream()
                 .filter(entry -> entry.getValue().practiced() > 0)
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().value()));
-        return new History(startedOn, past, minutes, mastery);
+        return new StudyHistory(startedOn, past, minutes, mastery);
     }
 
-    private Past past(Known known) {
+    private Past past(LearnedExercise known) {
         return new Past(
                 known.day(),
                 known.times(),
@@ -186,7 +187,8 @@ public final class PracticeHistory {
     /// Mastery by topic, including roadmap topics, from all practiced exercises that still exist.
     ///
     /// @param counted looks up the state to use for an exercise
-    public SortedMap<String, TopicMastery> mastery(Function<ExerciseId, Optional<Known>> counted, Instant now) {
+    public SortedMap<String, TopicMastery> mastery(
+            Function<ExerciseId, Optional<LearnedExercise>> counted, Instant now) {
         List<PracticedExercise> practiced = new ArrayList<>();
         Set<String> topics =
                 exercises.ours().flatMap(exercise -> exercise.topics().stream()).collect(Collectors.toSet());
@@ -195,6 +197,6 @@ public final class PracticeHistory {
                 .forEach(exercise -> counted.apply(exercise.id())
                         .map(known -> new PracticedExercise(exercise, known.memory(), known.rating()))
                         .ifPresent(practiced::add));
-        return Mastery.of(practiced, topics, scheduler, now);
+        return MasteryEstimator.of(practiced, topics, scheduler, now);
     }
 }

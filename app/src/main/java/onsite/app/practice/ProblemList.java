@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.ProblemQuery.State;
 import onsite.app.store.SubmissionHistory.Standing;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 import onsite.catalog.Catalog;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Difficulty;
@@ -53,11 +53,11 @@ public record ProblemList(
             ProblemQuery query,
             Catalog catalog,
             Collection<Company> companies,
-            List<KnownList> lists,
-            Exercises exercises,
+            List<WellKnownList> lists,
+            ExerciseRegistry exercises,
             ExerciseSearch search,
             List<Standing> standings) {
-        Progress progress = Progress.in(query.language(), standings);
+        SubmissionProgress progress = SubmissionProgress.in(query.language(), standings);
         List<Company> coding = companies.stream()
                 .filter(each -> !each.typical().topics().isEmpty())
                 .toList();
@@ -66,8 +66,8 @@ public record ProblemList(
                 .findFirst();
         Optional<Roadmap.Topic> road =
                 query.roadmap().flatMap(id -> catalog.guide().roadmap().flatMap(map -> map.topic(id)));
-        Optional<KnownList> searched = KnownList.named(lists, query.text());
-        Optional<KnownList> list = searched.or(() -> lists.stream()
+        Optional<WellKnownList> searched = WellKnownList.named(lists, query.text());
+        Optional<WellKnownList> list = searched.or(() -> lists.stream()
                 .filter(each -> query.list().equals(Optional.of(each.id())))
                 .findFirst());
         List<Row> rows =
@@ -106,7 +106,7 @@ public record ProblemList(
                 || problem.topics().stream().anyMatch(company.typical().topics()::contains);
     }
 
-    private static boolean fits(ProblemQuery query, Problem problem, Progress progress) {
+    private static boolean fits(ProblemQuery query, Problem problem, SubmissionProgress progress) {
         return query.topic().map(problem.topics()::contains).orElse(true)
                 && query.difficulty().map(d -> d == problem.difficulty()).orElse(true)
                 && query.category().map(c -> c == problem.category()).orElse(true)
@@ -123,7 +123,7 @@ public record ProblemList(
     }
 
     private static List<Filter> filters(
-            ProblemQuery query, Catalog catalog, List<Company> companies, List<KnownList> lists) {
+            ProblemQuery query, Catalog catalog, List<Company> companies, List<WellKnownList> lists) {
         var topics = new TreeSet<String>();
         catalog.problems().values().forEach(problem -> topics.addAll(problem.topics()));
         query.topic().ifPresent(topics::add);
@@ -132,7 +132,7 @@ public record ProblemList(
                                 "difficulty",
                                 query.difficulty().map(Difficulty::id),
                                 List.of(Difficulty.values()),
-                                each -> new Choice(each.id(), Words.capital(each.id()))),
+                                each -> new Choice(each.id(), HumanFormat.capitalize(each.id()))),
                         filter(
                                 "state",
                                 query.state().map(State::id),

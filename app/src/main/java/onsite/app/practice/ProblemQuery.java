@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.web.Forms;
+import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.Icons;
 import onsite.exercise.Category;
@@ -82,12 +82,12 @@ public record ProblemQuery(
     }
 
     public String address() {
-        return Forms.address(PATH, parameters());
+        return FormParams.address(PATH, parameters());
     }
 
     /// The URL that redirects to a random matching problem.
     public String randomAddress() {
-        return Forms.address(RANDOM, parameters());
+        return FormParams.address(RANDOM, parameters());
     }
 
     private Map<String, String> parameters() {

@@ -32,8 +32,8 @@ final class RecallTally {
     }
 
     /// Sums the tallies, shortest interval first. Omits empty buckets.
-    static List<RecallAfter> sum(Collection<RecallTally> tallies) {
-        List<RecallAfter> sums = new ArrayList<>();
+    static List<RecallBucket> sum(Collection<RecallTally> tallies) {
+        List<RecallBucket> sums = new ArrayList<>();
         for (int bucket = 0; bucket < DAYS.length; bucket++) {
             int count = 0;
             int right = 0;
@@ -45,7 +45,7 @@ final class RecallTally {
             }
             if (count > 0) {
                 int most = bucket + 1 < DAYS.length ? DAYS[bucket + 1] - 1 : Integer.MAX_VALUE;
-                sums.add(new RecallAfter(DAYS[bucket], most, count, right, chance));
+                sums.add(new RecallBucket(DAYS[bucket], most, count, right, chance));
             }
         }
         return sums;

@@ -13,25 +13,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import onsite.app.store.Done;
-import onsite.app.store.Entry;
-import onsite.app.store.InterviewLog;
-import onsite.app.store.InterviewLog.Help;
-import onsite.app.store.InterviewLog.Step;
+import onsite.app.store.HintLog;
+import onsite.app.store.HintLog.Help;
+import onsite.app.store.HintLog.Step;
 import onsite.app.store.Journal;
-import onsite.app.store.PracticeLog;
-import onsite.app.store.PracticeLog.Attempt;
+import onsite.app.store.JournalEntry;
+import onsite.app.store.JudgedSubmissionQueries;
+import onsite.app.store.JudgedSubmissionQueries.Attempt;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.store.ZoneLog.Itinerary;
-import onsite.coach.evidence.Evidence;
+import onsite.app.store.TimeZoneLog.Itinerary;
+import onsite.coach.evidence.AttemptEvidence;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.coach.evidence.RatedAttempt;
 import onsite.coach.evidence.RatingRule;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
-import onsite.exercise.Judgement.Statement;
+import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Verdict;
 
 /// Derives spaced-repetition ratings from judged submissions, and records them as practice in the journal.
@@ -54,25 +54,26 @@ public final class SubmissionRatings {
         this.zone = zone;
     }
 
-    /// Rates the unrated submissions, and re-rates all later ones for the same exercises, because a rating depends on
-    /// the earlier ones.
+    /// Rates the unrated submissions, and re-rates all later ones for the same exercises, because a rating depends
+    /// on the earlier ones.
     public void rate() {
-        PracticeLog.Unrated found = journal.practice().unrated(ratedUpTo);
+        JudgedSubmissionQueries.Unrated found = journal.practice().unrated(ratedUpTo);
         ratedUpTo = found.rated();
         // One transaction per exercise, because an import may bring years of submissions.
         for (ExerciseId id :
-                found.exercises().stream().map(Stage::whole).distinct().toList()) {
-            journal.together(() -> journal.done().add(unrated(id)));
+                found.exercises().stream().map(ExerciseStage::whole).distinct().toList()) {
+            journal.inTransaction(() -> journal.done().add(unrated(id)));
         }
     }
 
-    private List<Done> unrated(ExerciseId exercise) {
+    private List<PracticeEntry> unrated(ExerciseId exercise) {
         var solving = new Solving(
                 expected.apply(exercise).orElse(ExpectedTime.of(Difficulty.MEDIUM)),
-                journal.interviews().steps(InterviewLog.name(exercise)));
-        List<Done> done = new ArrayList<>();
-        List<Attempt> attempts = journal.practice().of(Stage.ids(exercise));
-        boolean staged = attempts.stream().anyMatch(attempt -> !attempt.exercise().equals(exercise));
+                journal.hints().steps(HintLog.name(exercise)));
+        List<PracticeEntry> done = new ArrayList<>();
+        List<Attempt> attempts = journal.practice().of(ExerciseStage.ids(exercise));
+        boolean staged =
+                attempts.stream().anyMatch(attempt -> !attempt.exercise().equals(exercise));
         for (Attempt attempt : attempts) {
             boolean changed = !attempt.rated() || !done.isEmpty();
             Duration spent = solving.spent(attempt);
@@ -81,7 +82,7 @@ public final class SubmissionRatings {
             Optional<RatedAttempt> rated =
                     solving.evidence(attempt, complexityRight).map(RatingRule::rate);
             if (changed) {
-                done.add(new Done(
+                done.add(new PracticeEntry(
                         attempt.id().text(),
                         exercise,
                         rated.map(RatedAttempt::rating),
@@ -107,7 +108,7 @@ public final class SubmissionRatings {
                 .flatMap(StoredSubmission::judgement)
                 .flatMap(Judgement::complexity)
                 .flatMap(complexity -> complexity.statement())
-                .map(Statement::outcome)
+                .map(ComplexityClaim::outcome)
                 .flatMap(outcome -> switch (outcome) {
                     case CONFIRMED -> Optional.of(true);
                     case REFUTED -> Optional.of(false);
@@ -118,7 +119,7 @@ public final class SubmissionRatings {
     /// Accumulates the candidate's progress on an exercise, submission by submission.
     private final class Solving {
         private final Duration expected;
-        private final List<Entry<Step>> steps;
+        private final List<JournalEntry<Step>> steps;
         private final Itinerary itinerary = journal.zones().itinerary(zone);
 
         /// The time of the last rated submission.
@@ -134,7 +135,7 @@ public final class SubmissionRatings {
         private Instant dayBeganAt = Instant.EPOCH;
         private long minutesToday;
 
-        Solving(Duration expected, List<Entry<Step>> steps) {
+        Solving(Duration expected, List<JournalEntry<Step>> steps) {
             this.expected = expected;
             this.steps = steps;
         }
@@ -155,7 +156,7 @@ public final class SubmissionRatings {
         }
 
         /// Empty unless the submission solves the exercise for the first time on its day.
-        Optional<Evidence> evidence(Attempt attempt, Optional<Boolean> complexityRight) {
+        Optional<AttemptEvidence> evidence(Attempt attempt, Optional<Boolean> complexityRight) {
             if (submissions.isEmpty()) {
                 firstAt = attempt.at();
             }
@@ -165,20 +166,20 @@ public final class SubmissionRatings {
             if (!attempt.verdict().equals(Verdict.ACCEPTED.code())) {
                 return Optional.empty();
             }
-            if (Stage.of(attempt.exercise()).isPresent()) {
+            if (ExerciseStage.of(attempt.exercise()).isPresent()) {
                 passed.add(attempt.exercise());
                 return Optional.empty();
             }
             int most = Collections.max(submissions.values());
             boolean first = solvedAt.equals(Instant.EPOCH);
-            Optional<Evidence> evidence = Optional.empty();
+            Optional<AttemptEvidence> evidence = Optional.empty();
             if (first || !dayOf(solvedAt).equals(dayOf(attempt.at()))) {
                 List<Help> opened = steps.stream()
                         .filter(step -> step.at().isAfter(solvedAt))
                         .filter(step -> !step.at().isAfter(attempt.at()))
                         .map(step -> step.body().kind())
                         .toList();
-                evidence = Optional.of(new Evidence(
+                evidence = Optional.of(new AttemptEvidence(
                         true,
                         most,
                         (int) opened.stream().filter(Help.HINT::equals).count(),

@@ -1,4 +1,4 @@
-@param onsite.app.practice.StoriesAtHand stories
+@param onsite.app.practice.QuestionStoriesView stories
 <section aria-labelledby="stories">
   <div class="list-head"><h2 id="stories">Your stories</h2><a href="/stories/new?question=${stories.question()}">Write one for this question</a></div>
   @if(stories.fitting().isEmpty() && stories.others().isEmpty())

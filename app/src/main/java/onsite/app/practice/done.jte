@@ -1,4 +1,4 @@
-@param onsite.app.practice.RateView rate
+@param onsite.app.practice.SelfRatingView rate
 @if(!rate.state().isEmpty())
 <form method="post" action="${rate.address()}/undo" class="row muted">
   <span id="state" tabindex="-1" autofocus="${rate.justDone()}">${rate.state()}</span>

@@ -3,15 +3,15 @@
 /// In: card reviews, judged submissions, and finished exercises from the store. Out: each exercise's due date. None of
 /// this is stored: it's recomputed on demand.
 ///
-/// [NextSteps] is the single source of recommendations, which `next.jte` shows on every page. [StoriesAtHand] shows the
-/// candidate's stories beside a question.
+/// [NextSteps] is the single source of recommendations, which `next.jte` shows on every page. [QuestionStoriesView]
+/// shows the candidate's stories beside a question.
 ///
-/// [Remembered] decides whether an exercise is done, [ExerciseSearch] matches and ranks search results, and [KnownList]
-/// defines lists such as Blind 75.
+/// [PracticeState] decides whether an exercise is done, [ExerciseSearch] matches and ranks search results, and
+/// [WellKnownList] defines lists such as Blind 75.
 ///
-/// [Known] decides when an exercise is due, and [Horizon] corrects for a clock that ran ahead.
+/// [LearnedExercise] decides when an exercise is due, and [ClockSkewCorrection] corrects for a clock that ran ahead.
 ///
-/// A [Shelf] has the exercises of one type, and an [Area] the types that share a list.
+/// A [ExerciseCollection] has the exercises of one type, and an [PracticeArea] the types that share a list.
 @NullMarked
 package onsite.app.practice;
 

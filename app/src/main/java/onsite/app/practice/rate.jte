@@ -1,4 +1,4 @@
-@param onsite.app.practice.RateView rate
+@param onsite.app.practice.SelfRatingView rate
 <form method="post" action="${rate.address()}/done" aria-labelledby="done">
   <input type="hidden" name="times" value="${rate.times()}">
   <button hidden disabled><%-- Enter in the field must not choose a rating. --%></button>

@@ -1,9 +1,9 @@
 @import java.util.Optional
-@import onsite.app.practice.RatedView
-@param Optional<RatedView> rated
+@import onsite.app.practice.SubmissionRatingView
+@param Optional<SubmissionRatingView> rated
 <div id="rated">
 @if(rated.isPresent())
-!{RatedView view = rated.get();}
+!{SubmissionRatingView view = rated.get();}
 <form method="post" action="/submissions/${view.submission()}/rating" class="rated row hint-line last">
   <p>${view.reason()} You'll see this problem again in ${view.again()}.</p>
   <div class="row" role="group" aria-label="How well you knew it">

@@ -1,6 +1,6 @@
 @import onsite.app.web.Icons
-@import onsite.app.practice.StoryView
-@param StoryView story
+@import onsite.app.practice.StoryFeedbackView
+@param StoryFeedbackView story
 @for(String remark : story.remarks())<p class="fix">${Icons.of("triangle-alert")}<span>${remark}</span></p>@endfor
 @for(var part : story.parts())
 <section class="part"><h3>${part.name()}@if(!part.remarks().isEmpty()) <small>${part.share()}</small>@endif</h3><div>

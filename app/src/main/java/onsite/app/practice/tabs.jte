@@ -1,3 +1,3 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param String current
 @template.web.tabs(label = "Practice", tabs = chrome.kinds().get(), current = current)

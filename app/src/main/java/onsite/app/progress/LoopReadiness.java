@@ -12,23 +12,23 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import onsite.app.plan.Planning;
-import onsite.app.practice.Known;
+import onsite.app.plan.StudyPlanService;
+import onsite.app.practice.LearnedExercise;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.Remembered;
+import onsite.app.practice.PracticeState;
 import onsite.app.rounds.PastRounds;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.Entries;
+import onsite.app.store.JournalEntries;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.loop.Discipline;
-import onsite.coach.loop.Loop;
+import onsite.coach.loop.InterviewLoop;
 import onsite.coach.mastery.TopicMastery;
-import onsite.coach.readiness.Demand;
 import onsite.coach.readiness.MockResult;
-import onsite.coach.readiness.Readiness;
+import onsite.coach.readiness.ReadinessEstimator;
 import onsite.coach.readiness.RoundReadiness;
+import onsite.coach.readiness.TopicWeights;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -45,7 +45,7 @@ public final class LoopReadiness {
 
     private static final Set<String> ACRONYMS = Set.of("crdt", "mvcc", "slo");
 
-    private final Entries<StoredTarget> targets;
+    private final JournalEntries<StoredTarget> targets;
     private final PracticeHistory history;
     private final PastRounds rounds;
     private final Function<RoundState, Optional<Grade>> votes;
@@ -54,7 +54,7 @@ public final class LoopReadiness {
 
     /// @param votes looks up a mock round's hiring vote
     public LoopReadiness(
-            Entries<StoredTarget> targets,
+            JournalEntries<StoredTarget> targets,
             PracticeHistory history,
             PastRounds rounds,
             Function<RoundState, Optional<Grade>> votes,
@@ -69,25 +69,27 @@ public final class LoopReadiness {
     }
 
     /// The target's loop; a typical one if there's no target or no company.
-    public Loop loop() {
-        return targets.only().map(target -> Planning.loop(target, interviews)).orElse(Loop.TYPICAL);
+    public InterviewLoop loop() {
+        return targets.only()
+                .map(target -> StudyPlanService.loop(target, interviews))
+                .orElse(InterviewLoop.TYPICAL);
     }
 
     /// For each kind of round in the loop, the least ready first.
-    public List<RoundReadiness> rounds(Remembered remembered) {
+    public List<RoundReadiness> rounds(PracticeState remembered) {
         Instant now = clock.instant();
-        Map<Discipline, Demand> demands = demands();
+        Map<Discipline, TopicWeights> demands = demands();
         Map<String, TopicMastery> mastery = history.mastery(history.withoutSelfGrades(remembered), now);
-        return Readiness.ofLoop(loop().rounds().keySet(), demands, mastery, mocks(demands, mastery, now), now);
+        return ReadinessEstimator.ofLoop(loop().rounds().keySet(), demands, mastery, mocks(demands, mastery, now), now);
     }
 
-    private static boolean isSelfRated(Known known) {
+    private static boolean isSelfRated(LearnedExercise known) {
         return known.last().reason().isEmpty();
     }
 
     /// The rounds whose estimate is based on no mock round, and mostly on self-ratings.
-    public Set<Discipline> selfRated(List<RoundReadiness> estimates, Remembered remembered) {
-        Function<ExerciseId, Optional<Known>> counted = history.withoutSelfGrades(remembered);
+    public Set<Discipline> selfRated(List<RoundReadiness> estimates, PracticeState remembered) {
+        Function<ExerciseId, Optional<LearnedExercise>> counted = history.withoutSelfGrades(remembered);
         Map<Discipline, Double> measured = new EnumMap<>(Discipline.class);
         for (Exercise exercise : history.exercises().all().toList()) {
             double weight = exercise.isBrief() ? BRIEF_WEIGHT : 1;
@@ -103,23 +105,28 @@ public final class LoopReadiness {
     }
 
     /// The rounds for which the lists show an exercise as done, whether or not anything graded it.
-    public Set<Discipline> tried(Remembered remembered) {
-        return history.exercises().all().filter(exercise -> remembered.isDone(exercise.id())).map(Discipline::of).collect(Collectors.toSet());
+    public Set<Discipline> tried(PracticeState remembered) {
+        return history.exercises()
+                .all()
+                .filter(exercise -> remembered.isDone(exercise.id()))
+                .map(Discipline::of)
+                .collect(Collectors.toSet());
     }
 
     /// The current chance of passing a round, predicted from practice alone; empty for a round type that has no
     /// content.
     public OptionalDouble foreseen(RoundType type) {
         Instant now = clock.instant();
-        Demand demand = demands().get(Discipline.of(type));
+        TopicWeights demand = demands().get(Discipline.of(type));
         if (demand == null) {
             return OptionalDouble.empty();
         }
         Map<String, TopicMastery> mastery = history.mastery(history.withoutSelfGrades(history.now()), now);
-        return OptionalDouble.of(Readiness.of(demand, mastery, List.of(), now).practice());
+        return OptionalDouble.of(
+                ReadinessEstimator.of(demand, mastery, List.of(), now).practice());
     }
 
-    private Map<Discipline, Demand> demands() {
+    private Map<Discipline, TopicWeights> demands() {
         Set<Language> languages =
                 targets.only().<Set<Language>>map(StoredTarget::languages).orElse(Set.of());
         Map<Discipline, Map<String, Double>> weights = new EnumMap<>(Discipline.class);
@@ -135,9 +142,9 @@ public final class LoopReadiness {
                                         exercise.topics().getFirst(),
                                         exercise.isBrief() ? BRIEF_WEIGHT : 1,
                                         Double::sum)));
-        Map<Discipline, Demand> demands = new EnumMap<>(Discipline.class);
+        Map<Discipline, TopicWeights> demands = new EnumMap<>(Discipline.class);
         Map<String, String> names = names();
-        weights.forEach((discipline, topics) -> demands.put(discipline, new Demand(discipline, topics, names)));
+        weights.forEach((discipline, topics) -> demands.put(discipline, new TopicWeights(discipline, topics, names)));
         return demands;
     }
 
@@ -153,14 +160,18 @@ public final class LoopReadiness {
     }
 
     private static String named(String topic) {
-        return ACRONYMS.contains(topic) ? topic.toUpperCase(Locale.ROOT) : Words.capital(topic.replace('-', ' '));
+        return ACRONYMS.contains(topic)
+                ? topic.toUpperCase(Locale.ROOT)
+                : HumanFormat.capitalize(topic.replace('-', ' '));
     }
 
     /// The mock rounds that have a vote. One that started without a prediction is compared with today's.
-    private List<MockResult> mocks(Map<Discipline, Demand> demands, Map<String, TopicMastery> mastery, Instant now) {
+    private List<MockResult> mocks(
+            Map<Discipline, TopicWeights> demands, Map<String, TopicMastery> mastery, Instant now) {
         Map<Discipline, Double> today = new EnumMap<>(Discipline.class);
         demands.forEach((discipline, demand) -> today.put(
-                discipline, Readiness.of(demand, mastery, List.of(), now).practice()));
+                discipline,
+                ReadinessEstimator.of(demand, mastery, List.of(), now).practice()));
         return rounds.all().stream()
                 .flatMap(round ->
                         Optional.ofNullable(today.get(Discipline.of(round.plan().type())))

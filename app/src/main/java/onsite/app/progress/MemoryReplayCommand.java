@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.app.text.Text;
-import onsite.coach.memory.Phase;
+import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.app.text.TextLayout;
+import onsite.coach.memory.LearningPhase;
 import onsite.coach.memory.Rating;
-import onsite.coach.memory.Replay;
-import onsite.coach.memory.Schedule;
+import onsite.coach.memory.ReviewReplay;
+import onsite.coach.memory.SchedulerSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 public final class MemoryReplayCommand implements Callable<Integer> {
     private static final double DAY_MOST = 100_000;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--ratings", required = true, paramLabel = "R,R,…", description = "1 again, 2 hard, 3 good, 4 easy")
     private String ratings = "";
@@ -41,45 +41,45 @@ public final class MemoryReplayCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON list")
     private boolean json;
 
-    public MemoryReplayCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public MemoryReplayCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Schedule schedule = noSteps ? Schedule.DEFAULT.withoutSteps() : Schedule.DEFAULT;
-        List<Replay.Step> steps = Replay.of(schedule, reviews());
+        SchedulerSettings schedule = noSteps ? SchedulerSettings.DEFAULT.withoutSteps() : SchedulerSettings.DEFAULT;
+        List<ReviewReplay.Step> steps = ReviewReplay.of(schedule, reviews());
         if (json) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
             steps.forEach(step -> list.add(json(step)));
-            surroundings.terminal().out().println(list);
+            context.terminal().out().println(list);
         } else {
             print(steps);
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
-    private List<Replay.Review> reviews() {
+    private List<ReviewReplay.Review> reviews() {
         List<String> ratingWords = words(ratings);
         List<String> dayWords = words(days);
         if (ratingWords.size() != dayWords.size()) {
-            throw new BadInput("Each rating needs a day, but there are %s ratings and %s days."
+            throw new BadInputException("Each rating needs a day, but there are %s ratings and %s days."
                     .formatted(ratingWords.size(), dayWords.size()));
         }
-        List<Replay.Review> reviews = new ArrayList<>();
+        List<ReviewReplay.Review> reviews = new ArrayList<>();
         double last = 0;
         for (int i = 0; i < ratingWords.size(); i++) {
             double day = day(dayWords.get(i));
             if (i == 0 && day != 0) {
-                throw new BadInput(
+                throw new BadInputException(
                         "Days count from the first review, so the first one is 0, not " + dayWords.get(i) + ".");
             }
             if (day < last) {
-                throw new BadInput("Day %s comes after day %s. List the reviews in order."
+                throw new BadInputException("Day %s comes after day %s. List the reviews in order."
                         .formatted(dayWords.get(i), dayWords.get(i - 1)));
             }
             last = day;
-            reviews.add(new Replay.Review(rating(ratingWords.get(i)), day));
+            reviews.add(new ReviewReplay.Review(rating(ratingWords.get(i)), day));
         }
         return reviews;
     }
@@ -96,8 +96,8 @@ public final class MemoryReplayCommand implements Callable<Integer> {
         }
     }
 
-    private static BadInput notARating(String word) {
-        return new BadInput("'" + word + "' isn't a rating. Use 1 (again), 2 (hard), 3 (good) or 4 (easy).");
+    private static BadInputException notARating(String word) {
+        return new BadInputException("'" + word + "' isn't a rating. Use 1 (again), 2 (hard), 3 (good) or 4 (easy).");
     }
 
     private static double day(String word) {
@@ -105,15 +105,15 @@ public final class MemoryReplayCommand implements Callable<Integer> {
         try {
             day = Double.parseDouble(word);
         } catch (NumberFormatException e) {
-            throw new BadInput("'" + word + "' isn't a day. Use a number, such as 0, 2 or 11.5.");
+            throw new BadInputException("'" + word + "' isn't a day. Use a number, such as 0, 2 or 11.5.");
         }
         if (!(day >= 0 && day <= DAY_MOST)) {
-            throw new BadInput("Day " + word + " is out of range. Use 0 to 100000.");
+            throw new BadInputException("Day " + word + " is out of range. Use 0 to 100000.");
         }
         return day;
     }
 
-    private static ObjectNode json(Replay.Step step) {
+    private static ObjectNode json(ReviewReplay.Step step) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("rating", step.review().rating().number());
         double day = step.review().day();
@@ -129,17 +129,17 @@ public final class MemoryReplayCommand implements Callable<Integer> {
         return node;
     }
 
-    private void print(List<Replay.Step> steps) {
-        var out = surroundings.terminal().out();
+    private void print(List<ReviewReplay.Step> steps) {
+        var out = context.terminal().out();
         out.println("     day  rating  recall before   stability  difficulty  next review  state");
-        for (Replay.Step step : steps) {
-            out.println(Text.right(number(step.review().day(), 3), 8)
+        for (ReviewReplay.Step step : steps) {
+            out.println(TextLayout.right(number(step.review().day(), 3), 8)
                     + "  "
-                    + Text.padded(step.review().rating().id(), 6)
-                    + Text.right(number(100 * step.retrievability(), 1) + "%", 15)
-                    + Text.right(number(step.memory().state().stability(), 4), 12)
-                    + Text.right(number(step.memory().state().difficulty(), 4), 12)
-                    + Text.right(interval(step.memory().interval()), 13)
+                    + TextLayout.padded(step.review().rating().id(), 6)
+                    + TextLayout.right(number(100 * step.retrievability(), 1) + "%", 15)
+                    + TextLayout.right(number(step.memory().state().stability(), 4), 12)
+                    + TextLayout.right(number(step.memory().state().difficulty(), 4), 12)
+                    + TextLayout.right(interval(step.memory().interval()), 13)
                     + "  "
                     + phase(step.memory().phase()));
         }
@@ -159,7 +159,7 @@ public final class MemoryReplayCommand implements Callable<Integer> {
         return "in " + (interval.toSecondsPart() == 0 ? interval.toMinutes() : interval.toMinutes() + ".5") + " min";
     }
 
-    private static String phase(Phase phase) {
+    private static String phase(LearningPhase phase) {
         return switch (phase) {
             case LEARNING -> "learning";
             case REVIEW -> "review";

@@ -19,24 +19,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.desk.House;
-import onsite.app.desk.PerPerson;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.PerPersonCache;
+import onsite.app.context.UserContext;
 import onsite.app.mock.StageTimes;
 import onsite.app.practice.DayOfPractice;
 import onsite.app.practice.OwnDeck;
-import onsite.app.practice.Remembered;
-import onsite.app.store.Kind;
-import onsite.app.text.Words;
-import onsite.app.web.Chrome;
+import onsite.app.practice.PracticeState;
+import onsite.app.store.EntryKind;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.coach.loop.Discipline;
-import onsite.coach.loop.Loop;
+import onsite.coach.loop.InterviewLoop;
 import onsite.coach.memory.StudyDay;
-import onsite.coach.readiness.Readiness;
+import onsite.coach.readiness.ReadinessEstimator;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.interview.Frame;
+import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 
 /// The Progress page: activity, retention, mistakes and readiness.
@@ -48,14 +48,14 @@ public final class ProgressPages implements Routes {
     private static final int COMING_DAYS = 14;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d", Locale.US);
 
-    private final House house;
-    private final PerPerson<LoopReadiness> readiness;
-    private final Map<RoundType, Frame> frames;
+    private final AppContext app;
+    private final PerPersonCache<LoopReadiness> readiness;
+    private final Map<RoundType, RoundOutline> frames;
 
-    public ProgressPages(House house, PerPerson<LoopReadiness> readiness) {
-        this.house = house;
+    public ProgressPages(AppContext app, PerPersonCache<LoopReadiness> readiness) {
+        this.app = app;
         this.readiness = readiness;
-        this.frames = house.interview().frames();
+        this.frames = app.interview().frames();
     }
 
     @Override
@@ -64,36 +64,38 @@ public final class ProgressPages implements Routes {
     }
 
     private void show(Context context) {
-        Visit visit = house.visit(context);
-        Instant now = house.now();
-        LocalDate today = StudyDay.of(now, visit.practice().zone());
-        Remembered remembered = visit.practice().now();
-        List<RoundReadiness> rounds = readiness.of(visit).rounds(remembered);
+        UserContext user = app.user(context);
+        Instant now = app.now();
+        LocalDate today = StudyDay.of(now, user.practice().zone());
+        PracticeState remembered = user.practice().now();
+        List<RoundReadiness> rounds = readiness.of(user).rounds(remembered);
         List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
-        Set<Discipline> tried = readiness.of(visit).tried(remembered);
-        Set<Discipline> selfRated = readiness.of(visit).selfRated(ready, remembered);
+        Set<Discipline> tried = readiness.of(user).tried(remembered);
+        Set<Discipline> selfRated = readiness.of(user).selfRated(ready, remembered);
         var view = new ProgressView(
                 weeks(remembered, today),
                 (int) remembered.days().tailMap(today.minusDays(27)).values().stream()
                         .filter(DayOfPractice::isActive)
                         .count(),
                 retention(remembered, today),
-                coming(visit, remembered, today),
+                coming(user, remembered, today),
                 RecallCurve.of(remembered.recall()),
-                Mistakes.of(remembered, house.catalog()),
-                goal(visit, today),
-                Readiness.summary(ready, selfRated, tried),
-                visit.next().now(),
-                readiness.of(visit).loop(), selfRated, tried,
+                MistakeAnalysis.of(remembered, app.catalog()),
+                goal(user, today),
+                ReadinessEstimator.summary(ready, selfRated, tried),
+                user.next().now(),
+                readiness.of(user).loop(),
+                selfRated,
+                tried,
                 ready,
-                StageTimes.of(visit.practice().rounds().all(), frames),
+                StageTimes.of(user.practice().rounds().all(), frames),
                 remembered.all(ExerciseId.PROBLEM).size(),
                 remembered.all(ExerciseId.CARD).size(),
-                OwnDeck.with(house.decks(), visit.journal()).cards().size());
-        house.show(context, "progress/progress", "Progress", Chrome.Section.PROGRESS, view);
+                OwnDeck.with(app.decks(), user.journal()).cards().size());
+        app.show(context, "progress/progress", "Progress", PageLayout.Section.PROGRESS, view);
     }
 
-    private static List<ProgressView.Week> weeks(Remembered remembered, LocalDate today) {
+    private static List<ProgressView.Week> weeks(PracticeState remembered, LocalDate today) {
         LocalDate monday =
                 today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)).minusWeeks(WEEKS - 1L);
         List<ProgressView.Week> weeks = new ArrayList<>();
@@ -119,9 +121,9 @@ public final class ProgressPages implements Routes {
         int minutes = done.isActive() ? Math.max(1, done.minutesInAll()) : 0;
         int level = minutes == 0 ? 0 : minutes < 20 ? 1 : minutes < 60 ? 2 : minutes < 120 ? 3 : 4;
         String what = Stream.of(
-                        Words.count(done.reviews(), "card", "cards"),
-                        Words.count(done.submissions(), "submission", "submissions"),
-                        Words.count(done.others(), "other exercise", "other exercises"),
+                        HumanFormat.count(done.reviews(), "card", "cards"),
+                        HumanFormat.count(done.submissions(), "submission", "submissions"),
+                        HumanFormat.count(done.others(), "other exercise", "other exercises"),
                         "about " + minutes + " min")
                 .filter(count -> !count.startsWith("0 "))
                 .collect(Collectors.joining(", "));
@@ -129,7 +131,7 @@ public final class ProgressPages implements Routes {
         return new ProgressView.Day(level, words, future);
     }
 
-    private static List<ProgressView.Recall> retention(Remembered remembered, LocalDate today) {
+    private static List<ProgressView.Recall> retention(PracticeState remembered, LocalDate today) {
         SortedMap<LocalDate, int[]> weeks = new TreeMap<>();
         remembered.days().tailMap(today.minusWeeks(12)).forEach((day, done) -> {
             int[] week = weeks.computeIfAbsent(
@@ -147,11 +149,11 @@ public final class ProgressPages implements Routes {
                 .toList();
     }
 
-    private List<ProgressView.Coming> coming(Visit visit, Remembered remembered, LocalDate today) {
+    private List<ProgressView.Coming> coming(UserContext user, PracticeState remembered, LocalDate today) {
         Map<LocalDate, Integer> due = new HashMap<>();
         remembered.all(ExerciseId.CARD).forEach(card -> {
             LocalDate day = StudyDay.of(
-                    card.dueAt(visit.practice().zone()), visit.practice().zone());
+                    card.dueAt(user.practice().zone()), user.practice().zone());
             due.merge(day.isBefore(today) ? today : day, 1, Integer::sum);
         });
         return today.datesUntil(today.plusDays(COMING_DAYS))
@@ -160,15 +162,15 @@ public final class ProgressPages implements Routes {
                 .toList();
     }
 
-    private String goal(Visit visit, LocalDate today) {
-        Loop loop = readiness.of(visit).loop();
-        String name = loop.equals(Loop.TYPICAL) ? "your interview" : loop.name();
-        return visit.journal()
-                .entries(Kind.TARGET)
+    private String goal(UserContext user, LocalDate today) {
+        InterviewLoop loop = readiness.of(user).loop();
+        String name = loop.equals(InterviewLoop.TYPICAL) ? "your interview" : loop.name();
+        return user.journal()
+                .entries(EntryKind.TARGET)
                 .only()
                 .map(target -> ChronoUnit.DAYS.between(today, target.date()))
                 .filter(days -> days > 0)
-                .map(days -> Words.count(days.intValue(), "day", "days") + " to " + name)
+                .map(days -> HumanFormat.count(days.intValue(), "day", "days") + " to " + name)
                 .orElse("");
     }
 }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import onsite.app.mock.StageTimes;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
 import onsite.coach.loop.Discipline;
-import onsite.coach.loop.Loop;
+import onsite.coach.loop.InterviewLoop;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 
@@ -36,9 +36,9 @@ public record ProgressView(
         String goal,
         List<String> summary,
         Optional<NextStep> next,
-        Loop loop,
+        InterviewLoop loop,
         Set<Discipline> selfRated,
- Set<Discipline> tried,
+        Set<Discipline> tried,
         List<RoundReadiness> rounds,
         List<StageTimes.OfRound> stages,
         int solved,
@@ -73,11 +73,11 @@ public record ProgressView(
 
     /// The URL of the exercise list for a round.
     public static String exercises(RoundReadiness round) {
-        return Exercises.list(
+        return ExerciseRegistry.list(
                 switch (round.discipline()) {
                     case CODING -> ExerciseId.PROBLEM;
-                    case DESIGN -> Exercises.SYSTEM_DESIGN;
-                    case OBJECT_DESIGN -> Exercises.OBJECT;
+                    case DESIGN -> ExerciseRegistry.SYSTEM_DESIGN;
+                    case OBJECT_DESIGN -> ExerciseRegistry.OBJECT;
                     case BEHAVIORAL, DOMAIN -> ExerciseId.QUESTION;
                 });
     }

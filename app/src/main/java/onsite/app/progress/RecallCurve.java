@@ -2,8 +2,8 @@ package onsite.app.progress;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.practice.RecallAfter;
-import onsite.app.web.Plot;
+import onsite.app.practice.RecallBucket;
+import onsite.app.web.PlotArea;
 
 /// The forgetting curve: the share of cards recalled by days since the last review, beside the memory model's
 /// prediction.
@@ -11,7 +11,7 @@ import onsite.app.web.Plot;
 /// @param recalled the points of a polyline
 /// @param foreseen likewise
 public record RecallCurve(
-        String recalled, String foreseen, List<Plot.Dot> dots, List<Plot.Tick> across, List<Row> rows) {
+        String recalled, String foreseen, List<PlotArea.Dot> dots, List<PlotArea.Tick> across, List<Row> rows) {
     /// @param days such as `4–7`
     public record Row(String days, int reviews, String recalled, String foreseen) {}
 
@@ -21,28 +21,28 @@ public record RecallCurve(
         rows = List.copyOf(rows);
     }
 
-    static RecallCurve of(List<RecallAfter> waits) {
+    static RecallCurve of(List<RecallBucket> waits) {
         var recalled = new StringBuilder();
         var foreseen = new StringBuilder();
-        List<Plot.Dot> dots = new ArrayList<>();
-        List<Plot.Tick> across = new ArrayList<>();
+        List<PlotArea.Dot> dots = new ArrayList<>();
+        List<PlotArea.Tick> across = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < waits.size(); i++) {
-            RecallAfter wait = waits.get(i);
-            String x = Plot.fixed(Plot.LEFT + (Plot.RIGHT - Plot.LEFT) * (i + 0.5) / waits.size());
+            RecallBucket wait = waits.get(i);
+            String x = PlotArea.fixed(PlotArea.LEFT + (PlotArea.RIGHT - PlotArea.LEFT) * (i + 0.5) / waits.size());
             double share = (double) wait.recalled() / wait.reviews();
             double chance = wait.foreseen() / wait.reviews();
             recalled.append(x).append(',').append(height(share)).append(' ');
             foreseen.append(x).append(',').append(height(chance)).append(' ');
             String days = days(wait);
-            dots.add(new Plot.Dot(x, height(share), days + " days: " + percent(share) + " of " + wait.reviews()));
-            across.add(new Plot.Tick(x, days));
+            dots.add(new PlotArea.Dot(x, height(share), days + " days: " + percent(share) + " of " + wait.reviews()));
+            across.add(new PlotArea.Tick(x, days));
             rows.add(new Row(days, wait.reviews(), percent(share), percent(chance)));
         }
         return new RecallCurve(recalled.toString().strip(), foreseen.toString().strip(), dots, across, rows);
     }
 
-    private static String days(RecallAfter wait) {
+    private static String days(RecallBucket wait) {
         if (wait.daysMost() == Integer.MAX_VALUE) {
             return "over " + (wait.daysLeast() - 1);
         }
@@ -52,7 +52,7 @@ public record RecallCurve(
     }
 
     private static String height(double share) {
-        return Plot.fixed(Plot.BOTTOM - (Plot.BOTTOM - Plot.TOP) * share);
+        return PlotArea.fixed(PlotArea.BOTTOM - (PlotArea.BOTTOM - PlotArea.TOP) * share);
     }
 
     private static String percent(double share) {

@@ -6,15 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.practice.CardQueue;
 import onsite.app.practice.DayOfPractice;
 import onsite.app.practice.OwnDeck;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.practice.Remembered;
+import onsite.app.practice.PracticeState;
 import onsite.app.store.Store;
-import onsite.app.terminal.Exit;
-import onsite.app.text.Text;
+import onsite.app.terminal.ExitCode;
+import onsite.app.text.TextLayout;
 import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
 import onsite.catalog.snapshot.Content;
@@ -30,13 +30,13 @@ public final class StatsCommand implements Callable<Integer> {
     private static final int DAYS = 28;
     private static final int WIDTH = 28;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    public StatsCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public StatsCommand(CommandContext context) {
+        this.context = context;
     }
 
     /// @param activeDays of the last 28
@@ -57,17 +57,17 @@ public final class StatsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Content all = surroundings.everything();
+        Content all = context.loadContent();
         Catalog catalog = all.catalog();
-        Decks decks = surroundings.requireCards(all.decks());
+        Decks decks = context.requireCards(all.decks());
         Stats stats;
-        try (Store store = Store.open(surroundings.home().database())) {
-            stats = of(catalog, OwnDeck.with(decks, store.journal()), surroundings.practice(all, store.journal()));
+        try (Store store = Store.open(context.home().database())) {
+            stats = of(catalog, OwnDeck.with(decks, store.journal()), context.practice(all, store.journal()));
         }
-        var out = surroundings.terminal().out();
+        var out = context.terminal().out();
         if (json) {
             out.println(new ObjectMapper().valueToTree(stats).toString());
-            return Exit.DONE;
+            return ExitCode.DONE;
         }
         row("problems solved", stats.solved() + " of " + catalog.problems().size());
         row("tried, not solved", String.valueOf(stats.tried()));
@@ -87,18 +87,18 @@ public final class StatsCommand implements Callable<Integer> {
                 row(category.label(), counts.solved() + " of " + counts.there());
             }
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     private void row(String name, String value) {
-        surroundings.terminal().out().println(Text.padded(name, WIDTH) + value);
+        context.terminal().out().println(TextLayout.padded(name, WIDTH) + value);
     }
 
     private Stats of(Catalog catalog, Decks decks, PracticeHistory history) {
-        Remembered remembered = history.now();
-        LocalDate today = StudyDay.of(surroundings.clock().instant(), history.zone());
+        PracticeState remembered = history.now();
+        LocalDate today = StudyDay.of(context.clock().instant(), history.zone());
         CardQueue queue = CardQueue.of(
-                remembered, decks, history.exercises(), surroundings.clock().instant(), history.zone());
+                remembered, decks, history.exercises(), context.clock().instant(), history.zone());
         DayOfPractice all = DayOfPractice.NOTHING;
         int active = 0;
         for (int i = 0; i < DAYS; i++) {

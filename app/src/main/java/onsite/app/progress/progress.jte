@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
-@import onsite.app.text.Words
+@import onsite.app.web.PageLayout
+@import onsite.app.text.HumanFormat
 @import onsite.app.progress.ProgressView
-@param Chrome chrome
+@param PageLayout chrome
 @param ProgressView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page">
@@ -17,7 +17,7 @@
     <ul class="chances">
       @for(var round : view.rounds())
       <li class="${view.isOnTrack(round) ? "done" : null}">
-        <span><a href="${ProgressView.exercises(round)}">${round.discipline().label()}</a> <small>${Words.count(view.loop().rounds(round.discipline()), "round", "rounds")}</small></span>
+        <span><a href="${ProgressView.exercises(round)}">${round.discipline().label()}</a> <small>${HumanFormat.count(view.loop().rounds(round.discipline()), "round", "rounds")}</small></span>
         @template.web.boxes(filled = round.isKnown() ? round.inTen() : 0, of = 10)
         <span class="${round.isKnown() ? null : "muted"}">${view.chance(round)} <small>@if(view.isOnTrack(round))On track@elseif(view.selfRated().contains(round.discipline()))by your own ratings@endif</small></span>
       </li>
@@ -60,8 +60,8 @@
     @if(!view.stages().isEmpty())
     @template.web.fold(title = "Where your time goes in mock rounds", content = @`<div class="inside">
       @for(var round : view.stages())
-      <h3>${round.name()}, ${Words.count(round.exercises(), "exercise", "exercises")}</h3>
-      <dl class="facts">@for(var stage : round.stages())<div><dt>${stage.name()}</dt><dd>${stage.exercises() == 0 ? "Skipped" : Words.clock(stage.median())}</dd><dd class="hint-line">usually ${stage.usual() + " min"}</dd></div>@endfor</dl>
+      <h3>${round.name()}, ${HumanFormat.count(round.exercises(), "exercise", "exercises")}</h3>
+      <dl class="facts">@for(var stage : round.stages())<div><dt>${stage.name()}</dt><dd>${stage.exercises() == 0 ? "Skipped" : HumanFormat.clock(stage.median())}</dd><dd class="hint-line">usually ${stage.usual() + " min"}</dd></div>@endfor</dl>
       @endfor
     </div>`)
     @endif
@@ -70,7 +70,7 @@
       <p>Cards come back when your chance of remembering them falls to about 90%.</p>
       @if(!view.coming().isEmpty())
       <h3>Coming up</h3>
-      <dl class="facts">@for(var day : view.coming())<div><dt>${day.day()}</dt><dd>${Words.count(day.cards(), "card", "cards")}</dd></div>@endfor</dl>
+      <dl class="facts">@for(var day : view.coming())<div><dt>${day.day()}</dt><dd>${HumanFormat.count(day.cards(), "card", "cards")}</dd></div>@endfor</dl>
       @endif
       @if(!view.retention().isEmpty())
       <h3>Remembered</h3>

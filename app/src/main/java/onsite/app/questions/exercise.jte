@@ -1,7 +1,7 @@
-@import onsite.app.web.Chrome
-@import onsite.app.questions.ExerciseView
-@param Chrome chrome
-@param ExerciseView view
+@import onsite.app.web.PageLayout
+@import onsite.app.questions.SelfRatedExerciseView
+@param PageLayout chrome
+@param SelfRatedExerciseView view
 @template.web.layout(chrome = chrome, script = "rehearse.js", content = @`
 <div class="page narrow sections">
   <header>

@@ -3,7 +3,7 @@ package onsite.app.rounds;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import onsite.coach.mock.Score;
+import onsite.coach.mock.Scorecard;
 import onsite.exercise.interview.Grade;
 
 /// The view model of `debrief.jte`, shown after any interview: coding, behavioral, system design or negotiation.
@@ -64,7 +64,8 @@ public record DebriefView(
     ///
     /// @param vote empty if there's not enough to tell
     public static String result(int points, Optional<Grade> vote) {
-        return vote.map(it -> points + " of " + Score.MOST + ": " + it.label()).orElse("Not enough to tell");
+        return vote.map(it -> points + " of " + Scorecard.MOST + ": " + it.label())
+                .orElse("Not enough to tell");
     }
 
     public static String guess(Optional<Grade> guess) {

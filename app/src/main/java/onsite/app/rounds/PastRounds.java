@@ -1,11 +1,11 @@
 package onsite.app.rounds;
 
-import onsite.exercise.ExerciseId;
-import java.util.Optional;
-import java.time.Instant;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import onsite.app.store.SessionLog;
+import onsite.exercise.ExerciseId;
 
 /// One person's mock rounds, oldest first. Reads the log again only when it has grown. Thread-safe.
 public final class PastRounds {
@@ -31,7 +31,8 @@ public final class PastRounds {
     public synchronized Optional<Instant> askingSince(ExerciseId exercise, Instant now) {
         refresh();
         return open.reversed().stream()
-                .filter(round -> round.plan().items().stream().anyMatch(item -> item.exercise().equals(exercise)))
+                .filter(round -> round.plan().items().stream()
+                        .anyMatch(item -> item.exercise().equals(exercise)))
                 .map(RoundState::startedAt)
                 .filter(start -> start.plus(OPEN_MAX).isAfter(now))
                 .findFirst();

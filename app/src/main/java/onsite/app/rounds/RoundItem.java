@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.store.SubmissionId;
-import onsite.coach.mock.ApproachWords;
+import onsite.coach.mock.ApproachAnalysis;
 import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Identified;
@@ -87,7 +87,7 @@ public record RoundItem(
     /// Time and space complexity in submission notation, such as `n log n`; empty if not stated.
     public record Costs(String time, String space) {}
 
-    /// @param offTopic see [ApproachWords#isOffTopic]
+    /// @param offTopic see [ApproachAnalysis#isOffTopic]
     public record Approach(int seq, String text, Costs costs, boolean offTopic) {}
 
     /// @param input canonical JSON
@@ -129,7 +129,7 @@ public record RoundItem(
     /// Whether the interviewer can follow an approach. In a debugging round, any sentence will do. A reply to a
     /// follow-up needn't name the technique again.
     public boolean isClear(Approach approach) {
-        var words = new ApproachWords(approach.text());
+        var words = new ApproachAnalysis(approach.text());
         boolean goesOn = !words.isList()
                 && (words.isSentence() || words.time().isPresent())
                 && approaches.stream().anyMatch(each -> each.seq() < approach.seq() && standsAlone(each));
@@ -137,7 +137,7 @@ public record RoundItem(
     }
 
     private boolean standsAlone(Approach approach) {
-        var words = new ApproachWords(approach.text());
+        var words = new ApproachAnalysis(approach.text());
         return !approach.offTopic() && (words.isClear() || (plan.type() == RoundType.DEBUGGING && words.isSentence()));
     }
 
@@ -176,8 +176,8 @@ public record RoundItem(
         return approach().isPresent() && !tests.isEmpty();
     }
 
-    /// Whether the candidate worked on it. Types other than problems and questions have their own pages, without notes,
-    /// so they always count.
+    /// Whether the candidate worked on it. Types other than problems and questions have their own pages, without
+    /// notes, so they always count.
     boolean isAttempted() {
         return plan.exercise().is(ExerciseId.PROBLEM)
                 ? approach().isPresent()

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import onsite.coach.mock.Score;
+import onsite.coach.mock.Scorecard;
 import onsite.exercise.interview.Grade;
 
 /// A round's result, based on evidence alone.
@@ -17,7 +17,7 @@ import onsite.exercise.interview.Grade;
 /// @param settled false while the judge is still working on a submission
 /// @param why it has no vote, as a sentence; empty if it has one, or if the headline says why
 public record RoundResult(
-        Map<Integer, Score> scores,
+        Map<Integer, Scorecard> scores,
         OptionalInt points,
         Optional<Grade> vote,
         boolean counts,
@@ -29,7 +29,7 @@ public record RoundResult(
     }
 
     /// Combines the votes of several exercises. A strong yes needs a strong yes on each.
-    static Optional<Grade> vote(List<Score> scores, OptionalInt points) {
+    static Optional<Grade> vote(List<Scorecard> scores, OptionalInt points) {
         if (scores.stream().allMatch(score -> score.vote().isEmpty())) {
             return Optional.empty();
         }
@@ -38,7 +38,7 @@ public record RoundResult(
                 .min(Grade::compareTo)
                 .orElseThrow();
         boolean byPoints = scores.size() > 1 && points.isPresent() && worst != Grade.STRONG_YES;
-        return Optional.of(byPoints ? Score.vote(points.getAsInt(), false) : worst);
+        return Optional.of(byPoints ? Scorecard.vote(points.getAsInt(), false) : worst);
     }
 
     /// Why enough points aren't a strong yes; empty if that needs no explanation.
@@ -48,7 +48,7 @@ public record RoundResult(
         }
         return scores.size() == 1
                 ? scores.values().iterator().next().withheld()
-                : Score.withheld(points.getAsInt(), List.of("a strong yes on every question"));
+                : Scorecard.withheld(points.getAsInt(), List.of("a strong yes on every question"));
     }
 
     /// Such as `16 of 20: Yes`.

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.store.Done;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog.Event;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.RoundVote;
-import onsite.coach.mock.Score;
+import onsite.coach.mock.Scorecard;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 
@@ -86,7 +86,7 @@ public record RoundState(
 
     /// Whether it ended in its first third, or would if it ended now.
     public boolean isEarly(Instant now) {
-        return Score.isEarly(used(now), Duration.ofMinutes(plan.minutes()));
+        return Scorecard.isEarly(used(now), Duration.ofMinutes(plan.minutes()));
     }
 
     /// Whether the candidate may see the result. An interview on its own page asks for the guess there.
@@ -94,9 +94,9 @@ public record RoundState(
         return guess.isPresent() || plan.shared();
     }
 
-    /// Practice entries for the round's questions, with a rating that schedules their review if somebody graded them.
-    /// Problems and interviews on their own pages record their own.
-    public List<Done> done() {
+    /// Practice entries for the round's questions, with a rating that schedules their review if somebody graded
+    /// them. Problems and interviews on their own pages record their own.
+    public List<PracticeEntry> done() {
         Instant at = endedAt.orElse(startedAt);
         boolean held = !interviewer.isEmpty() || items.stream().anyMatch(RoundItem::isAttempted);
         Optional<Rating> rating = given().isEmpty() || isEarly(at) || !held
@@ -105,8 +105,8 @@ public record RoundState(
         return items.stream()
                 .filter(asked -> !asked.plan().exercise().is(ExerciseId.PROBLEM))
                 .filter(asked -> asked.room().isEmpty())
-                .map(asked ->
-                        new Done(id + "/" + asked.index(), asked.plan().exercise(), rating, "", asked.spent(), at))
+                .map(asked -> new PracticeEntry(
+                        id + "/" + asked.index(), asked.plan().exercise(), rating, "", asked.spent(), at))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 @import onsite.app.rounds.DebriefView
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param DebriefView view
 @param gg.jte.Content next
 @param gg.jte.Content moment = null

@@ -1,30 +1,30 @@
 package onsite.app.setup;
 
 import java.util.concurrent.Callable;
+import onsite.app.command.CommandContext;
 import onsite.app.command.RunningServer;
-import onsite.app.command.Surroundings;
-import onsite.app.store.Home;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.store.DataFolder;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.web.AccessToken;
 import picocli.CommandLine.Command;
 
 @Command(name = "address", description = "Prints the server's address, with the token that lets a browser in.")
 public final class AddressCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public AddressCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public AddressCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Home home = surroundings.home();
+        DataFolder home = context.home();
         String link = RunningServer.any(home)
                 .flatMap(server -> AccessToken.read(home).map(token -> token.link(server.port())))
-                .orElseThrow(() -> new BadInput(
+                .orElseThrow(() -> new BadInputException(
                         "Onsite isn't running with the data in " + home.directory() + ". Start it with ./onsite."));
-        surroundings.terminal().out().println(link);
-        return Exit.DONE;
+        context.terminal().out().println(link);
+        return ExitCode.DONE;
     }
 }

@@ -7,12 +7,12 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.store.Backups;
 import onsite.app.store.Store;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.app.text.Words;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.app.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "backup", description = "Copies all your data to one file, even while Onsite runs.")
 public final class BackupCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(
             paramLabel = "FILE|FOLDER",
@@ -31,38 +31,38 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(names = "--list", description = "list the backups in your data folder instead")
     private boolean list;
 
-    public BackupCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public BackupCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Path database = surroundings.home().database();
-        ZonedDateTime now = surroundings.clock().instant().atZone(ZoneId.systemDefault());
+        Path database = context.home().database();
+        ZonedDateTime now = context.clock().instant().atZone(ZoneId.systemDefault());
         var backups = new Backups(database);
-        PrintStream out = surroundings.terminal().out();
+        PrintStream out = context.terminal().out();
         if (list) {
             List<BackupsView.Row> rows = BackupsView.of(backups, now).rows();
             if (rows.isEmpty()) {
                 out.println("You have no backups yet. ./onsite backup makes one.");
             }
             rows.forEach(row -> out.printf("%-23s %9s  %s%n", row.at().exact(), row.size(), row.file()));
-            return Exit.DONE;
+            return ExitCode.DONE;
         }
         Path file = target == null ? backups.folder().resolve(Backups.manualName(now)) : target;
         if (Files.isDirectory(file)) {
             file = file.resolve("onsite-" + Backups.manualName(now));
         }
         if (target != null && Files.exists(file)) {
-            throw new BadInput(file + " already exists. Choose another name, or name a folder.");
+            throw new BadInputException(file + " already exists. Choose another name, or name a folder.");
         }
         if (target != null && !Files.isDirectory(file.toAbsolutePath().resolveSibling("."))) {
-            throw new BadInput("The folder for " + file + " doesn't exist.");
+            throw new BadInputException("The folder for " + file + " doesn't exist.");
         }
         try (Store store = Store.open(database)) {
             backups.save(store, file, now.toInstant());
         }
-        out.println("Wrote " + file + " (" + Words.bytes(file.toFile().length()) + ").");
-        return Exit.DONE;
+        out.println("Wrote " + file + " (" + HumanFormat.bytes(file.toFile().length()) + ").");
+        return ExitCode.DONE;
     }
 }

@@ -3,37 +3,37 @@ package onsite.app.setup;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
-import onsite.app.desk.House;
+import onsite.app.context.AppContext;
 import onsite.app.store.Backups;
-import onsite.app.web.Access;
+import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 
 /// Makes a backup from the Setup page, and checks before each page load that data can still be saved.
 public final class BackupPages implements Routes {
-    private final House house;
+    private final AppContext app;
 
-    public BackupPages(House house) {
-        this.house = house;
+    public BackupPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.before(this::check);
-        routes.post("/setup/backups", this::save, Access.OWN_COMPUTER);
+        routes.post("/setup/backups", this::save, RouteAccess.OWN_COMPUTER);
     }
 
     /// Nobody should learn only after writing a story that it can't be saved.
     private void check(Context context) {
         boolean page = String.valueOf(context.header("Accept")).contains("text/html");
         if ((page && !context.path().equals(ExportPages.PATH)) || context.path().equals("/health")) {
-            house.store().check();
+            app.store().check();
         }
     }
 
     private void save(Context context) {
-        Backups backups = house.store().backups();
-        String name = Backups.manualName(house.now().atZone(house.zone()));
-        backups.save(house.store(), backups.folder().resolve(name), house.now());
+        Backups backups = app.store().backups();
+        String name = Backups.manualName(app.now().atZone(app.zone()));
+        backups.save(app.store(), backups.folder().resolve(name), app.now());
         context.redirect("/setup#backups", HttpStatus.SEE_OTHER);
     }
 }

@@ -4,15 +4,15 @@ import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.List;
 import onsite.app.store.Backups;
-import onsite.app.text.Words;
-import onsite.app.web.Moment;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.FormattedTime;
 
 /// The backups in the data folder.
 ///
 /// @param rows the newest first
 /// @param failure why the last daily backup failed; empty if it didn't
 public record BackupsView(List<Row> rows, Path folder, String failure) {
-    public record Row(Path file, String reason, Moment at, String size) {}
+    public record Row(Path file, String reason, FormattedTime at, String size) {}
 
     static BackupsView of(Backups backups, ZonedDateTime now) {
         return new BackupsView(
@@ -20,8 +20,8 @@ public record BackupsView(List<Row> rows, Path folder, String failure) {
                         .map(each -> new Row(
                                 each.file(),
                                 each.reason().label(),
-                                Moment.of(each.at(), now.toInstant(), now.getZone()),
-                                Words.bytes(each.bytes())))
+                                FormattedTime.of(each.at(), now.toInstant(), now.getZone()),
+                                HumanFormat.bytes(each.bytes())))
                         .toList(),
                 backups.folder(),
                 backups.failure());

@@ -1,35 +1,35 @@
 package onsite.app.setup;
 
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.Exit;
+import onsite.app.command.CommandContext;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.Text;
-import onsite.workshop.Environment;
+import onsite.app.text.TextLayout;
+import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.language.Toolchain;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = "Checks the sandbox and the programming languages on this computer.")
 public final class DoctorCommand implements Callable<Integer> {
     private static final int LABEL = 10;
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public DoctorCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public DoctorCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (SharedWorkshop shared = surroundings.workshop()) {
-            Environment environment = shared.environment();
+        try (SharedProgramRunner shared = context.programRunner()) {
+            JudgeEnvironment environment = shared.environment();
             line("sandbox", environment.sandbox());
             environment.toolchains().forEach(this::toolchain);
-            line("home", surroundings.home().directory().toString());
-            line("content", surroundings.content().toString());
+            line("home", context.home().directory().toString());
+            line("content", context.content().toString());
             line("runs on", "JDK " + Runtime.version() + ", " + System.getProperty("java.home"));
             for (String warning : environment.warnings()) {
-                paragraph(surroundings.terminal().paint().warning("! "), warning);
+                paragraph(context.terminal().paint().warning("! "), warning);
             }
             if (!environment.isolates()) {
                 paragraph(
@@ -39,7 +39,7 @@ public final class DoctorCommand implements Callable<Integer> {
                                         + " change your files."
                                 : "Onsite will ask before it runs code without a sandbox.");
             }
-            return Exit.DONE;
+            return ExitCode.DONE;
         }
     }
 
@@ -50,18 +50,19 @@ public final class DoctorCommand implements Callable<Integer> {
             line(id, report.version().get() + home);
             report.remarks().forEach(remark -> paragraph(" ".repeat(LABEL), remark));
         } else {
-            var terminal = surroundings.terminal();
-            terminal.out().println(Text.padded(id, LABEL) + terminal.paint().bad("missing"));
+            var terminal = context.terminal();
+            terminal.out()
+                    .println(TextLayout.padded(id, LABEL) + terminal.paint().bad("missing"));
             paragraph(" ".repeat(LABEL), report.advice());
         }
     }
 
     private void line(String label, String value) {
-        surroundings.terminal().out().println(Text.padded(label, LABEL) + value);
+        context.terminal().out().println(TextLayout.padded(label, LABEL) + value);
     }
 
     private void paragraph(String margin, String text) {
-        var out = surroundings.terminal().out();
-        Text.wrapped(text, Terminal.WIDTH - LABEL).forEach(line -> out.println(margin + line));
+        var out = context.terminal().out();
+        TextLayout.wrapped(text, Terminal.WIDTH - LABEL).forEach(line -> out.println(margin + line));
     }
 }

@@ -4,58 +4,58 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.rounds.EventCheck;
-import onsite.app.store.Archive;
-import onsite.app.store.DiskFull;
+import onsite.app.command.CommandContext;
+import onsite.app.rounds.SessionEventValidator;
+import onsite.app.store.DiskFullException;
+import onsite.app.store.ExportArchive;
 import onsite.app.store.ReadableStore;
 import onsite.app.store.Store;
 import onsite.app.terminal.AtomicFile;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "export", description = "Exports all your data as JSON.")
 public final class ExportCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(paramLabel = "FILE|-", description = "the file to write; - for standard output")
     private String target = "";
 
-    public ExportCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public ExportCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Path database = surroundings.home().database();
+        Path database = context.home().database();
         try (ReadableStore readable = ReadableStore.ofDatabase(database)) {
             readable.losses()
                     .ifPresent(losses -> RecoverCommand.print(
-                            database, losses, surroundings.terminal().err()));
+                            database, losses, context.terminal().err()));
             Store store = readable.store();
-            var archive = new Archive(store, store.journal(), EventCheck::complaint);
+            var archive = new ExportArchive(store, store.journal(), SessionEventValidator::complaint);
             if (target.equals("-")) {
-                PrintStream out = surroundings.terminal().out();
-                archive.write(out, surroundings.clock().instant());
+                PrintStream out = context.terminal().out();
+                archive.write(out, context.clock().instant());
                 out.println();
                 if (out.checkError()) { // a PrintStream never throws
-                    throw new BadInput(
+                    throw new BadInputException(
                             "The export is incomplete: standard output was closed, or its disk is" + " full.");
                 }
             } else {
                 AtomicFile.write(
                         Path.of(target),
-                        out -> archive.write(out, surroundings.clock().instant()));
-                surroundings.terminal().err().println("Wrote " + target + ".");
+                        out -> archive.write(out, context.clock().instant()));
+                context.terminal().err().println("Wrote " + target + ".");
             }
-            return Exit.DONE;
+            return ExitCode.DONE;
         } catch (IOException e) {
-            if (DiskFull.caused(e)) {
-                throw new DiskFull(Path.of(target), e);
+            if (DiskFullException.caused(e)) {
+                throw new DiskFullException(Path.of(target), e);
             }
-            throw new BadInput(target + " can't be written: " + e.getMessage() + ".", e);
+            throw new BadInputException(target + " can't be written: " + e.getMessage() + ".", e);
         }
     }
 }

@@ -14,21 +14,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import onsite.app.anki.AnkiImport;
-import onsite.app.desk.House;
-import onsite.app.desk.PerPerson;
-import onsite.app.rounds.EventCheck;
-import onsite.app.store.Archive;
-import onsite.app.store.DatabaseDown;
-import onsite.app.store.DiskFull;
-import onsite.app.store.Imported;
+import onsite.app.context.AppContext;
+import onsite.app.context.PerPersonCache;
+import onsite.app.rounds.SessionEventValidator;
+import onsite.app.store.DatabaseDownException;
+import onsite.app.store.DiskFullException;
+import onsite.app.store.ExportArchive;
+import onsite.app.store.ImportResult;
 import onsite.app.store.Journal;
-import onsite.app.store.StoreBusy;
+import onsite.app.store.StoreBusyException;
 import onsite.app.store.StoreException;
 import onsite.app.text.SizeLimit;
-import onsite.app.web.Chrome;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
-import onsite.app.web.Visitor;
 
 /// Routes to export and import all of a person's data, in the format of `onsite export` and `onsite import`. The import
 /// page also accepts Anki files.
@@ -38,16 +38,16 @@ public final class ExportPages implements Routes {
     private static final String THIS_FILE = "This file";
     private static final SizeLimit GROUP_SIZE = new SizeLimit(200, "a group's server", "Import a smaller one.");
 
-    private final House house;
+    private final AppContext app;
 
     /// An export reads the whole journal, so each person gets one at a time.
-    private final PerPerson<Semaphore> exporting = new PerPerson<>(_ -> new Semaphore(1));
+    private final PerPersonCache<Semaphore> exporting = new PerPersonCache<>(_ -> new Semaphore(1));
 
     /// Uploads are buffered in a temporary file, so each person gets one at a time.
-    private final PerPerson<Object> importing = new PerPerson<>(_ -> new Object());
+    private final PerPersonCache<Object> importing = new PerPersonCache<>(_ -> new Object());
 
-    public ExportPages(House house) {
-        this.house = house;
+    public ExportPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -58,9 +58,10 @@ public final class ExportPages implements Routes {
     }
 
     private void write(Context context) {
-        Semaphore free = exporting.of(house.visit(context));
+        Semaphore free = exporting.of(app.user(context));
         if (!free.tryAcquire()) {
-            throw new Refusal(429, "Export in progress", "Another export is in progress. Try again in a moment.");
+            throw new HttpErrorException(
+                    429, "Export in progress", "Another export is in progress. Try again in a moment.");
         }
         try {
             send(context);
@@ -70,14 +71,14 @@ public final class ExportPages implements Routes {
     }
 
     private void send(Context context) {
-        var archive = new Archive(house.store(), house.visit(context).journal(), EventCheck::complaint);
+        var archive = new ExportArchive(app.store(), app.user(context).journal(), SessionEventValidator::complaint);
         context.contentType("application/json")
                 .header("Content-Disposition", "attachment; filename=onsite-export.json");
         try {
-            if (Visitor.of(context).inGroup()) {
+            if (RequestIdentity.of(context).inGroup()) {
                 sendThroughFile(archive, context);
             } else {
-                archive.write(context.outputStream(), house.now());
+                archive.write(context.outputStream(), app.now());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -85,11 +86,11 @@ public final class ExportPages implements Routes {
     }
 
     /// A slow download would otherwise hold a pooled database connection.
-    private void sendThroughFile(Archive archive, Context context) throws IOException {
+    private void sendThroughFile(ExportArchive archive, Context context) throws IOException {
         Path file = Files.createTempFile("onsite-export", ".json");
         try {
             try (OutputStream out = Files.newOutputStream(file)) {
-                archive.write(out, house.now());
+                archive.write(out, app.now());
             }
             Files.copy(file, context.outputStream());
         } finally {
@@ -105,36 +106,36 @@ public final class ExportPages implements Routes {
     public record ImportView(Optional<ImportReport> report, List<String> cards, String complaint, SizeLimit limit) {}
 
     private static SizeLimit limit(Context context) {
-        return Visitor.of(context).inGroup() ? GROUP_SIZE : Archive.SIZE;
+        return RequestIdentity.of(context).inGroup() ? GROUP_SIZE : ExportArchive.SIZE;
     }
 
     private void show(Context context, Optional<ImportReport> report, List<String> cards, String complaint) {
-        house.show(
+        app.show(
                 context,
                 "setup/import",
                 "Import your data",
-                Chrome.Section.NONE,
+                PageLayout.Section.NONE,
                 new ImportView(report, cards, complaint, limit(context)));
     }
 
     /// The body is the file. To resolve conflicts, the page resends it with the keys of the differences to replace.
     private void read(Context context) throws IOException {
         long bytes = context.req().getContentLengthLong();
-        if (Visitor.of(context).inGroup() && (bytes < 0 || bytes > GROUP_SIZE.bytes())) {
-            throw new Refusal(
+        if (RequestIdentity.of(context).inGroup() && (bytes < 0 || bytes > GROUP_SIZE.bytes())) {
+            throw new HttpErrorException(
                     bytes < 0 ? 411 : 413,
                     "Nothing was imported",
                     "A group's server takes files of up to %s, sent with their Content-Length."
                             .formatted(GROUP_SIZE.words()));
         }
-        if (bytes > Archive.SIZE.bytes()) {
-            throw new Refusal(413, "Nothing was imported", Archive.SIZE.refusal(THIS_FILE));
+        if (bytes > ExportArchive.SIZE.bytes()) {
+            throw new HttpErrorException(413, "Nothing was imported", ExportArchive.SIZE.refusal(THIS_FILE));
         }
         try {
-            synchronized (importing.of(house.visit(context))) {
+            synchronized (importing.of(app.user(context))) {
                 read(context, new BufferedInputStream(context.bodyInputStream()));
             }
-        } catch (DatabaseDown | DiskFull | StoreBusy e) {
+        } catch (DatabaseDownException | DiskFullException | StoreBusyException e) {
             throw e;
         } catch (StoreException | AnkiImport.Refused e) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
@@ -143,15 +144,15 @@ public final class ExportPages implements Routes {
     }
 
     private void read(Context context, BufferedInputStream in) throws IOException {
-        Journal journal = house.visit(context).journal();
+        Journal journal = app.user(context).journal();
         if (AnkiImport.recognizes(in, Objects.requireNonNullElse(context.queryParam("name"), ""))) {
-            AnkiImport cards = AnkiImport.read(in, THIS_FILE, house.decks());
-            show(context, Optional.empty(), cards.addTo(journal, house.now()), "");
+            AnkiImport cards = AnkiImport.read(in, THIS_FILE, app.decks());
+            show(context, Optional.empty(), cards.addTo(journal, app.now()), "");
             return;
         }
         List<String> chosen = context.queryParams("replace");
-        Imported imported = new Archive(house.store(), journal, EventCheck::complaint)
-                .read(in, THIS_FILE, each -> chosen.contains(each.key()), house.now());
+        ImportResult imported = new ExportArchive(app.store(), journal, SessionEventValidator::complaint)
+                .read(in, THIS_FILE, each -> chosen.contains(each.key()), app.now());
         show(context, Optional.of(new ImportReport(imported)), List.of(), "");
     }
 }

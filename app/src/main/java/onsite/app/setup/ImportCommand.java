@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import onsite.app.anki.AnkiImport;
+import onsite.app.command.CommandContext;
 import onsite.app.command.InputFile;
-import onsite.app.command.Surroundings;
-import onsite.app.rounds.EventCheck;
-import onsite.app.store.Archive;
-import onsite.app.store.Difference;
-import onsite.app.store.Imported;
+import onsite.app.rounds.SessionEventValidator;
+import onsite.app.store.ExportArchive;
+import onsite.app.store.ImportConflict;
+import onsite.app.store.ImportResult;
 import onsite.app.store.Store;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.catalog.Decks;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "import", description = "Imports an exported file. Skips what's already here.")
 public final class ImportCommand implements Callable<Integer> {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(
             paramLabel = "FILE",
@@ -42,57 +42,57 @@ public final class ImportCommand implements Callable<Integer> {
             description = "the same for some differences, by their numbers")
     private List<Integer> chosen = new ArrayList<>();
 
-    public ImportCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public ImportCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        try (Store store = Store.open(surroundings.home().database());
+        try (Store store = Store.open(context.home().database());
                 var in = new BufferedInputStream(Files.newInputStream(file))) {
             if (AnkiImport.recognizes(in, file.toString())) {
-                AnkiImport.read(in, file.toString(), Decks.read(surroundings.content()))
-                        .addTo(store.journal(), surroundings.clock().instant())
-                        .forEach(surroundings.terminal().out()::println);
-                return Exit.DONE;
+                AnkiImport.read(in, file.toString(), Decks.read(context.content()))
+                        .addTo(store.journal(), context.clock().instant())
+                        .forEach(context.terminal().out()::println);
+                return ExitCode.DONE;
             }
             if (file.toString().matches("(?i).*\\.[ct]sv")) {
-                throw new BadInput(
+                throw new BadInputException(
                         file
                                 + " looks like a table. Use ./onsite applications for jobs, or ./onsite cards import for cards.");
             }
-            if (Files.size(file) > Archive.SIZE.bytes()) { // before it's copied
-                throw new BadInput(Archive.SIZE.refusal(file.toString()));
+            if (Files.size(file) > ExportArchive.SIZE.bytes()) { // before it's copied
+                throw new BadInputException(ExportArchive.SIZE.refusal(file.toString()));
             }
-            Imported imported = new Archive(store, store.journal(), EventCheck::complaint)
+            ImportResult imported = new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
                     .read(
                             in,
                             file.toString(),
                             each -> replace || chosen.contains(each.number()),
-                            surroundings.clock().instant());
+                            context.clock().instant());
             print(new ImportReport(imported));
-            return Exit.DONE;
+            return ExitCode.DONE;
         } catch (AnkiImport.Refused e) {
-            throw new BadInput(String.valueOf(e.getMessage()), e);
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw InputFile.unreadable(file, e);
         }
     }
 
     private void print(ImportReport report) {
-        PrintStream out = surroundings.terminal().out();
+        PrintStream out = context.terminal().out();
         report.sentences().forEach(out::println);
-        for (Difference each : report.imported().overtaken()) {
+        for (ImportConflict each : report.imported().overtaken()) {
             out.println();
             out.println(ImportReport.title(each) + ", before this import");
             each.fields().forEach(field -> out.println(ImportReport.line("   " + field.name() + ": " + field.here())));
         }
         int number = 0;
-        for (Difference each : report.differences()) {
+        for (ImportConflict each : report.differences()) {
             out.println();
             out.println(++number + ". " + ImportReport.title(each));
-            for (Difference.Field field : each.fields()) {
-                Difference.Field brief = ImportReport.excerpt(field);
+            for (ImportConflict.Field field : each.fields()) {
+                ImportConflict.Field brief = ImportReport.excerpt(field);
                 out.println("   " + brief.name());
                 out.println("     here: " + brief.here());
                 out.println("     file: " + brief.there());

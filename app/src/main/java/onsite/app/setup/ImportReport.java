@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import onsite.app.store.Difference;
-import onsite.app.store.Imported;
-import onsite.app.text.Text;
-import onsite.app.text.Words;
-import onsite.catalog.text.Wording;
+import onsite.app.store.ImportConflict;
+import onsite.app.store.ImportResult;
+import onsite.app.text.HumanFormat;
+import onsite.app.text.TextLayout;
+import onsite.catalog.text.ErrorText;
 
 /// Describes an import's result, for the terminal and the page.
-public record ImportReport(Imported imported) {
+public record ImportReport(ImportResult imported) {
     private static final int EXCERPT = 66;
     private static final int CONTEXT = 20;
 
@@ -52,12 +52,12 @@ public record ImportReport(Imported imported) {
 
     private static final Kind RECORD = new Kind("", "practice record", "practice records");
 
-    public List<Difference> differences() {
+    public List<ImportConflict> differences() {
         return imported.differences();
     }
 
     public boolean hasChoice() {
-        return differences().stream().anyMatch(Difference::replaceable);
+        return differences().stream().anyMatch(ImportConflict::replaceable);
     }
 
     public List<String> sentences() {
@@ -77,42 +77,43 @@ public record ImportReport(Imported imported) {
             sentences.add(counted(differences())
                     + (differences().size() == 1 ? " differs and wasn't changed." : " differ and weren't changed."));
         }
-        if (!differences().stream().allMatch(Difference::replaceable)) {
+        if (!differences().stream().allMatch(ImportConflict::replaceable)) {
             sentences.add("An import can't change submissions or other records of what happened.");
         }
         return sentences.isEmpty() ? List.of("Everything in this export is already here.") : sentences;
     }
 
     /// Such as `Story: Stale prices`.
-    public static String title(Difference difference) {
-        String name = Text.cut(line(difference.name()), EXCERPT);
-        return Words.capital(kind(difference).one()) + (name.isEmpty() ? "" : ": " + name);
+    public static String title(ImportConflict difference) {
+        String name = TextLayout.cut(line(difference.name()), EXCERPT);
+        return HumanFormat.capitalize(kind(difference).one()) + (name.isEmpty() ? "" : ": " + name);
     }
 
     /// One line of each version, around the first place where they differ.
-    static Difference.Field excerpt(Difference.Field field) {
+    static ImportConflict.Field excerpt(ImportConflict.Field field) {
         int first = Arrays.mismatch(field.here().toCharArray(), field.there().toCharArray());
         int from = first < EXCERPT - CONTEXT ? 0 : first - CONTEXT;
-        UnaryOperator<String> cut = text -> Text.cut((from == 0 ? "" : "…") + line(text.substring(from)), EXCERPT);
-        return new Difference.Field(line(field.name()), cut.apply(field.here()), cut.apply(field.there()));
+        UnaryOperator<String> cut =
+                text -> TextLayout.cut((from == 0 ? "" : "…") + line(text.substring(from)), EXCERPT);
+        return new ImportConflict.Field(line(field.name()), cut.apply(field.here()), cut.apply(field.there()));
     }
 
     static String line(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}]+", " ");
     }
 
-    private static Kind kind(Difference difference) {
+    private static Kind kind(ImportConflict difference) {
         return THINGS.stream()
                 .filter(kind -> kind.word().equals(difference.kind()))
                 .findFirst()
                 .orElse(RECORD);
     }
 
-    private static String counted(List<Difference> all) {
+    private static String counted(List<ImportConflict> all) {
         Map<Kind, Integer> counts = new LinkedHashMap<>();
         all.forEach(each -> counts.merge(kind(each), 1, Integer::sum));
-        return Wording.all(counts.entrySet().stream()
-                .map(each -> Words.count(
+        return ErrorText.all(counts.entrySet().stream()
+                .map(each -> HumanFormat.count(
                         each.getValue(), each.getKey().one(), each.getKey().many()))
                 .toList());
     }
@@ -120,8 +121,8 @@ public record ImportReport(Imported imported) {
     private static String added(Map<String, Integer> added) {
         List<String> counts = KINDS.stream()
                 .filter(kind -> added.containsKey(kind.word()))
-                .map(kind -> Words.count(added.getOrDefault(kind.word(), 0), kind.one(), kind.many()))
+                .map(kind -> HumanFormat.count(added.getOrDefault(kind.word(), 0), kind.one(), kind.many()))
                 .toList();
-        return counts.isEmpty() ? "Updated what was already here." : "Added " + Wording.all(counts) + ".";
+        return counts.isEmpty() ? "Updated what was already here." : "Added " + ErrorText.all(counts) + ".";
     }
 }

@@ -2,13 +2,13 @@ package onsite.app.setup;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.app.text.Text;
+import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.app.text.TextLayout;
 import onsite.listening.models.Model;
 import onsite.listening.models.ModelException;
-import onsite.listening.models.Models;
+import onsite.listening.models.ModelStore;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,27 +17,27 @@ import picocli.CommandLine.Option;
 public final class ModelsCommand implements Callable<Integer> {
     private static final int LABEL = 10;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public ModelsCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public ModelsCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Models models = surroundings.models();
+        ModelStore models = context.models();
         for (Model model : Model.values()) {
             var row = ModelsView.Row.of(model, models);
-            println(Text.padded(model.id(), LABEL) + row.state() + ". " + row.about());
+            println(TextLayout.padded(model.id(), LABEL) + row.state() + ". " + row.about());
         }
-        println(Text.padded("folder", LABEL) + models.folder());
-        return Exit.DONE;
+        println(TextLayout.padded("folder", LABEL) + models.folder());
+        return ExitCode.DONE;
     }
 
     /// `onsite models fetch`.
     @Command(name = "fetch", description = "Installs the models, and verifies their checksums.")
     public static final class Fetch implements Callable<Integer> {
-        private final Surroundings surroundings;
+        private final CommandContext context;
 
         @Option(
                 names = "--from",
@@ -45,28 +45,28 @@ public final class ModelsCommand implements Callable<Integer> {
                 description = "Copies them from a folder instead of the model hub.")
         private @Nullable Path from;
 
-        public Fetch(Surroundings surroundings) {
-            this.surroundings = surroundings;
+        public Fetch(CommandContext context) {
+            this.context = context;
         }
 
         @Override
         public Integer call() {
-            Models models = surroundings.models();
-            Models.Source source = from == null ? Hub.of(surroundings.environment()) : Models.from(from);
+            ModelStore models = context.models();
+            ModelStore.Source source = from == null ? ModelHub.of(context.environment()) : ModelStore.from(from);
             for (Model model : Model.values()) {
                 try {
                     models.install(model, source, _ -> {});
                 } catch (ModelException e) {
-                    throw new BadInput(String.valueOf(e.getMessage()), e);
+                    throw new BadInputException(String.valueOf(e.getMessage()), e);
                 }
                 String size = ModelsView.megabytes(model.bytes());
-                surroundings.terminal().out().println("The model for " + model.id() + " is installed (" + size + ").");
+                context.terminal().out().println("The model for " + model.id() + " is installed (" + size + ").");
             }
-            return Exit.DONE;
+            return ExitCode.DONE;
         }
     }
 
     private void println(String line) {
-        surroundings.terminal().out().println(line);
+        context.terminal().out().println(line);
     }
 }

@@ -6,47 +6,47 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.store.Backups;
-import onsite.app.store.Losses;
-import onsite.app.store.Recovery;
-import onsite.app.terminal.Exit;
-import onsite.app.text.Words;
+import onsite.app.store.DataLossReport;
+import onsite.app.store.DatabaseRecovery;
+import onsite.app.terminal.ExitCode;
+import onsite.app.text.HumanFormat;
 import picocli.CommandLine.Command;
 
 @Command(name = "recover", description = "Rescues what can be read from a damaged database, and lists what's lost.")
 public final class RecoverCommand implements Callable<Integer> {
     private static final int LINES_MAX = 15;
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
-    public RecoverCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public RecoverCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
-        Path database = surroundings.home().database();
-        PrintStream out = surroundings.terminal().out();
-        Optional<Recovery> recovery = recover(surroundings);
+        Path database = context.home().database();
+        PrintStream out = context.terminal().out();
+        Optional<DatabaseRecovery> recovery = recover(context);
         if (recovery.isEmpty()) {
             out.println(database + " isn't damaged, so nothing was changed.");
-            return Exit.DONE;
+            return ExitCode.DONE;
         }
-        Losses losses = recovery.get().losses();
+        DataLossReport losses = recovery.get().losses();
         if (!(losses.lost().isEmpty() && losses.complete())
                 && !new Backups(database).all().isEmpty()) {
             out.println("Run ./onsite restore to add what's missing from your latest backup.");
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     /// Recovers the database if it's damaged, and prints the result.
-    static Optional<Recovery> recover(Surroundings surroundings) {
-        Path database = surroundings.home().database();
-        PrintStream out = surroundings.terminal().out();
-        Optional<Recovery> recovery =
-                Recovery.run(database, surroundings.clock().instant().atZone(ZoneId.systemDefault()));
+    static Optional<DatabaseRecovery> recover(CommandContext context) {
+        Path database = context.home().database();
+        PrintStream out = context.terminal().out();
+        Optional<DatabaseRecovery> recovery =
+                DatabaseRecovery.run(database, context.clock().instant().atZone(ZoneId.systemDefault()));
         recovery.ifPresent(done -> {
             print(database, done.losses(), out);
             if (done.losses().lost().size() > LINES_MAX) {
@@ -60,12 +60,12 @@ public final class RecoverCommand implements Callable<Integer> {
         return recovery;
     }
 
-    static void print(Path damaged, Losses losses, PrintStream out) {
+    static void print(Path damaged, DataLossReport losses, PrintStream out) {
         List<String> lost = losses.lost();
         out.printf(
                 "%s is damaged. Rescued %s%s%n",
                 damaged,
-                Words.count(losses.rescued(), "record", "records"),
+                HumanFormat.count(losses.rescued(), "record", "records"),
                 lost.isEmpty() ? losses.complete() ? ", and lost none." : "." : ", and lost " + lost.size() + ":");
         lost.stream().limit(LINES_MAX).forEach(line -> out.println("  " + line));
         if (lost.size() > LINES_MAX) {

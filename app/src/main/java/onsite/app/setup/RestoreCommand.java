@@ -11,22 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
-import onsite.app.rounds.EventCheck;
-import onsite.app.store.Archive;
+import onsite.app.command.CommandContext;
+import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.Backups;
-import onsite.app.store.DiskFull;
-import onsite.app.store.Entries;
-import onsite.app.store.Entry;
-import onsite.app.store.Home;
-import onsite.app.store.Imported;
+import onsite.app.store.DataFolder;
+import onsite.app.store.DiskFullException;
+import onsite.app.store.EntryKind;
+import onsite.app.store.ExportArchive;
+import onsite.app.store.ImportResult;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
 import onsite.app.store.ReadableStore;
 import onsite.app.store.Store;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.app.text.Words;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.app.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,10 +35,10 @@ import picocli.CommandLine.Parameters;
 @Command(name = "restore", description = "Brings back what's missing from a backup. Keeps what you've done since.")
 public final class RestoreCommand implements Callable<Integer> {
     /// The kinds of entries that a restore undeletes. Transcripts stay erased.
-    private static final List<Kind<?>> DELETABLE =
-            List.of(Kind.STORY, Kind.OFFER, Kind.DATA_POINT, Kind.OWN_EXERCISE, Kind.WIN);
+    private static final List<EntryKind<?>> DELETABLE =
+            List.of(EntryKind.STORY, EntryKind.OFFER, EntryKind.DATA_POINT, EntryKind.OWN_EXERCISE, EntryKind.WIN);
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(
             paramLabel = "FILE",
@@ -46,28 +46,28 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "a backup, or another data folder; default: your latest backup")
     private @Nullable Path named;
 
-    public RestoreCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public RestoreCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws IOException {
-        Path database = surroundings.home().database();
+        Path database = context.home().database();
         Path file = backup(database);
-        PrintStream out = surroundings.terminal().out();
+        PrintStream out = context.terminal().out();
         try (ReadableStore backup = ReadableStore.ofBackup(file)) {
             backup.losses().ifPresent(losses -> RecoverCommand.print(file, losses, out));
-            RecoverCommand.recover(surroundings);
+            RecoverCommand.recover(context);
             try (Store store = Store.open(database)) {
                 int added = add(backup.store(), store, file);
                 int undeleted = 0;
-                for (Kind<?> kind : DELETABLE) {
+                for (EntryKind<?> kind : DELETABLE) {
                     undeleted += undelete(kind, backup.store().journal(), store.journal());
                 }
                 out.println(words(file, added, undeleted));
             }
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     private Path backup(Path database) {
@@ -75,57 +75,58 @@ public final class RestoreCommand implements Callable<Integer> {
         if (named == null) {
             return backups.all().stream()
                     .findFirst()
-                    .orElseThrow(() -> new BadInput(
+                    .orElseThrow(() -> new BadInputException(
                             "There is no backup in " + backups.folder() + ". Name one: ./onsite restore FILE."))
                     .file();
         }
-        Path file = Files.isDirectory(named) ? new Home(named).database() : named;
+        Path file = Files.isDirectory(named) ? new DataFolder(named).database() : named;
         if (file.toString().endsWith(".json")) {
-            throw new BadInput(file + " looks like an export. Use ./onsite import for it.");
+            throw new BadInputException(file + " looks like an export. Use ./onsite import for it.");
         }
         return Stream.of(file, backups.folder().resolve(file))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .orElseThrow(() -> new BadInput("There is no file " + file + "."));
+                .orElseThrow(() -> new BadInputException("There is no file " + file + "."));
     }
 
     private int add(Store from, Store to, Path name) throws IOException {
         Path export = Files.createTempFile("onsite-restore", ".json");
         try {
             try (OutputStream out = Files.newOutputStream(export)) {
-                new Archive(from, from.journal(), EventCheck::complaint)
-                        .write(out, surroundings.clock().instant());
+                new ExportArchive(from, from.journal(), SessionEventValidator::complaint)
+                        .write(out, context.clock().instant());
             }
             try (InputStream in = Files.newInputStream(export)) {
-                Imported imported = new Archive(to, to.journal(), EventCheck::complaint).read(in, name.toString());
+                ImportResult imported =
+                        new ExportArchive(to, to.journal(), SessionEventValidator::complaint).read(in, name.toString());
                 return imported.added().values().stream()
                         .mapToInt(Integer::intValue)
                         .sum();
             }
         } catch (IOException e) {
-            throw DiskFull.caused(e) ? new DiskFull(export, e) : new UncheckedIOException(e);
+            throw DiskFullException.caused(e) ? new DiskFullException(export, e) : new UncheckedIOException(e);
         } finally {
             Files.deleteIfExists(export);
         }
     }
 
-    private <T> int undelete(Kind<T> kind, Journal backup, Journal journal) {
-        Entries<T> here = journal.entries(kind);
+    private <T> int undelete(EntryKind<T> kind, Journal backup, Journal journal) {
+        JournalEntries<T> here = journal.entries(kind);
         List<String> deleted = backup.entries(kind).current().stream()
-                .map(Entry::id)
-                .filter(id -> here.find(id).filter(Entry::removed).isPresent())
+                .map(JournalEntry::id)
+                .filter(id -> here.find(id).filter(JournalEntry::removed).isPresent())
                 .toList();
-        deleted.forEach(id -> here.restore(id, surroundings.clock().instant()));
+        deleted.forEach(id -> here.restore(id, context.clock().instant()));
         return deleted.size();
     }
 
     private static String words(Path file, int added, int undeleted) {
         List<String> parts = new ArrayList<>();
         if (added > 0) {
-            parts.add(Words.count(added, "missing record", "missing records"));
+            parts.add(HumanFormat.count(added, "missing record", "missing records"));
         }
         if (undeleted > 0) {
-            parts.add(Words.count(undeleted, "item", "items") + " that you had deleted");
+            parts.add(HumanFormat.count(undeleted, "item", "items") + " that you had deleted");
         }
         return parts.isEmpty()
                 ? "Everything in " + file + " is already here."

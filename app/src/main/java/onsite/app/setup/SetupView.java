@@ -3,19 +3,20 @@ package onsite.app.setup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.Form;
 import onsite.catalog.Diagnostic;
-import onsite.workshop.Environment;
+import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.language.Toolchain;
 
 /// @param broken errors in the content folder
 /// @param home the data folder
-public record SetupView(Environment here, int problems, List<Diagnostic> broken, Path home) {
+public record SetupView(JudgeEnvironment here, int problems, List<Diagnostic> broken, Path home) {
     /// Everything on the page.
     ///
     /// @param folder the form for taking the models from a folder
-    public record Page(SetupView machine, ModelsView models, Form folder, ModelChoice choice, BackupsView backups) {}
+    public record Page(
+            SetupView machine, ModelsView models, Form folder, LanguageModelForm choice, BackupsView backups) {}
 
     /// The most serious thing that's wrong.
     public String headline(boolean isolated) {
@@ -33,7 +34,7 @@ public record SetupView(Environment here, int problems, List<Diagnostic> broken,
     }
 
     public String content() {
-        return Words.count(problems, "problem", "problems")
+        return HumanFormat.count(problems, "problem", "problems")
                 + (broken.isEmpty() ? "" : ". Fix these mistakes to see the rest:");
     }
 

@@ -1,5 +1,5 @@
 @import onsite.app.store.Role
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.setup.SetupView.Page view
 !{var machine = view.machine();}
 !{boolean manages = chrome.visitor().is(Role.ADMINISTRATOR);}

@@ -1,8 +1,8 @@
 @import onsite.app.anki.AnkiImport
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.setup.ExportPages
 @import onsite.app.setup.ImportReport
-@param Chrome chrome
+@param PageLayout chrome
 @param ExportPages.ImportView view
 @template.web.layout(chrome = chrome, script = "importing.js", content = @`
 <div class="page narrow sections">

@@ -1,4 +1,4 @@
-@param onsite.app.setup.ModelChoice choice
+@param onsite.app.setup.LanguageModelForm choice
 <div class="inside stack">
   <p>With a language model of your own, the interviewer asks follow-up questions, probes your approach, and comments on your answers. Its words are marked, and they never change a verdict or a grade. Any server that speaks the OpenAI protocol works, such as Ollama, llama.cpp or LM Studio.</p>
   <p class="${choice.server().filter(it -> !it.isOnThisMachine()).isPresent() ? "notice warn" : null}"><strong>What Onsite sends:</strong> during a mock round or design interview, the problem, the conversation, and your code, drawing or notes. If you ask for comments, your story or transcript. Never audio. ${choice.destination()}</p>

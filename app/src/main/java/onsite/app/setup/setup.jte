@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.setup.SetupView
-@param Chrome chrome
+@param PageLayout chrome
 @param SetupView.Page view
 !{var machine = view.machine();}
 @template.web.layout(chrome = chrome, content = @`
@@ -15,7 +15,7 @@
       @endfor
       @template.setup.check(id = "content", works = machine.broken().isEmpty(), name = "Content", state = machine.content(), remarks = machine.broken().stream().map(Object::toString).toList())
     </ul>
-    @if(chrome.protection() == onsite.app.web.Protection.WAIVED)
+    @if(chrome.protection() == onsite.app.web.SandboxStatus.WAIVED)
     <form method="post" action="/setup/sandbox/require"><p><button>Stop running code without a sandbox</button></p></form>
     @endif
     <div class="folds">

@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import onsite.app.store.Journal;
 import onsite.app.store.Person;
 import onsite.app.store.Transcript;
-import onsite.listening.hearing.Hearing;
 import onsite.listening.hearing.Recording;
-import onsite.listening.hearing.Span;
-import onsite.listening.hearing.Speech;
+import onsite.listening.hearing.SpeechToText;
+import onsite.listening.hearing.SpeechTranscript;
+import onsite.listening.hearing.TimeRange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,21 +41,21 @@ public final class Recordings implements AutoCloseable {
             Thread.ofPlatform().daemon().name("recordings").factory());
 
     /// A chunk of audio, with flags for what the candidate did meanwhile.
-    static final class Piece {
+    static final class AudioChunk {
         private final Instant at;
         private final byte[] samples;
         private final boolean typed;
         private final boolean firstCode;
 
-        Piece(Instant at, byte[] samples, boolean typed, boolean firstCode) {
+        AudioChunk(Instant at, byte[] samples, boolean typed, boolean firstCode) {
             this.at = at;
             this.samples = samples;
             this.typed = typed;
             this.firstCode = firstCode;
         }
 
-        private Span since(Instant began) {
-            return new Span(0, samples.length / Recording.BYTES_PER_MILLI)
+        private TimeRange since(Instant began) {
+            return new TimeRange(0, samples.length / Recording.BYTES_PER_MILLI)
                     .plus(Math.max(0, Duration.between(began, at).toMillis()));
         }
     }
@@ -64,15 +64,15 @@ public final class Recordings implements AutoCloseable {
         private final Journal journal;
         private final String subject;
         private final Instant began;
-        private final Hearing hearing;
+        private final SpeechToText hearing;
         private final Recording sound = new Recording(folder);
-        private final List<Span> typed = new ArrayList<>();
+        private final List<TimeRange> typed = new ArrayList<>();
         private final List<Long> firstCode = new ArrayList<>();
         private Instant fed = clock.instant();
         private boolean complete;
         private volatile int percent;
 
-        Take(Journal journal, String subject, Instant began, Hearing hearing) throws IOException {
+        Take(Journal journal, String subject, Instant began, SpeechToText hearing) throws IOException {
             this.journal = journal;
             this.subject = subject;
             this.began = began;
@@ -98,37 +98,38 @@ public final class Recordings implements AutoCloseable {
     /// Appends audio to the running recording.
     ///
     /// @return false if there is none, or if it's full
-    synchronized boolean add(Person person, String subject, Piece piece) throws IOException {
+    synchronized boolean add(Person person, String subject, AudioChunk chunk) throws IOException {
         Optional<Take> running = running(person, subject);
         if (running.isEmpty()) {
             return false;
         }
         Take take = running.get();
-        Span time = piece.since(take.began);
+        TimeRange time = chunk.since(take.began);
         if (time.to() > Recording.LENGTH_MAX.toMillis()) {
             complete(take);
             return false;
         }
         take.fed = clock.instant();
         if (time.length() > 0) {
-            take.sound.add(time.from(), piece.samples);
+            take.sound.add(time.from(), chunk.samples);
         }
-        if (piece.typed) {
+        if (chunk.typed) {
             take.typed.add(time);
         }
-        if (piece.firstCode) {
+        if (chunk.firstCode) {
             take.firstCode.add(time.to());
         }
         return true;
     }
 
-    synchronized void begin(Journal journal, String subject, Hearing hearing, Piece piece) throws IOException {
+    synchronized void begin(Journal journal, String subject, SpeechToText hearing, AudioChunk chunk)
+            throws IOException {
         if (running(journal.person(), subject).isEmpty()) {
-            var take = new Take(journal, subject, piece.at, hearing);
+            var take = new Take(journal, subject, chunk.at, hearing);
             takes.add(take);
             take.store(Transcript.without(take.began, Transcript.State.OPEN));
         }
-        add(journal.person(), subject, piece);
+        add(journal.person(), subject, chunk);
     }
 
     private Optional<Take> running(Person person, String subject) {
@@ -178,13 +179,13 @@ public final class Recordings implements AutoCloseable {
 
     private static Transcript transcript(Take take) throws InterruptedException {
         try (Recording sound = take.sound) {
-            Speech speech = take.hearing.transcribe(sound, percent -> take.percent = percent);
+            SpeechTranscript speech = take.hearing.transcribe(sound, percent -> take.percent = percent);
             return new Transcript(
                     take.began,
                     Transcript.State.DONE,
                     sound.recorded(),
                     speech,
-                    Span.joined(take.typed, KEYSTROKES_APART),
+                    TimeRange.joined(take.typed, KEYSTROKES_APART),
                     take.firstCode);
         } catch (IOException e) {
             log.warn("a recording can't be transcribed: {}", e.getMessage());

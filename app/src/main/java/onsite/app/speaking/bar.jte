@@ -1,5 +1,5 @@
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param String round
 @if(!round.isEmpty())
 <div class="voice-bar" id="voice" data-subject="${round}"></div>

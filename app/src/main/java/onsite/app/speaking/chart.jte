@@ -1,5 +1,5 @@
-@import onsite.app.speaking.SoundChart
-@param SoundChart chart
+@import onsite.app.speaking.SpeechTimeline
+@param SpeechTimeline chart
 !{int top = chart.top(); int height = chart.typed().isEmpty() ? 48 : 72;}
 <figure class="sound">
   <svg height="${top + height}" role="img" aria-label="When you spoke and typed. The transcript below has the same times.">

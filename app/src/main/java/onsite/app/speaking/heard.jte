@@ -1,7 +1,7 @@
-@import onsite.app.speaking.HeardView
-@import onsite.app.web.Chrome
-@param Chrome chrome
-@param HeardView.Page view
+@import onsite.app.speaking.TranscriptView
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
+@param TranscriptView.Page view
 !{var heard = view.heard();}
 @template.web.layout(chrome = chrome, script = "heard.js", content = @`
 <div id="heard" data-from="${heard.address()}">

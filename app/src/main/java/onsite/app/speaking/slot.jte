@@ -1,5 +1,5 @@
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param String subject
 @if(!subject.isEmpty())
 <div id="heard" data-subject="${subject}" data-from="/transcripts/${subject}/summary" hidden></div>

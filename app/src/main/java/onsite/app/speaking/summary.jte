@@ -1,6 +1,6 @@
 @import java.util.Optional
-@import onsite.app.speaking.HeardView
-@param Optional<HeardView> view
+@import onsite.app.speaking.TranscriptView
+@param Optional<TranscriptView> view
 @param boolean ready
 @param long now
 <div id="heard-part" data-ready="${ready ? "true" : null}" data-now="${now}">

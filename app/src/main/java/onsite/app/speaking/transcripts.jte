@@ -1,9 +1,9 @@
 @import java.util.List
-@import onsite.app.speaking.HeardView
-@import onsite.app.web.Chrome
+@import onsite.app.speaking.TranscriptView
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
-@param List<HeardView.Link> view
+@param PageLayout chrome
+@param List<TranscriptView.Link> view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow">
   <p class="trail"><a href="/mocks">Mock interviews</a></p>

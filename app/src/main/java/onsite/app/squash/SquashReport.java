@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.MessageView;
+import onsite.app.practice.CompilerMessageView;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.Gist;
-import onsite.app.submissions.ResultView;
-import onsite.app.submissions.VerdictSign;
-import onsite.app.text.Legible;
-import onsite.app.web.Marked;
+import onsite.app.submissions.SubmissionResultView;
+import onsite.app.submissions.VerdictBadge;
+import onsite.app.submissions.VerdictSummary;
+import onsite.app.text.DisplaySanitizer;
+import onsite.app.web.HighlightedDiff;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Failure;
-import onsite.exercise.Scope;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 
 /// The view model of a bug squash's run or submission.
@@ -30,16 +30,16 @@ public record SquashReport(
         String address,
         String language,
         String scope,
-        Optional<VerdictSign> verdict,
+        Optional<VerdictBadge> verdict,
         boolean pending,
         String gist,
-        List<MessageView> messages,
+        List<CompilerMessageView> messages,
         String finding,
-        List<ResultView.Case> tests,
+        List<SubmissionResultView.Case> tests,
         Optional<NextStep> next) {
 
     /// The label for runs without an expected output.
-    private static final VerdictSign RAN = new VerdictSign("Output", "play", "v-wait");
+    private static final VerdictBadge RAN = new VerdictBadge("Output", "play", "v-wait");
 
     public SquashReport {
         messages = List.copyOf(messages);
@@ -54,21 +54,21 @@ public record SquashReport(
                 judged.filter(each -> each.verdict() == Verdict.ACCEPTED).isPresent();
         return new SquashReport(
                 stored.id().text(),
-                Exercises.address(stored.submission().exercise()),
+                ExerciseRegistry.address(stored.submission().exercise()),
                 stored.submission().language().id(),
-                all ? "all" : stored.scope() instanceof Scope.Samples ? "samples" : "custom",
-                judged.map(each -> all ? VerdictSign.of(each) : signOfRun(each)),
+                all ? "all" : stored.scope() instanceof TestScope.Samples ? "samples" : "custom",
+                judged.map(each -> all ? VerdictBadge.of(each) : signOfRun(each)),
                 judged.isEmpty() && awaited,
-                judged.map(each -> all ? Gist.passed(each, "test") : gistOfRun(each))
+                judged.map(each -> all ? VerdictSummary.passed(each, "test") : gistOfRun(each))
                         .orElse(""),
-                judged.map(MessageView::of).orElse(List.of()),
+                judged.map(CompilerMessageView::of).orElse(List.of()),
                 judged.map(each -> finding(each, all)).orElse(""),
                 judged.map(SquashReport::tests).orElse(List.of()),
                 all && accepted ? next.get() : Optional.empty());
     }
 
     public boolean solved() {
-        return scope.equals("all") && verdict.filter(VerdictSign::accepted).isPresent();
+        return scope.equals("all") && verdict.filter(VerdictBadge::accepted).isPresent();
     }
 
     private static boolean comparesNothing(Judgement run) {
@@ -76,18 +76,18 @@ public record SquashReport(
                 && run.cases().stream().allMatch(test -> test.expected().isEmpty());
     }
 
-    private static VerdictSign signOfRun(Judgement run) {
+    private static VerdictBadge signOfRun(Judgement run) {
         if (comparesNothing(run)) {
             return RAN;
         }
         return run.verdict() == Verdict.ACCEPTED
-                ? VerdictSign.of(run.verdict(), "Your tests pass")
-                : VerdictSign.of(run);
+                ? VerdictBadge.of(run.verdict(), "Your tests pass")
+                : VerdictBadge.of(run);
     }
 
     private static String gistOfRun(Judgement run) {
         if (run.verdict() != Verdict.ACCEPTED) {
-            return Gist.passed(run, "test");
+            return VerdictSummary.passed(run, "test");
         }
         return comparesNothing(run) ? "" : "Submit to run the hidden tests.";
     }
@@ -101,46 +101,49 @@ public record SquashReport(
         String test = failure.get().test();
         String message = judgement.diagnostics().isEmpty() ? failure.get().message() : "";
         if (test.isEmpty()) {
-            return Legible.of(message);
+            return DisplaySanitizer.of(message);
         }
         boolean shown = judgement.testsPassed() == 0
                 && judgement.cases().stream().anyMatch(each -> each.name().equals(test));
         return all
-                ? Legible.of("%s fails: “%s”. %s"
+                ? DisplaySanitizer.of("%s fails: “%s”. %s"
                         .formatted(shown ? "The example" : "A hidden test", test, message)
                         .strip())
                 : "";
     }
 
-    private static List<ResultView.Case> tests(Judgement judgement) {
-        var tests = new ArrayList<ResultView.Case>();
+    private static List<SubmissionResultView.Case> tests(Judgement judgement) {
+        var tests = new ArrayList<SubmissionResultView.Case>();
         boolean failedBefore = false;
         for (CaseResult test : judgement.cases()) {
             boolean failed = test.verdict() != Verdict.ACCEPTED;
             boolean onlyRan = !failed && test.expected().isEmpty();
-            tests.add(new ResultView.Case(
+            tests.add(new SubmissionResultView.Case(
                     test.name(),
-                    onlyRan ? RAN : failed ? VerdictSign.of(test.verdict()) : VerdictSign.of(test.verdict(), "Passed"),
+                    onlyRan
+                            ? RAN
+                            : failed ? VerdictBadge.of(test.verdict()) : VerdictBadge.of(test.verdict(), "Passed"),
                     onlyRan || (failed && !failedBefore),
                     "",
                     Optional.of(evidence(test, tests.size())),
-                    Legible.of(test.message()),
-                    Legible.of(test.printed())));
+                    DisplaySanitizer.of(test.message()),
+                    DisplaySanitizer.of(test.printed())));
             failedBefore |= failed;
         }
         return tests;
     }
 
-    private static ResultView.Evidence evidence(CaseResult test, int index) {
-        String output = Legible.of(test.actual().orElse(""));
-        Optional<Marked.Pair> pair = test.expected().map(expected -> Marked.Pair.of(Legible.of(expected), output));
+    private static SubmissionResultView.Evidence evidence(CaseResult test, int index) {
+        String output = DisplaySanitizer.of(test.actual().orElse(""));
+        Optional<HighlightedDiff.Pair> pair =
+                test.expected().map(expected -> HighlightedDiff.Pair.of(DisplaySanitizer.of(expected), output));
         String input = test.input().orElse("");
-        return new ResultView.Evidence(
+        return new SubmissionResultView.Evidence(
                 "case-input-" + index,
                 test.name(),
                 input.replaceFirst("…\\z", ""),
                 !input.endsWith("…"),
-                pair.map(Marked.Pair::expected),
-                Optional.of(pair.map(Marked.Pair::actual).orElseGet(() -> Marked.plain(output))));
+                pair.map(HighlightedDiff.Pair::expected),
+                Optional.of(pair.map(HighlightedDiff.Pair::actual).orElseGet(() -> HighlightedDiff.plain(output))));
     }
 }

@@ -2,66 +2,67 @@ package onsite.app.squash;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.editor.Changes;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
-import onsite.app.editor.Guidance;
+import onsite.app.editor.MultiFileDiff;
+import onsite.app.editor.StageGuidance;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
-import onsite.codebase.squash.Squash;
+import onsite.codebase.squash.BugSquash;
 import onsite.exercise.Language;
 
 /// Adapts bug squashes to the shared editor.
-final class SquashTask implements CodeTask<Squash> {
+final class SquashTask implements CodeTask<BugSquash> {
     private static final Html ADVICE = Markdown.render(
             "Reproduce the bug first: write a test in `tests.txt` that fails. When you submit, hidden tests check the report and all the rules.");
 
-    private static Html part(EditorRequest<Squash> request, String name) {
+    private static Html part(EditorRequest<BugSquash> request, String name) {
         return request.part("squash/" + name, new SquashView(request.exercise()));
     }
 
     @Override
-    public Html statement(EditorRequest<Squash> request) {
+    public Html statement(EditorRequest<BugSquash> request) {
         return part(request, "statement");
     }
 
     @Override
-    public Html solution(EditorRequest<Squash> request) {
+    public Html solution(EditorRequest<BugSquash> request) {
         return part(request, "solution");
     }
 
     @Override
-    public Optional<String> starter(Squash squash, int stage, Language language) {
+    public Optional<String> starter(BugSquash squash, int stage, Language language) {
         return Optional.of(EditorCode.join(squash.starter()));
     }
 
     @Override
-    public EditorView.Files files(Squash squash, int stage) {
-        return new EditorView.Files.Project(new SquashView(squash).firstFile(), Squash.TESTS);
+    public EditorView.Files files(BugSquash squash, int stage) {
+        return new EditorView.Files.Project(new SquashView(squash).firstFile(), BugSquash.TESTS);
     }
 
     @Override
-    public Optional<Guidance> guidance(Squash squash, int stage) {
-        return Optional.of(new Guidance(List.of(), Guidance.numbered(0, squash.about().hints())));
+    public Optional<StageGuidance> guidance(BugSquash squash, int stage) {
+        return Optional.of(new StageGuidance(
+                List.of(), StageGuidance.numbered(0, squash.about().hints())));
     }
 
     @Override
-    public Html report(EditorRequest<Squash> request, StoredSubmission stored) {
+    public Html report(EditorRequest<BugSquash> request, StoredSubmission stored) {
         return request.part("squash/report", SquashReport.of(stored, request.isAwaited(stored), request::next));
     }
 
     @Override
-    public Html advice(EditorRequest<Squash> request) {
+    public Html advice(EditorRequest<BugSquash> request) {
         return ADVICE;
     }
 
     @Override
-    public List<EditorView.Tab> tabs(EditorRequest<Squash> request) {
+    public List<EditorView.Tab> tabs(EditorRequest<BugSquash> request) {
         return List.of(
                 new EditorView.Tab("input", "Your input", part(request, "input"), false),
-                Changes.tab(request.house(), request.code()));
+                MultiFileDiff.tab(request.app(), request.code()));
     }
 }

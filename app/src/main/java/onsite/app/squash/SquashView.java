@@ -1,16 +1,16 @@
 package onsite.app.squash;
 
 import java.util.List;
-import onsite.app.editor.Changes;
+import onsite.app.editor.MultiFileDiff;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.codebase.TextTest;
-import onsite.codebase.squash.Squash;
+import onsite.codebase.squash.BugSquash;
 
 /// The view model of a bug squash in the editor.
-public record SquashView(Squash squash) {
+public record SquashView(BugSquash squash) {
 
-    public record Repair(String about, Changes changes) {}
+    public record Repair(String about, MultiFileDiff changes) {}
 
     public Html report() {
         return Markdown.render(squash.report());
@@ -34,7 +34,7 @@ public record SquashView(Squash squash) {
                 .filter(repair -> repair.right() == right)
                 .map(repair -> new Repair(
                         repair.about(),
-                        Changes.between(
+                        MultiFileDiff.between(
                                 squash.program().files(), repair.program().files())))
                 .toList();
     }

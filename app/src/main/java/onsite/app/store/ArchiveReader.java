@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import onsite.app.text.Legible;
-import onsite.app.text.Text;
+import onsite.app.text.DisplaySanitizer;
+import onsite.app.text.TextLayout;
 import org.flywaydb.core.api.FlywayException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -34,20 +34,20 @@ final class ArchiveReader implements AutoCloseable {
     private static final int SENTENCE_MAX = 160;
 
     private final String name;
-    private final ArchiveCheck check;
+    private final ArchiveRowValidator check;
     private final HikariDataSource source = Sqlite.temporary();
-    private final FirstFormat firstFormat = new FirstFormat();
+    private final LegacyExportConverter legacyConverter = new LegacyExportConverter();
     private int version;
 
     /// Empty if the database gets the judgements themselves.
-    private Optional<JudgementSpans> spans;
+    private Optional<JudgementOffsets> spans;
 
     /// The line on which each entry begins.
     private final List<Integer> lines = new ArrayList<>();
 
     /// @param name of the document, for error messages
     /// @param spans to leave the judgements in the document, if its version allows that
-    ArchiveReader(String name, ArchiveCheck check, Optional<JudgementSpans> spans) {
+    ArchiveReader(String name, ArchiveRowValidator check, Optional<JudgementOffsets> spans) {
         this.spans = spans;
         this.name = name;
         this.check = check;
@@ -62,13 +62,13 @@ final class ArchiveReader implements AutoCloseable {
     ///
     /// @return a temporary store with the contents in [Store#journal()]; closed with this reader
     Store load(JsonParser parser) throws IOException {
-        int tables = version == FirstFormat.VERSION ? FirstFormat.TABLES : version;
+        int tables = version == LegacyExportConverter.VERSION ? LegacyExportConverter.TABLES : version;
         if (tables > Integer.parseInt(Migrations.NEWEST)) {
             throw new StoreException(
                     "%s has version %s, but this Onsite reads versions up to %s. Update Onsite, and import it again."
                             .formatted(name, version, Migrations.NEWEST));
         }
-        spans = spans.filter(_ -> version >= JudgementSpans.SINCE);
+        spans = spans.filter(_ -> version >= JudgementOffsets.SINCE);
         if (!Migrations.run(source, tables)) {
             throw damaged(": no Onsite exports version " + version);
         }
@@ -76,11 +76,11 @@ final class ArchiveReader implements AutoCloseable {
         try {
             Migrations.sqlite(source, "latest").migrate();
         } catch (FlywayException e) {
-            throw DiskFull.caused(e) ? e : damaged(": its rows can't be migrated");
+            throw DiskFullException.caused(e) ? e : damaged(": its rows can't be migrated");
         }
         var store = new Store(new Sqlite(Path.of(name), Duration.ZERO), source);
         store.read(handle -> {
-            for (ArchivePart part : ArchivePart.ALL) {
+            for (ArchiveTable part : ArchiveTable.ALL) {
                 boolean passed = spans.isPresent() && part.name().equals("judgements");
                 check(handle, passed ? part.withoutRecord() : part);
             }
@@ -94,7 +94,7 @@ final class ArchiveReader implements AutoCloseable {
         return spans.map(each -> each.text(column)).orElse(column);
     }
 
-    private void check(Handle handle, ArchivePart part) {
+    private void check(Handle handle, ArchiveTable part) {
         int[] index = {0};
         part.query(handle, Person.LOCAL)
                 .map((RowView row) -> {
@@ -120,7 +120,7 @@ final class ArchiveReader implements AutoCloseable {
             String key = parser.currentName();
             parser.nextToken();
             if (key.equals("format")) {
-                hasFormat = Archive.FORMAT.equals(parser.getText());
+                hasFormat = ExportArchive.FORMAT.equals(parser.getText());
             } else if (key.equals("version")) {
                 hasVersion = true;
                 version = parser.getValueAsInt(0);
@@ -128,7 +128,7 @@ final class ArchiveReader implements AutoCloseable {
             parser.skipChildren();
         }
         if (!hasFormat) {
-            throw foreign("it doesn't have \"format\": \"" + Archive.FORMAT + "\"");
+            throw foreign("it doesn't have \"format\": \"" + ExportArchive.FORMAT + "\"");
         }
         if (!hasVersion) {
             throw damaged(": 'version' is missing");
@@ -138,16 +138,16 @@ final class ArchiveReader implements AutoCloseable {
     private void loadTables(Handle handle, JsonParser parser) throws IOException {
         handle.execute("pragma defer_foreign_keys = on"); // the lists can come in any order
         parser.nextToken();
-        Map<String, Table> tables = new TreeMap<>(Table.all(handle));
+        Map<String, TableSchema> tables = new TreeMap<>(TableSchema.all(handle));
         if (tables.containsKey("entries")) { // since then, not every table is part of a journal
             tables.keySet()
-                    .retainAll(ArchivePart.ALL.stream().map(ArchivePart::name).toList());
+                    .retainAll(ArchiveTable.ALL.stream().map(ArchiveTable::name).toList());
         }
         Set<String> lists = new HashSet<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String list = parser.currentName();
             parser.nextToken();
-            try (var statements = new Statements(handle)) {
+            try (var statements = new StatementCache(handle)) {
                 if (loadList(statements, parser, list, tables)) {
                     lists.add(list);
                 }
@@ -156,7 +156,8 @@ final class ArchiveReader implements AutoCloseable {
         if (parser.nextToken() != null) {
             throw foreign("there is more text after its JSON object");
         }
-        for (String list : version == FirstFormat.VERSION ? FirstFormat.REQUIRED : tables.keySet()) {
+        for (String list :
+                version == LegacyExportConverter.VERSION ? LegacyExportConverter.REQUIRED : tables.keySet()) {
             if (!lists.contains(list)) {
                 throw damaged(": its list '" + list + "' is missing");
             }
@@ -176,16 +177,16 @@ final class ArchiveReader implements AutoCloseable {
     }
 
     /// @return whether it is a list of rows
-    private boolean loadList(Statements statements, JsonParser parser, String list, Map<String, Table> tables)
+    private boolean loadList(StatementCache statements, JsonParser parser, String list, Map<String, TableSchema> tables)
             throws IOException {
-        boolean first = version == FirstFormat.VERSION;
-        Table table = tables.get(first ? FirstFormat.table(list) : list);
+        boolean first = version == LegacyExportConverter.VERSION;
+        TableSchema table = tables.get(first ? LegacyExportConverter.table(list) : list);
         if (table == null) {
             if (first || Set.of("format", "version", "at").contains(list)) {
                 parser.skipChildren();
                 return false;
             }
-            throw damaged(": version " + version + " has no table " + Legible.quoted(list));
+            throw damaged(": version " + version + " has no table " + DisplaySanitizer.quoted(list));
         }
         if (parser.currentToken() != JsonToken.START_ARRAY) {
             throw damaged(": '" + list + "' must be a list");
@@ -198,7 +199,7 @@ final class ArchiveReader implements AutoCloseable {
             try {
                 if (first) {
                     JsonNode json = parser.readValueAsTree();
-                    for (FirstFormat.Row row : firstFormat.rows(list, json)) {
+                    for (LegacyExportConverter.Row row : legacyConverter.rows(list, json)) {
                         Objects.requireNonNull(tables.get(row.table())).insert(statements, row.values());
                     }
                 } else {
@@ -212,7 +213,7 @@ final class ArchiveReader implements AutoCloseable {
     }
 
     /// Reads flat rows and small JSON only, so that a single row can't fill the memory.
-    private Map<String, Object> row(JsonParser parser, Table table) throws IOException {
+    private Map<String, Object> row(JsonParser parser, TableSchema table) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw new IllegalArgumentException("a row must be a JSON object");
         }
@@ -236,11 +237,11 @@ final class ArchiveReader implements AutoCloseable {
     }
 
     private String json(JsonParser parser, String column) throws IOException {
-        if (version < JSON_SINCE || !ArchivePart.JSON.contains(column)) {
+        if (version < JSON_SINCE || !ArchiveTable.JSON.contains(column)) {
             throw new IllegalArgumentException("'" + column + "' must be text or a number");
         }
         var text = new StringWriter();
-        try (JsonGenerator json = Columns.JSON.createGenerator(text)) {
+        try (JsonGenerator json = ColumnCodecs.JSON.createGenerator(text)) {
             do {
                 json.copyCurrentEventExact(parser);
             } while (!json.getOutputContext().inRoot() && parser.nextToken() != null);
@@ -254,7 +255,7 @@ final class ArchiveReader implements AutoCloseable {
 
     /// @param line on which the row begins; 0 if that's unknown
     private StoreException damaged(String list, int index, int line, String kind, String sentence) {
-        String words = Text.cut(sentence, SENTENCE_MAX); // it may quote the file
+        String words = TextLayout.cut(sentence, SENTENCE_MAX); // it may quote the file
         return damaged(" at "
                 + list
                 + "["

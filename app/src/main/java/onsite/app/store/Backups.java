@@ -90,7 +90,7 @@ public final class Backups {
         return Reason.MANUAL.prefix + SECOND.format(now) + ".db";
     }
 
-    /// Where [Recovery] keeps a damaged database.
+    /// Where [DatabaseRecovery] keeps a damaged database.
     Path damaged(ZonedDateTime now) throws IOException {
         return Files.createDirectories(folder()).resolve("damaged-" + SECOND.format(now) + ".db");
     }
@@ -137,7 +137,7 @@ public final class Backups {
             try (Statement statement = copy.createStatement()) {
                 statement.execute("pragma secure_delete = on");
                 statement.execute(
-                        "delete from entries where body is not null and kind = '" + Kind.TRANSCRIPT.word() + "'");
+                        "delete from entries where body is not null and kind = '" + EntryKind.TRANSCRIPT.word() + "'");
             }
             return true;
         });
@@ -177,10 +177,10 @@ public final class Backups {
             }
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | SQLException e) {
-            throw DiskFull.caused(e)
-                    ? new DiskFull(target, e)
+            throw DiskFullException.caused(e)
+                    ? new DiskFullException(target, e)
                     : Sqlite.isDamaged(e)
-                            ? StoreUnusable.damaged(database, e)
+                            ? StoreUnusableException.damaged(database, e)
                             : new StoreException("The backup " + target + " can't be written.", e);
         } finally {
             var _ = part.toFile().delete();

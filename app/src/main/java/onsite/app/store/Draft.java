@@ -8,7 +8,7 @@ import onsite.exercise.Growth;
 ///
 /// @param version counted across all drafts: the draft with the higher version was edited later
 /// @param at shown to people, but never used to decide which text is newer
-public record Draft(Editor editor, long version, Text text, Origin origin, Instant at) {
+public record Draft(DraftKey editor, long version, Text text, Origin origin, Instant at) {
     /// @param statedTime the time complexity that the candidate states
     public record Text(String source, Optional<Growth> statedTime) {
         public static Text of(String source) {

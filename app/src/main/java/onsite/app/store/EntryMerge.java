@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides which entries of a file an import adds.
 ///
-/// It adds what's missing, except an entry that was edited by hand in the file. That becomes a [Difference], and so
+/// It adds what's missing, except an entry that was edited by hand in the file. That becomes a [ImportConflict], and so
 /// does user-written content that changed on both sides. There, the later version wins, so that two computers converge.
 final class EntryMerge {
     /// User-written kinds, whose conflicts are reported.
-    private static final Set<Kind<?>> WRITTEN = Set.of(
-            Kind.STORY,
-            Kind.APPLICATION,
-            Kind.OFFER,
-            Kind.DATA_POINT,
-            Kind.WISHES,
-            Kind.OWN_EXERCISE,
-            Kind.OWN_CARD,
-            Kind.WIN,
-            Kind.SIGNATURE);
+    private static final Set<EntryKind<?>> WRITTEN = Set.of(
+            EntryKind.STORY,
+            EntryKind.APPLICATION,
+            EntryKind.OFFER,
+            EntryKind.DATA_POINT,
+            EntryKind.WISHES,
+            EntryKind.OWN_EXERCISE,
+            EntryKind.OWN_CARD,
+            EntryKind.WIN,
+            EntryKind.SIGNATURE);
 
     /// @param body JSON; null for a tombstone
     /// @param at in milliseconds since 1970
@@ -43,26 +43,26 @@ final class EntryMerge {
             }
             try {
                 return Objects.equals(
-                        Kind.of(kind).read(MachinePaths.outOfEntry(kind, body)),
-                        Kind.of(kind).read(MachinePaths.outOfEntry(kind, other.body)));
+                        EntryKind.of(kind).read(PathRedactor.outOfEntry(kind, body)),
+                        EntryKind.of(kind).read(PathRedactor.outOfEntry(kind, other.body)));
             } catch (IllegalArgumentException e) { // the journal's row is damaged
                 return false;
             }
         }
 
         boolean isReplaceable() {
-            return WRITTEN.contains(Kind.of(kind)) || kind.equals(Kind.TARGET.word());
+            return WRITTEN.contains(EntryKind.of(kind)) || kind.equals(EntryKind.TARGET.word());
         }
 
         /// Onsite computes these, so two computers can differ without anybody's edit.
         private boolean isComputed() {
-            return kind.equals(Kind.DAY.word()) || kind.equals(Kind.DONE.word()) && !id.contains("@");
+            return kind.equals(EntryKind.DAY.word()) || kind.equals(EntryKind.DONE.word()) && !id.contains("@");
         }
     }
 
     /// @param here the journal's current row, or for an immutable record, the same record
     /// @param overtaken whether the file's row is later, and among the missing ones
-    /// @param steps for [ForkedApplications], the file's steps that the journal lacks; else empty
+    /// @param steps for [ApplicationConflicts], the file's steps that the journal lacks; else empty
     record Conflict(Row here, Row there, boolean overtaken, List<Row> steps) {
         Conflict(Row here, Row there, boolean overtaken) {
             this(here, there, overtaken, List.of());
@@ -73,7 +73,7 @@ final class EntryMerge {
             long at = Math.max(now.toEpochMilli(), Math.max(here.at(), there.at()) + 1);
             return steps.isEmpty()
                     ? List.of(new Row(there.kind(), there.id(), there.body(), at))
-                    : Stream.concat(steps.stream(), Stream.of(ForkedApplications.stepTo(there, at)))
+                    : Stream.concat(steps.stream(), Stream.of(ApplicationConflicts.stepTo(there, at)))
                             .toList();
         }
     }
@@ -87,7 +87,7 @@ final class EntryMerge {
         here = journal.stream().collect(Collectors.groupingBy(Row::key));
         Set<List<String>> waiting = new HashSet<>();
         file.stream()
-                .filter(row -> here.containsKey(row.key()) && WRITTEN.contains(Kind.of(row.kind())))
+                .filter(row -> here.containsKey(row.key()) && WRITTEN.contains(EntryKind.of(row.kind())))
                 .collect(Collectors.groupingBy(Row::key, LinkedHashMap::new, Collectors.toList()))
                 .forEach((key, rows) -> {
                     List<Row> ours = here.getOrDefault(key, List.of());
@@ -99,7 +99,7 @@ final class EntryMerge {
                         }
                     }
                 });
-        for (Conflict fork : ForkedApplications.between(journal, file)) {
+        for (Conflict fork : ApplicationConflicts.between(journal, file)) {
             conflicts.put(fork.there().key(), fork);
             if (!fork.overtaken()) {
                 fork.steps().forEach(step -> waiting.add(step.key()));
@@ -146,13 +146,13 @@ final class EntryMerge {
         List<Row> same = ours.stream().filter(each -> each.at() == row.at()).toList();
         // Of a transcript, only the latest row stays.
         boolean erased =
-                row.kind().equals(Kind.TRANSCRIPT.word()) && ours.stream().anyMatch(each -> each.at() > row.at());
+                row.kind().equals(EntryKind.TRANSCRIPT.word()) && ours.stream().anyMatch(each -> each.at() > row.at());
         if (erased || same.stream().anyMatch(row::says)) {
             return;
         }
         // Ignore an older version of user-written content.
         boolean outdated =
-                WRITTEN.contains(Kind.of(row.kind())) && ours.stream().anyMatch(each -> each.at() > row.at());
+                WRITTEN.contains(EntryKind.of(row.kind())) && ours.stream().anyMatch(each -> each.at() > row.at());
         if (same.isEmpty() && outdated) {
             return;
         }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /// The single entry point to all of one person's stored data.
 public final class Journal {
     /// Queries each kind separately, so that the index can answer without a scan.
-    private static final String NEWEST = Kind.all().stream()
+    private static final String NEWEST = EntryKind.all().stream()
             .map(kind -> "('" + kind.word() + "')")
             .collect(Collectors.joining(
                     ", ",
@@ -26,49 +26,49 @@ public final class Journal {
         return person;
     }
 
-    public <T> Entries<T> entries(Kind<T> kind) {
-        return new Entries<>(store, person, kind);
+    public <T> JournalEntries<T> entries(EntryKind<T> kind) {
+        return new JournalEntries<>(store, person, kind);
     }
 
-    public DoneLog done() {
-        return new DoneLog(store, this);
+    public PracticeEntryLog done() {
+        return new PracticeEntryLog(store, this);
     }
 
-    public ZoneLog zones() {
-        return new ZoneLog(this);
+    public TimeZoneLog zones() {
+        return new TimeZoneLog(this);
     }
 
-    public InterviewLog interviews() {
-        return new InterviewLog(store, this);
+    public HintLog hints() {
+        return new HintLog(store, this);
     }
 
     public SessionLog sessions() {
         return new SessionLog(store, this);
     }
 
-    /// @param kind [Kind#NEGOTIATION] or [Kind#DESIGN_INTERVIEW]
-    public TalkLog talks(Kind<Kind.Fields> kind) {
-        return new TalkLog(store, entries(kind));
+    /// @param kind [EntryKind#NEGOTIATION] or [EntryKind#DESIGN_INTERVIEW]
+    public ConversationLog conversations(EntryKind<EntryKind.Fields> kind) {
+        return new ConversationLog(store, entries(kind));
     }
 
-    public Transcripts transcripts() {
-        return new Transcripts(store, this);
+    public TranscriptStore transcripts() {
+        return new TranscriptStore(store, this);
     }
 
-    public Applications applications() {
-        return new Applications(store, this);
+    public ApplicationStore applications() {
+        return new ApplicationStore(store, this);
     }
 
     public SubmissionHistory history() {
         return new SubmissionHistory(store, person);
     }
 
-    public PracticeLog practice() {
-        return new PracticeLog(store, person);
+    public JudgedSubmissionQueries practice() {
+        return new JudgedSubmissionQueries(store, person);
     }
 
-    public Drafts drafts() {
-        return new Drafts(store, person);
+    public DraftStore drafts() {
+        return new DraftStore(store, person);
     }
 
     /// The sequence number of this person's newest entry, from any process. A key for a [Memo].
@@ -84,7 +84,7 @@ public final class Journal {
     }
 
     /// Runs `changes` in one transaction.
-    public void together(Runnable changes) {
-        store.together(changes);
+    public void inTransaction(Runnable changes) {
+        store.inTransaction(changes);
     }
 }

@@ -33,12 +33,12 @@ final class Migrations {
         }
     }
 
-    /// @throws StoreUnusable if it's newer than ours, because Flyway would let this program write
+    /// @throws StoreUnusableException if it's newer than ours, because Flyway would let this program write
     ///   into tables that it doesn't know
     static Optional<String> knownVersion(DataSource source, Path database) {
         try (Connection connection = source.getConnection()) {
             Optional<String> version = version(connection);
-            version.ifPresent(found -> Newer.refuse(database, found));
+            version.ifPresent(found -> NewerVersionCheck.refuse(database, found));
             return version;
         } catch (SQLException e) {
             throw new FlywayException("The database can't be opened.", e);

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Instant;
 import java.util.Locale;
-import onsite.app.text.Legible;
+import onsite.app.text.DisplaySanitizer;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
 
@@ -23,13 +23,13 @@ public record OwnExercise(
 
     public OwnExercise {
         if (!Slug.isSlug(id)) {
-            throw new IllegalArgumentException(Legible.quoted(id) + " is not the id of an exercise");
+            throw new IllegalArgumentException(DisplaySanitizer.quoted(id) + " is not the id of an exercise");
         }
         if (name.isBlank() || name.length() > NAME_MAX) {
             throw new IllegalArgumentException("An exercise needs a name of at most " + NAME_MAX + " characters");
         }
         if (!link.isEmpty() && !isLink(link)) {
-            throw new IllegalArgumentException(Legible.quoted(link)
+            throw new IllegalArgumentException(DisplaySanitizer.quoted(link)
                     + " is not a link. Links start with https:// or http:// and have at most "
                     + LINK_MAX
                     + " characters");

@@ -16,10 +16,10 @@ import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 /// A database on a server, for a group. It starts with the tables of V211.
 ///
 /// @param migrates false for a worker, which must not change the tables under a running server
-record PostgreSql(DatabaseUrl url, boolean migrates) implements Engine {
+record PostgreSql(DatabaseUrl url, boolean migrates) implements DatabaseDialect {
     private static final int CONNECTIONS = 10;
 
-    /// How long a query waits for a connection. During an [Outage], it doesn't wait at all.
+    /// How long a query waits for a connection. During an [DatabaseCircuitBreaker], it doesn't wait at all.
     private static final int PATIENCE_MILLIS = 3000;
 
     /// The advisory lock key for writers; any number that nothing else locks would do.

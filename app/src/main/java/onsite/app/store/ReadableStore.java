@@ -12,10 +12,10 @@ import java.util.Optional;
 /// copy.
 public final class ReadableStore implements AutoCloseable {
     private final Store store;
-    private final Optional<Losses> losses;
+    private final Optional<DataLossReport> losses;
     private final Optional<Path> scratch;
 
-    private ReadableStore(Store store, Optional<Losses> losses, Optional<Path> scratch) {
+    private ReadableStore(Store store, Optional<DataLossReport> losses, Optional<Path> scratch) {
         this.store = store;
         this.losses = losses;
         this.scratch = scratch;
@@ -23,7 +23,7 @@ public final class ReadableStore implements AutoCloseable {
 
     /// The database of a data folder, which this creates or migrates as [Store#open(Path)] does.
     public static ReadableStore ofDatabase(Path file) {
-        return !Files.exists(file) || Sqlite.isWhole(file)
+        return !Files.exists(file) || Sqlite.isIntact(file)
                 ? new ReadableStore(Store.open(file), Optional.empty(), Optional.empty())
                 : ofBackup(file);
     }
@@ -40,24 +40,24 @@ public final class ReadableStore implements AutoCloseable {
         }
         Path copy = scratch.resolve("onsite.db");
         try {
-            Optional<Losses> losses = copy(file, copy);
+            Optional<DataLossReport> losses = copy(file, copy);
             return new ReadableStore(Store.open(copy), losses, Optional.of(scratch));
         } catch (IOException | SQLException e) {
             delete(scratch.toFile());
-            throw DiskFull.caused(e)
-                    ? new DiskFull(scratch, e)
+            throw DiskFullException.caused(e)
+                    ? new DiskFullException(scratch, e)
                     : new StoreException(file + " can't be read: " + e.getMessage() + ".", e);
         } catch (StoreException e) {
             delete(scratch.toFile());
-            throw e instanceof DiskFull
+            throw e instanceof DiskFullException
                     ? e
                     : new StoreException(String.valueOf(e.getMessage()).replace(copy.toString(), file.toString()), e);
         }
     }
 
-    private static Optional<Losses> copy(Path file, Path copy) throws IOException, SQLException {
-        if (!Sqlite.isWhole(file)) {
-            Losses losses = Salvage.copy(file, copy);
+    private static Optional<DataLossReport> copy(Path file, Path copy) throws IOException, SQLException {
+        if (!Sqlite.isIntact(file)) {
+            DataLossReport losses = RowSalvager.copy(file, copy);
             if (losses.rescued() == 0) {
                 throw new StoreException(
                         "Nothing in " + file + " can be read: it isn't an Onsite database, or all of it is damaged.");
@@ -78,7 +78,7 @@ public final class ReadableStore implements AutoCloseable {
     }
 
     /// Empty unless the file is damaged.
-    public Optional<Losses> losses() {
+    public Optional<DataLossReport> losses() {
         return losses;
     }
 

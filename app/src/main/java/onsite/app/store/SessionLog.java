@@ -11,11 +11,11 @@ import onsite.exercise.Identified;
 /// The event log of interview sessions and mock loops.
 public final class SessionLog {
     private final Store store;
-    private final Entries<Happened> events;
+    private final JournalEntries<Happened> events;
 
     SessionLog(Store store, Journal journal) {
         this.store = store;
-        this.events = journal.entries(onsite.app.store.Kind.SESSION);
+        this.events = journal.entries(onsite.app.store.EntryKind.SESSION);
     }
 
     /// The event type. The first three start a session; the others occur within one.

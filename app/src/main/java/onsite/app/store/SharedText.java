@@ -19,7 +19,7 @@ public record SharedText(Store store, SessionId round, String name) {
 
     /// @param id lets a browser recognize its own edit
     /// @param side who made it; empty for the text that a round starts with
-    public record Edit(String id, String side, Change change) {}
+    public record Edit(String id, String side, TextChangeSet change) {}
 
     private record Last(int n, int length, long total) {}
 
@@ -59,14 +59,14 @@ public record SharedText(Store store, SessionId round, String name) {
 
     /// Sets the initial text, unless there are edits already.
     public void startWith(String text) {
-        add(0, new Edit("", "", Change.inserting(text)));
+        add(0, new Edit("", "", TextChangeSet.inserting(text)));
     }
 
     /// The edit with this number, and all later ones.
     public List<Edit> since(int n) {
         return store.read(handle -> at(handle.createQuery("select id, side, changes" + OF + "and n >= :n order by n"))
                 .bind("n", n)
-                .map((row, _) -> new Edit(row.getString(1), row.getString(2), Change.read(row.getString(3))))
+                .map((row, _) -> new Edit(row.getString(1), row.getString(2), TextChangeSet.read(row.getString(3))))
                 .list());
     }
 

@@ -27,7 +27,7 @@ import org.sqlite.SQLiteOpenMode;
 ///
 /// With `synchronous=FULL`, a commit also survives a power loss, at a cost of about a millisecond. `NORMAL` would only
 /// survive a process crash.
-record Sqlite(Path file, Duration patience) implements Engine {
+record Sqlite(Path file, Duration patience) implements DatabaseDialect {
     private static final int CONNECTIONS = 4;
 
     /// Unless this is off, the driver runs a second statement after every insertion.
@@ -59,7 +59,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
 
     @Override
     public HikariConfig config() {
-        Home.createPrivate(file); // SQLite gives its other files the same permissions
+        DataFolder.createPrivate(file); // SQLite gives its other files the same permissions
         var config = new HikariConfig();
         config.setPoolName("store");
         config.setJdbcUrl("jdbc:sqlite:" + file);
@@ -117,7 +117,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
 
     /// Writes a consistent snapshot to a new file, and syncs it.
     static void copy(Connection from, Path target) throws SQLException {
-        Home.createPrivate(target);
+        DataFolder.createPrivate(target);
         try (PreparedStatement vacuum = from.prepareStatement("vacuum into ?")) {
             vacuum.setString(1, target.toString());
             vacuum.execute();
@@ -125,7 +125,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
     }
 
     /// Runs an integrity check, which reads every page.
-    static boolean isWhole(Path file) {
+    static boolean isIntact(Path file) {
         try (Connection connection = connect(file, true);
                 Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery("pragma integrity_check(1)")) {
@@ -135,7 +135,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
                 return false;
             }
             throw hasNoSpace(e)
-                    ? new DiskFull(file, e)
+                    ? new DiskFullException(file, e)
                     : new StoreException(file + " can't be read: " + e.getMessage() + ".", e);
         }
     }

@@ -19,46 +19,47 @@ import org.jdbi.v3.core.JdbiException;
 ///
 /// There is one writer at a time, so that rows become visible in sequence order. Inside this process, writers wait on a
 /// fair lock, without holding a connection. A transaction blocks all other writers, so compute before it begins, and
-/// write many rows in [Batches].
+/// write many rows in [BatchWriter].
 ///
 /// A commit is durable when it returns.
 ///
 /// Thread-safe.
 public final class Store implements AutoCloseable {
-    private final Engine engine;
+    private final DatabaseDialect dialect;
     private final HikariDataSource source;
     private final Jdbi jdbi;
     private final ReentrantLock writing = new ReentrantLock(true);
-    private final Turns imports = new Turns();
-    private final Turns exports = new Turns();
-    private final Optional<DataFile> file;
+    private final SerialRunner imports = new SerialRunner();
+    private final SerialRunner exports = new SerialRunner();
+    private final Optional<DatabaseFileMonitor> file;
     private final Backups backups;
     private final QueryCache cache;
-    private final Signals signals;
-    private final Optional<Outage> outage;
+    private final DatabasePubSub signals;
+    private final Optional<DatabaseCircuitBreaker> outage;
     private final AtomicLong queries = new AtomicLong();
     private final AtomicLong writingNanos = new AtomicLong();
 
-    Store(Engine engine, HikariDataSource source) {
-        this(engine, source, Optional.empty());
+    Store(DatabaseDialect dialect, HikariDataSource source) {
+        this(dialect, source, Optional.empty());
     }
 
-    Store(Engine engine, HikariDataSource source, Optional<DataFile> file) {
-        this.engine = engine;
+    Store(DatabaseDialect dialect, HikariDataSource source, Optional<DatabaseFileMonitor> file) {
+        this.dialect = dialect;
         this.source = source;
-        this.jdbi = Columns.register(Jdbi.create(source));
-        if (engine instanceof PostgreSql) {
-            Columns.replaceNul(jdbi);
+        this.jdbi = ColumnCodecs.register(Jdbi.create(source));
+        if (dialect instanceof PostgreSql) {
+            ColumnCodecs.replaceNul(jdbi);
         }
         this.file = file;
         this.cache = new QueryCache(
-                () -> file.map(DataFile::commits).orElse(OptionalLong.empty()), writing::isHeldByCurrentThread);
-        this.backups = new Backups(engine.place());
+                () -> file.map(DatabaseFileMonitor::commits).orElse(OptionalLong.empty()),
+                writing::isHeldByCurrentThread);
+        this.backups = new Backups(dialect.place());
         Optional<DatabaseUrl> shared =
-                engine instanceof PostgreSql(DatabaseUrl url, var _) ? Optional.of(url) : Optional.empty();
-        this.signals = new Signals(this, shared);
-        this.outage = shared.map(
-                url -> new Outage(url, () -> source.getHikariPoolMXBean().softEvictConnections()));
+                dialect instanceof PostgreSql(DatabaseUrl url, var _) ? Optional.of(url) : Optional.empty();
+        this.signals = new DatabasePubSub(this, shared);
+        this.outage = shared.map(url -> new DatabaseCircuitBreaker(
+                url, () -> source.getHikariPoolMXBean().softEvictConnections()));
     }
 
     /// Opens the database file, creating or migrating its tables.
@@ -70,33 +71,33 @@ public final class Store implements AutoCloseable {
 
     /// @param patience how long to wait while another program writes
     static Store open(Path file, Duration patience) {
-        return Opening.open(new Sqlite(file, patience));
+        return StoreConnector.open(new Sqlite(file, patience));
     }
 
     /// @param url see [DatabaseUrl]
     /// @throws StoreException if there is no such database, or if it isn't Onsite's
     public static Store open(String url) {
-        return Opening.open(new PostgreSql(DatabaseUrl.parse(url), true));
+        return StoreConnector.open(new PostgreSql(DatabaseUrl.parse(url), true));
     }
 
     /// For a worker: changes no tables, and reads nobody's journal.
     ///
     /// @throws StoreException unless a server of this version has created the tables
     public static Store join(String url) {
-        return Opening.connect(new PostgreSql(DatabaseUrl.parse(url), false));
+        return StoreConnector.connect(new PostgreSql(DatabaseUrl.parse(url), false));
     }
 
-    /// @throws StoreUnusable if the file was deleted, replaced, or migrated by a newer version
+    /// @throws StoreUnusableException if the file was deleted, replaced, or migrated by a newer version
     public void check() {
-        file.ifPresent(DataFile::check);
-        file.ifPresent(DataFile::checkVersion);
+        file.ifPresent(DatabaseFileMonitor::check);
+        file.ifPresent(DatabaseFileMonitor::checkVersion);
     }
 
     /// Checkpoints the WAL, so that a copy of the database file alone has the latest commits.
     ///
-    /// @throws StoreUnusable if the file was deleted or replaced
-    public void settle() {
-        file.ifPresent(DataFile::settle);
+    /// @throws StoreUnusableException if the file was deleted or replaced
+    public void checkpoint() {
+        file.ifPresent(DatabaseFileMonitor::checkpoint);
     }
 
     /// Only SQLite has them.
@@ -104,18 +105,18 @@ public final class Store implements AutoCloseable {
         return backups;
     }
 
-    public Signals signals() {
+    public DatabasePubSub signals() {
         return signals;
     }
 
     /// Finds out in the background whether a group's database is down.
     void suspectOutage() {
-        outage.ifPresent(Outage::suspect);
+        outage.ifPresent(DatabaseCircuitBreaker::suspect);
     }
 
     /// Whether it's PostgreSQL.
     boolean isShared() {
-        return engine instanceof PostgreSql;
+        return dialect instanceof PostgreSql;
     }
 
     DataSource source() {
@@ -138,11 +139,11 @@ public final class Store implements AutoCloseable {
         return cache;
     }
 
-    Turns imports() {
+    SerialRunner imports() {
         return imports;
     }
 
-    Turns exports() {
+    SerialRunner exports() {
         return exports;
     }
 
@@ -185,23 +186,23 @@ public final class Store implements AutoCloseable {
         });
     }
 
-    public Members members() {
-        return new Members(this);
+    public MemberStore members() {
+        return new MemberStore(this);
     }
 
-    public Guesses guesses() {
-        return new Guesses(this);
+    public LoginRateLimiter loginRateLimiter() {
+        return new LoginRateLimiter(this);
     }
 
-    public Tickets tickets() {
-        return new Tickets(this);
+    public AuthTokenStore authTokens() {
+        return new AuthTokenStore(this);
     }
 
     /// Finds the owner of an interview session or link.
     public Optional<Person> owner(SessionId session) {
         return read(handle -> handle.createQuery("select p.n from people p where exists (select 1 from entries e"
                         + " where e.person = p.n and e.kind = :kind and e.id = :id)")
-                .bind("kind", Kind.SESSION.word())
+                .bind("kind", EntryKind.SESSION.word())
                 .bind("id", session.text())
                 .mapTo(Long.class)
                 .findFirst()
@@ -214,17 +215,17 @@ public final class Store implements AutoCloseable {
     }
 
     /// A group's queue.
-    public Jobs jobs() {
-        return new Jobs(this);
+    public JudgeJobQueue jobs() {
+        return new JudgeJobQueue(this);
     }
 
-    public Machines machines() {
-        return new Machines(this);
+    public MachineRegistry machines() {
+        return new MachineRegistry(this);
     }
 
     <T> T read(Function<Handle, T> query) {
         queries.incrementAndGet();
-        outage.ifPresent(Outage::check);
+        outage.ifPresent(DatabaseCircuitBreaker::check);
         try {
             return jdbi.withHandle(query::apply);
         } catch (JdbiException e) {
@@ -234,9 +235,9 @@ public final class Store implements AutoCloseable {
 
     /// Runs queries on one snapshot of the database, unaffected by later writes.
     <T> T snapshot(Function<Handle, T> queries) {
-        outage.ifPresent(Outage::check);
+        outage.ifPresent(DatabaseCircuitBreaker::check);
         try {
-            return engine.snapshot(jdbi, queries);
+            return dialect.snapshot(jdbi, queries);
         } catch (JdbiException e) {
             throw explained(e);
         }
@@ -244,26 +245,26 @@ public final class Store implements AutoCloseable {
 
     /// Runs `change` in a transaction. Nested reads and writes use the same connection.
     ///
-    /// @throws DiskFull if the disk has no space left
-    /// @throws StoreBusy if another process holds the write lock for too long
-    /// @throws StoreUnusable as [#check] does
+    /// @throws DiskFullException if the disk has no space left
+    /// @throws StoreBusyException if another process holds the write lock for too long
+    /// @throws StoreUnusableException as [#check] does
     <T> T write(Function<Handle, T> change) {
         writing.lock();
         try {
-            outage.ifPresent(Outage::check);
+            outage.ifPresent(DatabaseCircuitBreaker::check);
             if (writing.getHoldCount() > 1) {
                 return jdbi.inTransaction(change::apply);
             }
-            file.ifPresent(DataFile::check);
+            file.ifPresent(DatabaseFileMonitor::check);
             var locked = new AtomicLong();
             T result = jdbi.inTransaction(handle -> {
-                engine.lock(handle);
+                dialect.lock(handle);
                 locked.set(System.nanoTime());
-                file.ifPresent(DataFile::checkVersion);
+                file.ifPresent(DatabaseFileMonitor::checkVersion);
                 return change.apply(handle);
             });
             writingNanos.addAndGet(System.nanoTime() - locked.get());
-            file.ifPresent(DataFile::check); // or the commit went into a file that is gone
+            file.ifPresent(DatabaseFileMonitor::check); // or the commit went into a file that is gone
             return result;
         } catch (JdbiException e) {
             throw explained(e);
@@ -272,10 +273,10 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /// Like [#write], for a change to this person's drafts only. Drafts are most of a group's writes, and their order
-    /// matters only per person. So on PostgreSQL, they bypass the global write lock.
+    /// Like [#write], for a change to this person's drafts only. Drafts are most of a group's writes, and their
+    /// order matters only per person. So on PostgreSQL, they bypass the global write lock.
     <T> T writeDrafts(Person person, Function<Handle, T> change) {
-        if (engine instanceof Sqlite) {
+        if (dialect instanceof Sqlite) {
             return write(change);
         }
         return read(connection -> connection.inTransaction(handle -> {
@@ -285,7 +286,7 @@ public final class Store implements AutoCloseable {
     }
 
     /// Runs `changes` in one transaction.
-    public void together(Runnable changes) {
+    public void inTransaction(Runnable changes) {
         write(_ -> {
             changes.run();
             return true;
@@ -293,7 +294,7 @@ public final class Store implements AutoCloseable {
     }
 
     /// Runs `changes` in one transaction that excludes other writers, and returns its result.
-    public <T> T atOnce(Supplier<T> changes) {
+    public <T> T callInTransaction(Supplier<T> changes) {
         return write(_ -> changes.get());
     }
 
@@ -301,23 +302,25 @@ public final class Store implements AutoCloseable {
     RuntimeException explained(RuntimeException e) {
         if (outage.isPresent() && PostgreSql.isDown(e)) {
             suspectOutage();
-            return new DatabaseDown(e);
+            return new DatabaseDownException(e);
         }
         if (Sqlite.isDamaged(e)) {
-            return StoreUnusable.damaged(engine.place(), e);
+            return StoreUnusableException.damaged(dialect.place(), e);
         }
-        return engine.isBusy(e) ? new StoreBusy(e) : engine.isFull(e) ? new DiskFull(engine.place(), e) : e;
+        return dialect.isBusy(e)
+                ? new StoreBusyException(e)
+                : dialect.isFull(e) ? new DiskFullException(dialect.place(), e) : e;
     }
 
     @Override
     public void close() {
         signals.close();
-        outage.ifPresent(Outage::close);
-        file.ifPresent(DataFile::close);
+        outage.ifPresent(DatabaseCircuitBreaker::close);
+        file.ifPresent(DatabaseFileMonitor::close);
         source.close();
     }
 
-    MachinePaths paths() {
-        return new MachinePaths(engine.place().resolveSibling(""));
+    PathRedactor paths() {
+        return new PathRedactor(dialect.place().resolveSibling(""));
     }
 }

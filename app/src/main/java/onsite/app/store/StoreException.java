@@ -3,7 +3,8 @@ package onsite.app.store;
 import org.jspecify.annotations.Nullable;
 
 /// The store is unusable, or rejected its input. The message is one sentence for the user.
-public sealed class StoreException extends RuntimeException permits DatabaseDown, DiskFull, StoreBusy, StoreUnusable {
+public sealed class StoreException extends RuntimeException
+        permits DatabaseDownException, DiskFullException, StoreBusyException, StoreUnusableException {
     public StoreException(String sentence) {
         this(sentence, null);
     }

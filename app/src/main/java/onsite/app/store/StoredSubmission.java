@@ -3,8 +3,8 @@ package onsite.app.store;
 import java.time.Instant;
 import java.util.Optional;
 import onsite.exercise.Judgement;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 
 /// A submission as stored in the log.
 ///
@@ -12,7 +12,7 @@ import onsite.exercise.Submission;
 /// @param owed whether Onsite will judge it without being asked again
 /// @param judged empty while it waits for its verdict
 public record StoredSubmission(
-        SubmissionId id, Submission submission, Scope scope, Instant at, boolean owed, Optional<Judged> judged) {
+        SubmissionId id, Submission submission, TestScope scope, Instant at, boolean owed, Optional<Judged> judged) {
 
     /// @param at when the verdict was reached
     /// @param explained false while an explanation may still be added to the verdict
@@ -20,7 +20,7 @@ public record StoredSubmission(
 
     /// Whether it counts, unlike a run on samples or custom input.
     public boolean counts() {
-        return scope instanceof Scope.All;
+        return scope instanceof TestScope.All;
     }
 
     public Optional<Judgement> judgement() {

@@ -47,7 +47,7 @@ public final class SubmissionHistory {
         // A group's table is mostly other people's, and its driver fetches every row that matches.
         String whose = values.containsKey("exercise") || store.isShared() ? "s.person" : "s.person + 0";
         String order = " order by s.n desc" + (store.isShared() ? " limit " + limit : "");
-        return store.read(handle -> Rows.list(
+        return store.read(handle -> LenientRowReader.list(
                 handle.createQuery(rows + "where " + whose + " = :person " + condition + order)
                         .bind("person", person.n())
                         .bindMap(values),
@@ -82,7 +82,7 @@ public final class SubmissionHistory {
     }
 
     private List<Standing> readStandings() {
-        return store.read(handle -> Rows.list(
+        return store.read(handle -> LenientRowReader.list(
                 handle.createQuery(
                                 // Covered by indexes, so no long judgement is read.
                                 "select s.exercise, s.language, count(*) as submissions, max(s.at) as last_at,"
@@ -96,7 +96,7 @@ public final class SubmissionHistory {
                         .bind("accepted", Verdict.ACCEPTED.code()),
                 row -> new Standing(
                         row.getColumn("exercise", ExerciseId.class),
-                        Columns.language(row.getColumn("language", String.class)),
+                        ColumnCodecs.language(row.getColumn("language", String.class)),
                         row.getColumn("submissions", Integer.class),
                         row.getColumn("solved", Integer.class) == 1,
                         row.getColumn("last_at", Instant.class))));

@@ -31,7 +31,8 @@ public record SubmissionId(String text) {
         return isId(text) ? Optional.of(new SubmissionId(text)) : Optional.empty();
     }
 
-    /// A 48-bit timestamp and 80 random bits in base 32, like a ULID, so that ids from merged exports don't collide.
+    /// A 48-bit timestamp and 80 random bits in base 32, like a ULID, so that ids from merged exports don't
+    /// collide.
     public static SubmissionId next(Instant at, RandomGenerator random) {
         var text = new StringBuilder(26);
         long millis = at.toEpochMilli();

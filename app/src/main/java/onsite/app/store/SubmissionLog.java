@@ -10,8 +10,8 @@ import onsite.app.store.StoredSubmission.Judged;
 import onsite.app.text.JudgementJson;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.RowView;
@@ -24,8 +24,8 @@ public final class SubmissionLog {
 
     static final String ROWS = rows("j.judgement");
 
-    /// Selects an empty string for a long judgement, such as one with a lab's replay, unless lists show more than its
-    /// verdict.
+    /// Selects an empty string for a long judgement, such as one with a lab's replay, unless lists show more than
+    /// its verdict.
     static final String BRIEF_ROWS = rows("case when octet_length(j.judgement) > 32768 and s.stated_time is null"
             + " and j.verdict <> 'CE' then '' else j.judgement end");
 
@@ -43,13 +43,13 @@ public final class SubmissionLog {
     }
 
     /// Also records the person's time zone: they may travel before Onsite rates the submission.
-    public void acceptHere(Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
+    public void acceptHere(Person person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
         store.journal(person).zones().note(ZoneId.systemDefault(), at);
         accept(person, id, submission, scope, at);
     }
 
     /// The submission is durable when this returns.
-    public void accept(Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
+    public void accept(Person person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
         store.write(handle -> handle.createUpdate(
                         "insert into submissions (person, id, exercise, language, files, stated_time, scope, inputs, at)"
                                 + " values (:person, :id, :exercise, :language, :files, :stated, :scope, :inputs, :at)")
@@ -57,10 +57,10 @@ public final class SubmissionLog {
                 .bind("id", id)
                 .bind("exercise", submission.exercise())
                 .bind("language", submission.language().id())
-                .bind("files", Columns.files(submission.files()))
-                .bind("stated", Columns.growth(submission.statedTime()))
-                .bind("scope", Columns.scopeWord(scope))
-                .bind("inputs", Columns.inputs(scope))
+                .bind("files", ColumnCodecs.files(submission.files()))
+                .bind("stated", ColumnCodecs.growth(submission.statedTime()))
+                .bind("scope", ColumnCodecs.scopeWord(scope))
+                .bind("inputs", ColumnCodecs.inputs(scope))
                 .bind("at", at)
                 .execute());
     }
@@ -114,13 +114,14 @@ public final class SubmissionLog {
     }
 
     private static Optional<StoredSubmission> find(Handle handle, SubmissionId id) {
-        return Rows.first(handle.createQuery(ROWS + "where s.id = :id").bind("id", id), SubmissionLog::submission);
+        return LenientRowReader.first(
+                handle.createQuery(ROWS + "where s.id = :id").bind("id", id), SubmissionLog::submission);
     }
 
     /// Whether it was submitted in a mock round's editor.
     public boolean isOfRound(SubmissionId id) {
         record Sender(Person person, Instant at) {}
-        return store.read(handle -> Rows.first(
+        return store.read(handle -> LenientRowReader.first(
                         handle.createQuery("select person, at from submissions where id = :id")
                                 .bind("id", id),
                         row -> new Sender(
@@ -138,8 +139,8 @@ public final class SubmissionLog {
     }
 
     private List<SubmissionId> ids(String query) {
-        return store.read(
-                handle -> Rows.list(handle.createQuery(query), row -> row.getColumn("id", SubmissionId.class)));
+        return store.read(handle ->
+                LenientRowReader.list(handle.createQuery(query), row -> row.getColumn("id", SubmissionId.class)));
     }
 
     /// Records that somebody asked for a verdict on this imported submission.
@@ -182,7 +183,7 @@ public final class SubmissionLog {
                         .findFirst()
                         .orElseThrow(() -> new StoreException("'" + code + "' is not a verdict.")),
                 row.getColumn("exercise", ExerciseId.class),
-                Columns.language(row.getColumn("language", String.class)),
+                ColumnCodecs.language(row.getColumn("language", String.class)),
                 0,
                 0,
                 Optional.empty(),
@@ -195,14 +196,14 @@ public final class SubmissionLog {
     }
 
     private static StoredSubmission submission(RowView row, Function<String, Judgement> read) {
-        Scope scope = scope(row);
+        TestScope scope = scope(row);
         return new StoredSubmission(
                 row.getColumn("id", SubmissionId.class),
                 submitted(row),
                 scope,
                 row.getColumn("at", Instant.class),
                 row.getColumn("owed", Integer.class) == 1
-                        && scope instanceof Scope.All
+                        && scope instanceof TestScope.All
                         && row.getColumn("judgement", String.class) == null,
                 judged(row, read));
     }
@@ -210,13 +211,13 @@ public final class SubmissionLog {
     static Submission submitted(RowView row) {
         return new Submission(
                 row.getColumn("exercise", ExerciseId.class),
-                Columns.language(row.getColumn("language", String.class)),
-                Columns.readFiles(row.getColumn("files", String.class)),
-                Columns.readGrowth(row.getColumn("stated_time", String.class)));
+                ColumnCodecs.language(row.getColumn("language", String.class)),
+                ColumnCodecs.readFiles(row.getColumn("files", String.class)),
+                ColumnCodecs.readGrowth(row.getColumn("stated_time", String.class)));
     }
 
-    static Scope scope(RowView row) {
-        return Columns.readScope(row.getColumn("scope", String.class), row.getColumn("inputs", String.class));
+    static TestScope scope(RowView row) {
+        return ColumnCodecs.readScope(row.getColumn("scope", String.class), row.getColumn("inputs", String.class));
     }
 
     /// @return empty if the judgement can't be read, so that the submission can be judged again

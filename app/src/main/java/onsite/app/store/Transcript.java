@@ -3,8 +3,8 @@ package onsite.app.store;
 import java.time.Instant;
 import java.util.List;
 import onsite.exercise.Identified;
-import onsite.listening.hearing.Span;
-import onsite.listening.hearing.Speech;
+import onsite.listening.hearing.SpeechTranscript;
+import onsite.listening.hearing.TimeRange;
 
 /// A recording's transcript. All times are milliseconds since it began.
 ///
@@ -12,7 +12,12 @@ import onsite.listening.hearing.Speech;
 /// @param typed when the person typed or drew
 /// @param firstCode when an editor got its first line of code that isn't a comment
 public record Transcript(
-        Instant began, State state, List<Span> recorded, Speech speech, List<Span> typed, List<Long> firstCode) {
+        Instant began,
+        State state,
+        List<TimeRange> recorded,
+        SpeechTranscript speech,
+        List<TimeRange> typed,
+        List<Long> firstCode) {
 
     public enum State implements Identified {
         /// It's being recorded or transcribed, or Onsite was stopped meanwhile.
@@ -28,6 +33,6 @@ public record Transcript(
     }
 
     public static Transcript without(Instant began, State state) {
-        return new Transcript(began, state, List.of(), Speech.NONE, List.of(), List.of());
+        return new Transcript(began, state, List.of(), SpeechTranscript.NONE, List.of(), List.of());
     }
 }

@@ -4,14 +4,14 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.StoryView;
-import onsite.app.store.Kind;
-import onsite.app.web.Chrome;
-import onsite.app.web.Guard;
-import onsite.app.web.Refusal;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.StoryFeedbackView;
+import onsite.app.store.EntryKind;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.career.story.Story;
 import onsite.exercise.Exercise;
@@ -20,65 +20,66 @@ import onsite.exercise.interview.Question;
 
 /// Asks a question, and gives the candidate two minutes to answer it with one of their stories.
 final class RehearsalPages implements Routes {
-    private static final String PATH = "/" + Exercises.STORY + "/{slug}";
+    private static final String PATH = "/" + ExerciseRegistry.STORY + "/{slug}";
 
-    private final House house;
+    private final AppContext app;
 
-    RehearsalPages(House house) {
-        this.house = house;
+    RehearsalPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get("/stories/ask", this::ask);
         routes.get(PATH, this::show);
-        house.addRating(routes, PATH, RehearsalPages::exercise);
+        app.addRating(routes, PATH, RehearsalPages::exercise);
     }
 
-    private static Exercise exercise(Visit visit, Context context) {
-        return visit.practice().exercises().named(Exercises.STORY, context.pathParam("slug"));
+    private static Exercise exercise(UserContext user, Context context) {
+        return user.practice().exercises().named(ExerciseRegistry.STORY, context.pathParam("slug"));
     }
 
     /// Redirects to a random question, because in an interview nobody says which story to tell.
     private void ask(Context context) {
-        Visit visit = house.visit(context);
-        List<Question> likely = Topics.of(house.interview(), visit).likely();
+        UserContext user = app.user(context);
+        List<Question> likely = StoryTopics.of(app.interview(), user).likely();
         if (likely.isEmpty()) {
-            throw new Refusal(409, "Nothing to ask", "The content folder has no behavioral questions.");
+            throw new HttpErrorException(409, "Nothing to ask", "The content folder has no behavioral questions.");
         }
-        Question question = likely.get(house.random().nextInt(likely.size()));
-        context.redirect(Exercises.address(ExerciseId.question(question.slug())));
+        Question question = likely.get(app.random().nextInt(likely.size()));
+        context.redirect(ExerciseRegistry.address(ExerciseId.question(question.slug())));
     }
 
     private void show(Context context) {
-        Visit visit = house.visit(context);
-        Exercise exercise = exercise(visit, context);
+        UserContext user = app.user(context);
+        Exercise exercise = exercise(user, context);
         String id = exercise.id().slug().text();
-        Story story = visit.journal().entries(Kind.STORY).find(id).orElseThrow().body();
-        Topics topics = Topics.of(house.interview(), visit);
-        List<Topics.Prompt> prompts = topics.prompts(story);
-        Optional<Topics.Prompt> prompt = Optional.ofNullable(context.queryParam("question"))
+        Story story =
+                user.journal().entries(EntryKind.STORY).find(id).orElseThrow().body();
+        StoryTopics topics = StoryTopics.of(app.interview(), user);
+        List<StoryTopics.Prompt> prompts = topics.prompts(story);
+        Optional<StoryTopics.Prompt> prompt = Optional.ofNullable(context.queryParam("question"))
                 .flatMap(topics::question)
-                .map(Topics.Prompt::of)
+                .map(StoryTopics.Prompt::of)
                 .or(() -> any(prompts));
-        Guard.allowRecording(context);
-        house.show(
+        RequestGuard.allowRecording(context);
+        app.show(
                 context,
                 "stories/rehearse",
                 exercise.name(),
-                Chrome.Section.PRACTICE,
+                PageLayout.Section.PRACTICE,
                 new RehearsalView(
                         id,
-                        StoryView.of(story),
+                        StoryFeedbackView.of(story),
                         prompt,
                         prompts.size() > 1,
-                        visit.rating().view(exercise, visit::next),
-                        house.ownModel().name()));
+                        user.rating().view(exercise, user::next),
+                        app.ownModel().name()));
     }
 
-    private Optional<Topics.Prompt> any(List<Topics.Prompt> prompts) {
+    private Optional<StoryTopics.Prompt> any(List<StoryTopics.Prompt> prompts) {
         return prompts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(prompts.get(house.random().nextInt(prompts.size())));
+                : Optional.of(prompts.get(app.random().nextInt(prompts.size())));
     }
 }

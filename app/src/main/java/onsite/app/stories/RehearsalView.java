@@ -3,9 +3,9 @@ package onsite.app.stories;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.practice.RateView;
-import onsite.app.practice.StoryView;
-import onsite.app.web.Marked;
+import onsite.app.practice.SelfRatingView;
+import onsite.app.practice.StoryFeedbackView;
+import onsite.app.web.HighlightedDiff;
 
 /// The view model of the page for rehearsing a story out loud.
 ///
@@ -14,20 +14,21 @@ import onsite.app.web.Marked;
 /// @param model the name of the candidate's language model; empty while it's off
 public record RehearsalView(
         String id,
-        StoryView story,
-        Optional<Topics.Prompt> prompt,
+        StoryFeedbackView story,
+        Optional<StoryTopics.Prompt> prompt,
         boolean hasOthers,
-        RateView rate,
+        SelfRatingView rate,
         Optional<String> model) {
     /// The story as one text.
     public String told() {
         return story.parts().stream()
-                .map(part ->
-                        part.text().pieces().stream().map(Marked.Piece::text).collect(Collectors.joining()))
+                .map(part -> part.text().pieces().stream()
+                        .map(HighlightedDiff.Piece::text)
+                        .collect(Collectors.joining()))
                 .collect(Collectors.joining("\n"));
     }
 
     public List<String> followUps() {
-        return prompt.map(Topics.Prompt::followUps).orElse(List.of());
+        return prompt.map(StoryTopics.Prompt::followUps).orElse(List.of());
     }
 }

@@ -2,8 +2,8 @@ package onsite.app.stories;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.practice.StoryView;
-import onsite.app.text.Words;
+import onsite.app.practice.StoryFeedbackView;
+import onsite.app.text.HumanFormat;
 
 /// The view model of the Stories page: all stories, and the topics that they cover.
 ///
@@ -18,7 +18,7 @@ public record StoriesView(
         List<Told> stories,
         List<Group> groups,
         Optional<Told> open,
-        StoryView example,
+        StoryFeedbackView example,
         Optional<Told> removed) {
 
     /// @param question its slug
@@ -26,14 +26,14 @@ public record StoriesView(
 
     /// @param uses the number of topics that it covers
     /// @param state its practice status; empty if it was never rehearsed
-    public record Told(String id, String title, int uses, String state, StoryView story) {}
+    public record Told(String id, String title, int uses, String state, StoryFeedbackView story) {}
 
     public record Group(String name, List<Row> rows) {
         /// Such as `7 gaps`.
         public String covered() {
             int gaps =
                     (int) rows.stream().filter(row -> row.stories().isEmpty()).count();
-            return gaps == 0 ? "Covered" : Words.count(gaps, "gap", "gaps");
+            return gaps == 0 ? "Covered" : HumanFormat.count(gaps, "gap", "gaps");
         }
     }
 

@@ -11,23 +11,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Remembered;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.PracticeState;
 import onsite.app.practice.SelfRating;
-import onsite.app.practice.StoryView;
-import onsite.app.store.Entries;
-import onsite.app.store.Entry;
-import onsite.app.store.Kind;
+import onsite.app.practice.StoryFeedbackView;
+import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.career.story.Coverage;
 import onsite.career.story.Coverage.Topic;
-import onsite.career.story.Part;
 import onsite.career.story.Story;
+import onsite.career.story.StorySection;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 
@@ -38,10 +38,10 @@ final class StoryPages implements Routes {
     private static final int TEXT_MAX = 10_000;
     private static final int ANSWERS_MAX = 30;
 
-    private final House house;
+    private final AppContext app;
 
-    StoryPages(House house) {
-        this.house = house;
+    StoryPages(AppContext app) {
+        this.app = app;
     }
 
     @Override
@@ -55,18 +55,19 @@ final class StoryPages implements Routes {
     }
 
     private void list(Context context) {
-        Visit visit = house.visit(context);
-        List<Entry<Story>> all = stories(visit).current().stream()
+        UserContext user = app.user(context);
+        List<JournalEntry<Story>> all = stories(user).current().stream()
                 .filter(saved -> Slug.isSlug(saved.id()))
                 .toList();
-        Topics topics = Topics.of(house.interview(), visit);
-        var coverage = new Coverage(topics.all(), all.stream().map(Entry::body).toList());
+        StoryTopics topics = StoryTopics.of(app.interview(), user);
+        var coverage =
+                new Coverage(topics.all(), all.stream().map(JournalEntry::body).toList());
         Optional<Story> overused = coverage.overused();
-        Remembered remembered = visit.practice().now();
+        PracticeState remembered = user.practice().now();
         List<StoriesView.Told> told =
                 all.stream().map(saved -> told(saved, coverage, remembered)).toList();
         String asked = Objects.requireNonNullElse(context.queryParam("open"), "");
-        Optional<Entry<Story>> open = all.stream()
+        Optional<JournalEntry<Story>> open = all.stream()
                 .filter(saved -> saved.id().equals(asked))
                 .findFirst()
                 .or(() -> all.stream().filter(saved -> isDue(saved, remembered)).findFirst())
@@ -87,35 +88,35 @@ final class StoryPages implements Routes {
                         .map(group -> group(group, topics, all, told))
                         .toList(),
                 open.map(saved -> told.get(all.indexOf(saved))),
-                StoryView.of(Example.STORY),
+                StoryFeedbackView.of(ExampleStory.STORY),
                 Optional.ofNullable(context.queryParam("removed"))
-                        .flatMap(stories(visit)::find)
-                        .filter(Entry::removed)
+                        .flatMap(stories(user)::find)
+                        .filter(JournalEntry::removed)
                         .map(saved -> told(saved, coverage, remembered)));
-        house.show(context, "stories/stories", "Stories", Chrome.Section.PRACTICE, view);
+        app.show(context, "stories/stories", "Stories", PageLayout.Section.PRACTICE, view);
     }
 
-    private boolean isDue(Entry<Story> saved, Remembered remembered) {
+    private boolean isDue(JournalEntry<Story> saved, PracticeState remembered) {
         return remembered
-                .of(OwnStories.id(saved))
-                .filter(known -> !known.dueAt(house.zone()).isAfter(house.now()))
+                .of(StoriesFeature.id(saved))
+                .filter(known -> !known.dueAt(app.zone()).isAfter(app.now()))
                 .isPresent();
     }
 
-    private StoriesView.Told told(Entry<Story> saved, Coverage coverage, Remembered remembered) {
+    private StoriesView.Told told(JournalEntry<Story> saved, Coverage coverage, PracticeState remembered) {
         return new StoriesView.Told(
                 saved.id(),
                 saved.body().title(),
                 coverage.uses(saved.body()),
                 remembered
-                        .of(OwnStories.id(saved))
-                        .map(known -> SelfRating.state(known, house.now(), house.zone()))
+                        .of(StoriesFeature.id(saved))
+                        .map(known -> SelfRating.state(known, app.now(), app.zone()))
                         .orElse(""),
-                StoryView.of(saved.body()));
+                StoryFeedbackView.of(saved.body()));
     }
 
     private static StoriesView.Group group(
-            Topics.Group group, Topics topics, List<Entry<Story>> all, List<StoriesView.Told> told) {
+            StoryTopics.Group group, StoryTopics topics, List<JournalEntry<Story>> all, List<StoriesView.Told> told) {
         return new StoriesView.Group(
                 group.name(),
                 group.topics().stream()
@@ -133,8 +134,8 @@ final class StoryPages implements Routes {
 
     /// The new story gets its id now, so that saving it twice doesn't create two.
     private void begin(Context context) {
-        Visit visit = house.visit(context);
-        Topics topics = Topics.of(house.interview(), visit);
+        UserContext user = app.user(context);
+        StoryTopics topics = StoryTopics.of(app.interview(), user);
         Optional<Question> question =
                 Optional.ofNullable(context.queryParam("question")).flatMap(topics::question);
         var answers = topics.all().stream()
@@ -145,38 +146,38 @@ final class StoryPages implements Routes {
                 .collect(Collectors.toCollection(TreeSet::new));
         question.ifPresent(asked -> answers.add(asked.slug().text()));
         show(
-                visit,
+                user,
                 context,
-                SubmissionId.next(house.now(), house.random()).text(),
+                SubmissionId.next(app.now(), app.random()).text(),
                 new Story("", Map.of(), "", answers),
                 question,
                 Map.of());
     }
 
     private void edit(Context context) {
-        Visit visit = house.visit(context);
-        Entry<Story> saved = saved(visit, context);
-        show(visit, context, saved.id(), saved.body(), Optional.empty(), Map.of());
+        UserContext user = app.user(context);
+        JournalEntry<Story> saved = saved(user, context);
+        show(user, context, saved.id(), saved.body(), Optional.empty(), Map.of());
     }
 
     private void show(
-            Visit visit,
+            UserContext user,
             Context context,
             String id,
             Story story,
             Optional<Question> question,
             Map<String, String> errors) {
-        List<Topics.Group> groups = Topics.of(house.interview(), visit).groups();
+        List<StoryTopics.Group> groups = StoryTopics.of(app.interview(), user).groups();
         var others = new TreeSet<>(story.answers());
         groups.forEach(group -> group.topics().forEach(topic -> others.remove(topic.id())));
-        Optional<Entry<Story>> saved = stories(visit).find(id);
+        Optional<JournalEntry<Story>> saved = stories(user).find(id);
         boolean isNew = saved.isEmpty();
-        house.show(
+        app.show(
                 context,
                 "stories/write",
                 isNew ? "New story" : story.title(),
-                Chrome.Section.PRACTICE,
-                new WriteView(
+                PageLayout.Section.PRACTICE,
+                new StoryEditorView(
                         id,
                         isNew
                                 ? "new."
@@ -184,7 +185,7 @@ final class StoryPages implements Routes {
                                                 .orElse("")
                                 : id,
                         isNew,
-                        Forms.seen(saved.map(Entry::at)),
+                        FormParams.seen(saved.map(JournalEntry::at)),
                         story,
                         question,
                         groups,
@@ -193,12 +194,12 @@ final class StoryPages implements Routes {
     }
 
     private void save(Context context) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         String id = SubmissionId.of(context.pathParam("id"))
                 .orElseThrow(StoryPages::missing)
                 .text();
-        var parts = new EnumMap<Part, String>(Part.class);
-        for (Part part : Part.values()) {
+        var parts = new EnumMap<StorySection, String>(StorySection.class);
+        for (StorySection part : StorySection.values()) {
             parts.put(part, field(context, part.id()));
         }
         var story = new Story(
@@ -213,18 +214,18 @@ final class StoryPages implements Routes {
         if (!errors.isEmpty()) {
             context.status(422);
             Optional<Question> question = Optional.ofNullable(context.formParam("question"))
-                    .flatMap(Topics.of(house.interview(), visit)::question);
-            show(visit, context, id, story, question, errors);
+                    .flatMap(StoryTopics.of(app.interview(), user)::question);
+            show(user, context, id, story, question, errors);
             return;
         }
-        Optional<Entry<Story>> before =
-                stories(visit).find(id).filter(saved -> !saved.body().equals(story));
-        if (before.filter(saved -> Forms.isOutdated(context, saved.at())).isPresent()) {
+        Optional<JournalEntry<Story>> before =
+                stories(user).find(id).filter(saved -> !saved.body().equals(story));
+        if (before.filter(saved -> FormParams.isOutdated(context, saved.at())).isPresent()) {
             context.status(422);
-            show(visit, context, id, story, Optional.empty(), Map.of(WriteView.SEEN, "outdated"));
+            show(user, context, id, story, Optional.empty(), Map.of(StoryEditorView.SEEN, "outdated"));
             return;
         }
-        stories(visit).put(id, story, house.now());
+        stories(user).put(id, story, app.now());
         context.redirect(PATH + "?open=" + id, HttpStatus.SEE_OTHER);
     }
 
@@ -252,28 +253,28 @@ final class StoryPages implements Routes {
     }
 
     private void remove(Context context) {
-        Visit visit = house.visit(context);
-        String id = saved(visit, context).id();
-        stories(visit).remove(id, house.now());
+        UserContext user = app.user(context);
+        String id = saved(user, context).id();
+        stories(user).remove(id, app.now());
         context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
     }
 
     private void restore(Context context) {
-        Visit visit = house.visit(context);
-        String id = saved(visit, context).id();
-        stories(visit).restore(id, house.now());
+        UserContext user = app.user(context);
+        String id = saved(user, context).id();
+        stories(user).restore(id, app.now());
         context.redirect(PATH + "?open=" + id, HttpStatus.SEE_OTHER);
     }
 
-    private Entry<Story> saved(Visit visit, Context context) {
-        return stories(visit).find(context.pathParam("id")).orElseThrow(StoryPages::missing);
+    private JournalEntry<Story> saved(UserContext user, Context context) {
+        return stories(user).find(context.pathParam("id")).orElseThrow(StoryPages::missing);
     }
 
-    private static Refusal missing() {
-        return new Refusal(404, "No such story", "The Stories page lists all your stories.");
+    private static HttpErrorException missing() {
+        return new HttpErrorException(404, "No such story", "The Stories page lists all your stories.");
     }
 
-    private static Entries<Story> stories(Visit visit) {
-        return visit.journal().entries(Kind.STORY);
+    private static JournalEntries<Story> stories(UserContext user) {
+        return user.journal().entries(EntryKind.STORY);
     }
 }

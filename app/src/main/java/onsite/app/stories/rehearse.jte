@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.stories.RehearsalView
-@param Chrome chrome
+@param PageLayout chrome
 @param RehearsalView view
 @template.web.layout(chrome = chrome, script = "rehearse.js", content = @`
 <div class="page narrow sections">

@@ -1,9 +1,9 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.web.Sketch
-@import onsite.app.text.Words
+@import onsite.app.web.ExerciseThumbnail
+@import onsite.app.text.HumanFormat
 @import onsite.app.stories.StoriesView
-@param Chrome chrome
+@param PageLayout chrome
 @param StoriesView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow sections">
@@ -17,19 +17,19 @@
   @endif
   @if(view.next().isPresent())
   !{var next = view.next().get();}
-  @template.web.panel(eyebrow = view.stories().isEmpty() ? "Start here" : "Up next", note = "15 min", title = next.name(), text = next.asks(), sketch = Sketch.named("story"), size = "low", actions = @`<a class="button primary big" href="/stories/new?question=${next.question()}">Write the story</a>`)
+  @template.web.panel(eyebrow = view.stories().isEmpty() ? "Start here" : "Up next", note = "15 min", title = next.name(), text = next.asks(), sketch = ExerciseThumbnail.named("story"), size = "low", actions = @`<a class="button primary big" href="/stories/new?question=${next.question()}">Write the story</a>`)
   @endif
   <section aria-labelledby="all">
     @if(view.stories().isEmpty())
     <div class="list-head"><h2 id="all">What a good story sounds like</h2></div>
     @template.practice.story(story = view.example())
     @else
-    <div class="list-head"><h2 id="all">${Words.count(view.stories().size(), "story", "stories")}</h2><a href="/stories/new">Write another</a></div>
+    <div class="list-head"><h2 id="all">${HumanFormat.count(view.stories().size(), "story", "stories")}</h2><a href="/stories/new">Write another</a></div>
     <div class="folds">
       @for(var told : view.stories())
       !{var open = told.equals(view.open().get());}
       @template.web.fold(title = told.title(), note = told.state().isEmpty() ? "Not practiced yet" : told.state(), open = open, id = open ? "story" : null, content = @`<div class="inside">
-        <p class="hint-line aloud">@if(!told.story().toFix().isEmpty())${told.story().toFix()}. @endif@if(told.uses() > 0)Covers ${Words.count(told.uses(), "topic", "topics")}. @endif${told.story().aloud()}</p>
+        <p class="hint-line aloud">@if(!told.story().toFix().isEmpty())${told.story().toFix()}. @endif@if(told.uses() > 0)Covers ${HumanFormat.count(told.uses(), "topic", "topics")}. @endif${told.story().aloud()}</p>
         @template.practice.story(story = told.story())
         <form class="row" method="post" action="/stories/${told.id()}/remove">
           <a class="button" href="/story/${told.id()}">${Icons.of("mic")}Practice telling it</a>
@@ -43,7 +43,7 @@
     @if(!view.overused().isEmpty())<p class="hint-line">${view.overused()}</p>@endif
   </section>
   <section aria-labelledby="gaps">
-    <div class="list-head"><h2 id="gaps">${view.stories().isEmpty() ? "What you need stories for" : view.gaps() == 0 ? "No gaps left" : Words.count((int) view.gaps(), "gap", "gaps") + " left"}</h2></div>
+    <div class="list-head"><h2 id="gaps">${view.stories().isEmpty() ? "What you need stories for" : view.gaps() == 0 ? "No gaps left" : HumanFormat.count((int) view.gaps(), "gap", "gaps") + " left"}</h2></div>
     <div class="folds">
       @for(var group : view.groups())
       @template.web.fold(title = group.name(), note = group.covered(), content = @`<ul class="tasks">

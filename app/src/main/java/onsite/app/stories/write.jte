@@ -1,9 +1,9 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.stories.WriteView
-@import onsite.career.story.Part
-@param Chrome chrome
-@param WriteView view
+@import onsite.app.stories.StoryEditorView
+@import onsite.career.story.StorySection
+@param PageLayout chrome
+@param StoryEditorView view
 @template.web.layout(chrome = chrome, script = "write.js", content = @`
 <div class="page narrow">
   <p class="trail"><a href="/stories">Your stories</a></p>
@@ -20,9 +20,9 @@
     <label for="title">Name <small>only you see it</small></label>
     <input id="title" type="text" name="title" value="${view.story().title()}" maxlength="80" required autocomplete="off" aria-invalid="${view.error("title").isEmpty() ? null : "true"}" aria-describedby="title-error">
     <p class="complaint" id="title-error">${view.error("title")}</p>
-    @for(Part part : Part.values())
+    @for(StorySection part : StorySection.values())
     <label for="${part.id()}">${part.label()} <small>${part.asks()}</small></label>
-    <textarea id="${part.id()}" name="${part.id()}" rows="${part == Part.ACTION ? 8 : 3}" aria-invalid="${view.error(part.id()).isEmpty() ? null : "true"}" aria-describedby="${part.id()}-error">${view.story().part(part)}</textarea>
+    <textarea id="${part.id()}" name="${part.id()}" rows="${part == StorySection.ACTION ? 8 : 3}" aria-invalid="${view.error(part.id()).isEmpty() ? null : "true"}" aria-describedby="${part.id()}-error">${view.story().part(part)}</textarea>
     <p class="${view.error(part.id()).isEmpty() ? "fix" : "complaint"}" id="${part.id()}-error">${view.error(part.id())}@for(String remark : view.remarks(part))${remark} @endfor</p>
     @endfor
     <label for="numbers">More numbers <small>for follow-up questions</small></label>

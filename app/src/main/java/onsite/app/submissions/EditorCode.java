@@ -25,8 +25,8 @@ public record EditorCode(String language, String label, boolean available, Strin
         return new EditorCode(language.id(), language.label(), available, starter, draft);
     }
 
-    /// Joins several files into one editor text, each below a header such as `//// Prices.java`. `files.js` splits them
-    /// again.
+    /// Joins several files into one editor text, each below a header such as `//// Prices.java`. `files.js` splits
+    /// them again.
     public static String join(SortedMap<String, String> files) {
         return files.entrySet().stream()
                 .map(file -> "//// " + file.getKey() + "\n" + file.getValue())

@@ -3,15 +3,15 @@ package onsite.app.submissions;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import onsite.exercise.Judgement;
-import onsite.exercise.Progress;
+import onsite.exercise.JudgingListener;
 
 /// Forwards every step, but only the verdicts that pass a filter.
-final class FilteredProgress implements Progress {
-    private final Progress progress;
+final class FilteredProgress implements JudgingListener {
+    private final JudgingListener progress;
     private final Predicate<Judgement> filter;
     private boolean announced;
 
-    FilteredProgress(Progress progress, Predicate<Judgement> filter) {
+    FilteredProgress(JudgingListener progress, Predicate<Judgement> filter) {
         this.progress = progress;
         this.filter = filter;
     }

@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import onsite.app.store.Jobs.Job;
-import onsite.app.store.Machines.Machine;
+import onsite.app.store.JudgeJobQueue.Job;
+import onsite.app.store.MachineRegistry.Machine;
 
 /// Gauges that show whether a group needs another worker. Every server reports its last snapshot of the whole group, so
 /// a scrape never waits for the database.

@@ -13,22 +13,22 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import onsite.app.store.DatabaseDown;
-import onsite.app.store.Jobs;
-import onsite.app.store.Jobs.Job;
-import onsite.app.store.Machines;
-import onsite.app.store.Machines.Machine;
+import onsite.app.store.DatabaseDownException;
+import onsite.app.store.DatabasePubSub;
+import onsite.app.store.JudgeJobQueue;
+import onsite.app.store.JudgeJobQueue.Job;
+import onsite.app.store.MachineRegistry;
+import onsite.app.store.MachineRegistry.Machine;
 import onsite.app.store.Person;
-import onsite.app.store.Signals;
 import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.StoredSubmission.Judged;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,12 +47,12 @@ final class GroupQueue implements JudgingQueue {
     private static final Duration STRANDED_MAX = Duration.ofSeconds(60);
 
     private final Store store;
-    private final Jobs jobs;
+    private final JudgeJobQueue jobs;
     private final Machine self;
     private final JudgingMetrics metrics;
     private final GroupMetrics group;
     private final Clock clock;
-    private final List<Signals.Listening> listening;
+    private final List<DatabasePubSub.SignalSubscription> listening;
     private final Map<SubmissionId, Followed> followed = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("following-jobs").factory(), new ThreadPoolExecutor.DiscardPolicy());
@@ -82,18 +82,21 @@ final class GroupQueue implements JudgingQueue {
         this.metrics = metrics;
         this.group = new GroupMetrics(metrics.registry());
         this.clock = clock;
-        store.machines().renew(self);
-        Signals signals = store.signals();
+        store.machines().heartbeat(self);
+        DatabasePubSub signals = store.signals();
         listening = List.of(
-                signals.listen(Steps.TOPIC, text -> later(() -> step(text)), () -> {}),
-                signals.listen(Jobs.JUDGED, id -> later(() -> read(new SubmissionId(id))), () -> later(this::catchUp)));
-        long beat = Machines.BEAT.toMillis();
+                signals.listen(JudgingNotifications.TOPIC, text -> later(() -> step(text)), () -> {}),
+                signals.listen(
+                        JudgeJobQueue.JUDGED,
+                        id -> later(() -> read(new SubmissionId(id))),
+                        () -> later(this::catchUp)));
+        long beat = MachineRegistry.BEAT.toMillis();
         var _ = thread.scheduleWithFixedDelay(() -> attempt(this::look), beat, beat, TimeUnit.MILLISECONDS);
     }
 
     @Override
-    public void add(Person person, SubmissionId id, Submission submission, Scope scope) {
-        store.together(() -> {
+    public void add(Person person, SubmissionId id, Submission submission, TestScope scope) {
+        store.inTransaction(() -> {
             store.submissions().accept(person, id, submission, scope, clock.instant());
             addJob(id, submission);
         });
@@ -102,7 +105,7 @@ final class GroupQueue implements JudgingQueue {
 
     @Override
     public void add(StoredSubmission stored) {
-        store.together(() -> {
+        store.inTransaction(() -> {
             if (store.submissions()
                     .find(stored.id())
                     .flatMap(StoredSubmission::judged)
@@ -116,14 +119,14 @@ final class GroupQueue implements JudgingQueue {
     @Override
     public void admit() {
         if (closed) {
-            throw new Refusal(503, "Unavailable", "This server is shutting down. Submit again in a moment.");
+            throw new HttpErrorException(503, "Unavailable", "This server is shutting down. Submit again in a moment.");
         }
     }
 
     /// Throws if the user has too many waiting, which rolls the transaction back.
     private void addJob(SubmissionId id, Submission submission) {
         if (jobs.add(id, submission, self.edition()) > WAITING_MAX) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     429,
                     "Too many submissions",
                     WAITING_MAX + " of your submissions are already waiting. Submit again in a moment.");
@@ -159,7 +162,7 @@ final class GroupQueue implements JudgingQueue {
 
     @Override
     public void prepare(ExerciseId exercise, Language language) {
-        later(() -> store.signals().send(Steps.PREPARE, exercise.text() + " " + language.id()));
+        later(() -> store.signals().send(JudgingNotifications.PREPARE, exercise.text() + " " + language.id()));
     }
 
     @Override
@@ -178,7 +181,7 @@ final class GroupQueue implements JudgingQueue {
     }
 
     private void step(String text) {
-        Steps.read(text).ifPresent(step -> {
+        JudgingNotifications.read(text).ifPresent(step -> {
             Followed one = followed.get(step.id());
             if (one != null && one.events.announced().isEmpty()) {
                 one.started = true;
@@ -210,7 +213,7 @@ final class GroupQueue implements JudgingQueue {
 
     /// One poll: sends this server's heartbeat, and reconciles the followed submissions with the job table.
     void look() {
-        store.machines().renew(self);
+        store.machines().heartbeat(self);
         Map<SubmissionId, Followed> before = Map.copyOf(followed);
         List<Job> all = jobs.all();
         group.saw(all, store.machines().living(), self.edition());
@@ -229,7 +232,7 @@ final class GroupQueue implements JudgingQueue {
 
     private void tell(Followed one, Job job) {
         one.looksStranded = job.stranded() ? one.looksStranded + 1 : 0;
-        if (one.looksStranded >= STRANDED_MAX.dividedBy(Machines.BEAT)) {
+        if (one.looksStranded >= STRANDED_MAX.dividedBy(MachineRegistry.BEAT)) {
             end(job.id(), new SubmissionEvent.Postponed());
         } else if (!job.taken()) {
             one.events.tell(new SubmissionEvent.Queued(job.ahead()));
@@ -264,7 +267,7 @@ final class GroupQueue implements JudgingQueue {
     private void attempt(Runnable work) {
         try {
             work.run();
-        } catch (DatabaseDown e) {
+        } catch (DatabaseDownException e) {
             group.databaseIsDown();
         } catch (RuntimeException e) {
             if (!closed) {
@@ -277,7 +280,7 @@ final class GroupQueue implements JudgingQueue {
     @Override
     public void close() {
         closed = true;
-        listening.forEach(Signals.Listening::close);
+        listening.forEach(DatabasePubSub.SignalSubscription::close);
         thread.shutdownNow();
         followed.keySet().forEach(id -> end(id, new SubmissionEvent.Postponed()));
         attempt(() -> store.machines().leave(self.name()));

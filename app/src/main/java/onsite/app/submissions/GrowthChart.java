@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
-import onsite.app.text.Words;
-import onsite.app.web.Plot;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.PlotArea;
 import onsite.coach.mock.BigO;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -24,9 +24,9 @@ public record GrowthChart(
         String sentence,
         String measured,
         String asked,
-        List<Plot.Dot> dots,
-        List<Plot.Tick> across,
-        List<Plot.Tick> up,
+        List<PlotArea.Dot> dots,
+        List<PlotArea.Tick> across,
+        List<PlotArea.Tick> up,
         String measuredLabel,
         String askedLabel,
         String amount,
@@ -48,25 +48,25 @@ public record GrowthChart(
 
     static GrowthChart of(MeasuredComplexity complexity) {
         return of(
-                Words.COMPLEXITY.time(complexity),
+                HumanFormat.COMPLEXITY.time(complexity),
                 complexity.expected(),
                 complexity.measured(),
                 complexity.points().stream()
                         .map(point -> new Point(point.size(), point.cpuMicros()))
                         .toList(),
-                new Quantity("CPU time", Words::micros));
+                new Quantity("CPU time", HumanFormat::micros));
     }
 
     static GrowthChart of(MeasuredMemory memory) {
         MeasuredMemory shown = memory.extra().orElse(memory);
         return of(
-                Words.COMPLEXITY.memory(memory),
+                HumanFormat.COMPLEXITY.memory(memory),
                 shown.expected(),
                 shown.measured(),
                 shown.amounts().stream()
                         .map(amount -> new Point(amount.size(), amount.bytes()))
                         .toList(),
-                new Quantity(Words.COMPLEXITY.bytes(memory), Words::bytes));
+                new Quantity(HumanFormat.COMPLEXITY.bytes(memory), HumanFormat::bytes));
     }
 
     private static GrowthChart of(
@@ -88,26 +88,26 @@ public record GrowthChart(
                     quantity.name(),
                     List.of());
         }
-        var x = Scale.over(points.stream().mapToDouble(Point::size).toArray(), Plot.LEFT, Plot.RIGHT);
-        var y = Scale.over(points.stream().mapToDouble(Point::amount).toArray(), Plot.BOTTOM, Plot.TOP);
+        var x = Scale.over(points.stream().mapToDouble(Point::size).toArray(), PlotArea.LEFT, PlotArea.RIGHT);
+        var y = Scale.over(points.stream().mapToDouble(Point::amount).toArray(), PlotArea.BOTTOM, PlotArea.TOP);
         var line = new StringBuilder();
         var wanted = new StringBuilder();
-        List<Plot.Dot> dots = new ArrayList<>();
+        List<PlotArea.Dot> dots = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
         double unit = points.getFirst().amount()
                 / value(expected, (double) points.getFirst().size());
         for (Point point : points) {
-            String px = Plot.fixed(x.place((double) point.size()));
-            String py = Plot.fixed(y.place((double) point.amount()));
+            String px = PlotArea.fixed(x.place((double) point.size()));
+            String py = PlotArea.fixed(y.place((double) point.amount()));
             String size = String.format(Locale.ROOT, "%,d", point.size());
             String amount = quantity.words().apply(point.amount());
             line.append(px).append(',').append(py).append(' ');
             double asked = y.place(unit * value(expected, (double) point.size()));
             wanted.append(px)
                     .append(',')
-                    .append(Plot.fixed(Math.clamp(asked, Plot.TOP, Plot.BOTTOM)))
+                    .append(PlotArea.fixed(Math.clamp(asked, PlotArea.TOP, PlotArea.BOTTOM)))
                     .append(' ');
-            dots.add(new Plot.Dot(px, py, "n = " + size + ": " + amount));
+            dots.add(new PlotArea.Dot(px, py, "n = " + size + ": " + amount));
             rows.add(new Row(size, amount));
         }
         return new GrowthChart(
@@ -140,12 +140,12 @@ public record GrowthChart(
         };
     }
 
-    private static List<Plot.Tick> ticks(long[] values, Scale scale, LongFunction<String> words) {
+    private static List<PlotArea.Tick> ticks(long[] values, Scale scale, LongFunction<String> words) {
         long first = values[0];
         long last = values[values.length - 1];
         return LongStream.of(first, last)
                 .distinct()
-                .mapToObj(value -> new Plot.Tick(Plot.fixed(scale.place((double) value)), words.apply(value)))
+                .mapToObj(value -> new PlotArea.Tick(PlotArea.fixed(scale.place((double) value)), words.apply(value)))
                 .toList();
     }
 

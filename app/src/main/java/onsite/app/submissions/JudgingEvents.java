@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import onsite.app.store.Person;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.Judgement;
-import onsite.exercise.Progress;
+import onsite.exercise.JudgingListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread-safe. Listeners are called one at a time, each with every event in order, from the judging thread or, for the
 /// replay, from their own.
-final class JudgingEvents implements Progress {
+final class JudgingEvents implements JudgingListener {
     private static final Logger log = LoggerFactory.getLogger(JudgingEvents.class);
 
     /// Limits the progress events, because each is sent to every listener and rendered while the tests run.

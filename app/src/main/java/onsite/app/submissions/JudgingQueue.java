@@ -6,24 +6,24 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 
 /// The queue of submissions awaiting a verdict: in memory for a single user, or in PostgreSQL for a group. Thread-safe.
 sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQueue {
     /// Admission control; call it before adding.
     ///
-    /// @throws onsite.app.web.Refusal if the queue isn't accepting submissions
+    /// @throws onsite.app.web.HttpErrorException if the queue isn't accepting submissions
     void admit();
 
     /// Stores the submission, which guarantees that it will get a verdict.
     ///
-    /// @throws onsite.app.web.Refusal if this user has too many waiting
-    void add(Person person, SubmissionId id, Submission submission, Scope scope);
+    /// @throws onsite.app.web.HttpErrorException if this user has too many waiting
+    void add(Person person, SubmissionId id, Submission submission, TestScope scope);
 
     /// Enqueues a stored submission that has no verdict.
     ///
-    /// @throws onsite.app.web.Refusal if this user has too many waiting
+    /// @throws onsite.app.web.HttpErrorException if this user has too many waiting
     void add(StoredSubmission stored);
 
     /// @return empty unless a verdict or an explanation is pending
@@ -34,8 +34,8 @@ sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQue
     /// Warms up the judge for an exercise. Returns immediately.
     void prepare(ExerciseId exercise, Language language);
 
-    /// Warms up the judge for a saved draft. Returns immediately. Does nothing in a group, because any worker may get
-    /// the submission.
+    /// Warms up the judge for a saved draft. Returns immediately. Does nothing in a group, because any worker may
+    /// get the submission.
     default void prepare(Person person, Submission draft) {}
 
     /// Resumes the submissions that a stopped server left unjudged.

@@ -11,11 +11,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import onsite.app.store.SubmissionId;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,13 +34,15 @@ final class JudgingThreads implements AutoCloseable {
     private final Map<SubmissionId, JudgingEvents> all = new HashMap<>();
     private boolean closing;
 
-    /// @throws Refusal if too many are waiting, or Onsite is shutting down
+    /// @throws HttpErrorException if too many are waiting, or Onsite is shutting down
     synchronized void admit() {
         if (closing) {
-            throw new Refusal(503, "Unavailable", "Onsite is shutting down. Submit again after it has restarted.");
+            throw new HttpErrorException(
+                    503, "Unavailable", "Onsite is shutting down. Submit again after it has restarted.");
         }
         if (all.size() >= MAX) {
-            throw new Refusal(503, "Unavailable", MAX + " submissions are already waiting. Submit again in a moment.");
+            throw new HttpErrorException(
+                    503, "Unavailable", MAX + " submissions are already waiting. Submit again in a moment.");
         }
     }
 
@@ -74,10 +76,11 @@ final class JudgingThreads implements AutoCloseable {
     /// The announced verdict stays the same even if the explanation fails.
     ///
     /// @return empty if the submission should be judged at the next start
-    Optional<Judgement> judged(Grader grader, Submission submission, Scope scope, JudgingEvents judging) {
+    Optional<Judgement> judged(Grader grader, Submission submission, TestScope scope, JudgingEvents judging) {
         Optional<Judgement> judgement = Optional.empty();
         try {
-            judgement = Optional.of(new StallGuard(grader, Clock.systemUTC()).grade(submission, scope, judging));
+            judgement =
+                    Optional.of(new StallRetryingGrader(grader, Clock.systemUTC()).grade(submission, scope, judging));
         } catch (InterruptedException e) {
             log.info("submission {} was interrupted", judging.id());
         } catch (RuntimeException e) {

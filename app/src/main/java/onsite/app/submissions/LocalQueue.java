@@ -16,8 +16,8 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +31,7 @@ final class LocalQueue implements JudgingQueue {
     private final Function<ExerciseId, Optional<Grader>> graders;
     private final BooleanSupplier mayRun;
     private final SubmissionLog kept;
-    private final OwedJudgements owed;
+    private final PendingJudgements owed;
     private final JudgingMetrics metrics;
     private final JudgingThreads live = new JudgingThreads();
 
@@ -40,7 +40,7 @@ final class LocalQueue implements JudgingQueue {
             Function<ExerciseId, Optional<Grader>> graders,
             BooleanSupplier mayRun,
             SubmissionLog kept,
-            OwedJudgements owed,
+            PendingJudgements owed,
             JudgingMetrics metrics) {
         this.graders = graders;
         this.mayRun = mayRun;
@@ -50,8 +50,8 @@ final class LocalQueue implements JudgingQueue {
     }
 
     @Override
-    public void add(Person person, SubmissionId id, Submission submission, Scope scope) {
-        if (scope instanceof Scope.All) {
+    public void add(Person person, SubmissionId id, Submission submission, TestScope scope) {
+        if (scope instanceof TestScope.All) {
             live.abandonMeasurements();
         }
         owed.add(person, id, submission, scope);
@@ -67,7 +67,7 @@ final class LocalQueue implements JudgingQueue {
     @Override
     public void admit() {
         if (!mayRun.getAsBoolean()) {
-            throw SharedWorkshop.refusal();
+            throw SharedProgramRunner.refusal();
         }
         live.admit();
     }
@@ -111,7 +111,8 @@ final class LocalQueue implements JudgingQueue {
     }
 
     /// Resumes one submission at a time, and only while nothing newer is being judged. With a backlog, it resumes
-    /// several, so that the judge keeps its explanations short. If a user opens one of them, it's judged immediately.
+    /// several, so that the judge keeps its explanations short. If a user opens one of them, it's judged
+    /// immediately.
     @Override
     public void recover() {
         try {
@@ -138,12 +139,13 @@ final class LocalQueue implements JudgingQueue {
                         stored.scope()));
     }
 
-    private void start(SubmissionId id, Optional<Person> person, Grader grader, Submission submission, Scope scope) {
+    private void start(
+            SubmissionId id, Optional<Person> person, Grader grader, Submission submission, TestScope scope) {
         var judging = new JudgingEvents(id, person, metrics.waitingStarted(), verdict -> owed.announce(id, verdict));
         live.start(judging, () -> run(grader, submission, scope, judging));
     }
 
-    private SubmissionEvent run(Grader grader, Submission submission, Scope scope, JudgingEvents judging) {
+    private SubmissionEvent run(Grader grader, Submission submission, TestScope scope, JudgingEvents judging) {
         SubmissionId id = judging.id();
         Optional<Judgement> judgement;
         try {

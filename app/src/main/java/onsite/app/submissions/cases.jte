@@ -1,6 +1,6 @@
 @import java.util.List
-@import onsite.app.submissions.ResultView
-@param List<ResultView.Case> cases
+@import onsite.app.submissions.SubmissionResultView
+@param List<SubmissionResultView.Case> cases
 <div class="cases" role="group" aria-label="Tests">
   @for(var test : cases)
     <details open="${test.open()}">

@@ -1,6 +1,6 @@
 @import onsite.app.web.Icons
-@import onsite.app.submissions.ResultView
-@param ResultView.Evidence evidence
+@import onsite.app.submissions.SubmissionResultView
+@param SubmissionResultView.Evidence evidence
 <div class="values">
   <div>
     <h3>${evidence.whole() ? "Input" : "Start of the input"}</h3>

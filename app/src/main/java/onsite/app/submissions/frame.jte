@@ -1,16 +1,16 @@
 <%-- Around every result: the verdict, a few words beside it, the next step, and the evidence. --%>
 @import java.util.List
 @import java.util.Optional
-@import onsite.app.practice.MessageView
+@import onsite.app.practice.CompilerMessageView
 @import onsite.app.practice.NextStep
-@import onsite.app.submissions.VerdictSign
+@import onsite.app.submissions.VerdictBadge
 @import onsite.app.web.Icons
 @param String id
 @param String language
-@param Optional<VerdictSign> verdict
+@param Optional<VerdictBadge> verdict
 @param boolean pending
 @param String gist
-@param List<MessageView> messages
+@param List<CompilerMessageView> messages
 @param Optional<NextStep> next
 @param gg.jte.Content evidence
 @param String explaining = ""

@@ -1,6 +1,6 @@
 @import java.util.List
-@import onsite.app.submissions.HistoryView
-@param List<HistoryView.Row> rows
+@import onsite.app.submissions.SubmissionHistoryView
+@param List<SubmissionHistoryView.Row> rows
 @param boolean named
 <ul class="tasks dense submissions" aria-label="Submissions">
   @for(var row : rows)

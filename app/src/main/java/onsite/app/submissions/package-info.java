@@ -1,10 +1,10 @@
 /// Accepts submissions, has them judged, and shows the results.
 ///
-/// In: a [onsite.exercise.Submission] with its [onsite.exercise.Scope]. Out: an id as soon as the submission is stored,
-/// events while it's judged ([SubmissionEvent]), and its judgement. [Results] builds the view of a result, and
-/// `frame.jte` is the layout that all exercise types share.
+/// In: a [onsite.exercise.Submission] with its [onsite.exercise.TestScope]. Out: an id as soon as the submission is
+/// stored, events while it's judged ([SubmissionEvent]), and its judgement. [ResultViewBuilder] builds the view of a
+/// result, and `frame.jte` is the layout that all exercise types share.
 ///
-/// A submission survives a crash, because it's stored before it's acknowledged. [Submissions] resumes interrupted
+/// A submission survives a crash, because it's stored before it's acknowledged. [SubmissionService] resumes interrupted
 /// judging after the next start, or another server on the same data folder does.
 ///
 /// In a group, submissions are queued in PostgreSQL instead, and workers judge them ([GroupQueue]).

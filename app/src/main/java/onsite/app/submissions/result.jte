@@ -1,6 +1,6 @@
 @import onsite.app.web.Icons
-@import onsite.app.submissions.ResultView
-@param ResultView result
+@import onsite.app.submissions.SubmissionResultView
+@param SubmissionResultView result
 @param boolean everyTest = false
 !{gg.jte.Content said = @`
 @if(!result.message().isEmpty() && result.messages().isEmpty())

@@ -1,5 +1,5 @@
-@import onsite.app.submissions.TimeStrip
-@param TimeStrip strip
+@import onsite.app.submissions.TestTimesChart
+@param TestTimesChart strip
 <figure class="strip">
   <svg viewBox="0 0 ${strip.width()} 41" width="${strip.width()}" height="41" role="img" aria-label="${strip.bars().size()} tests, the slowest took ${strip.slowest()}">
     @for(var bar : strip.bars())

@@ -1,3 +1,3 @@
-@import onsite.app.submissions.VerdictSign
-@param VerdictSign sign
+@import onsite.app.submissions.VerdictBadge
+@param VerdictBadge sign
 <span class="verdict ${sign.tone()}">${sign.svg()}${sign.label()}</span>

@@ -2,10 +2,10 @@ package onsite.app.system;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.systems.run.Engine;
+import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.systems.run.BackingService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,32 +17,31 @@ public final class EnginesCommand implements Callable<Integer> {
         status
     }
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "start, stop or status")
     private Action action = Action.status;
 
-    public EnginesCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public EnginesCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         boolean done = switch (action) {
-            case start -> Engine.allUp() || Engine.start();
-            case stop -> Engine.stop();
+            case start -> BackingService.allUp() || BackingService.start();
+            case stop -> BackingService.stop();
             case status -> true;
         };
-        for (Engine engine : Engine.values()) {
-            surroundings
-                    .terminal()
+        for (BackingService engine : BackingService.values()) {
+            context.terminal()
                     .out()
                     .printf("%-11s %s%n", engine.title(), engine.isUp() ? engine.address() : "not running");
         }
         if (!done) {
-            throw new BadInput(
-                    "Some engines didn't " + action + ". On Debian, install them: apt-get install " + Engine.PACKAGES);
+            throw new BadInputException("Some engines didn't " + action + ". On Debian, install them: apt-get install "
+                    + BackingService.PACKAGES);
         }
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 }

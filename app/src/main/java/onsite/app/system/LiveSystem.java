@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import onsite.systems.run.Load;
+import onsite.systems.run.LoadGenerator;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.SystemGuide.Fault;
@@ -22,16 +22,16 @@ final class LiveSystem implements AutoCloseable {
     /// One second's metrics, and any fault turned on or off during it.
     ///
     /// @param change such as `Kill a server`; empty for none
-    record Sample(Load.Second load, String change) {}
+    record Sample(LoadGenerator.Second load, String change) {}
 
     private final SystemGuide guide;
     private final RunningSystem system;
-    private final Controls controls;
+    private final SystemController controls;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Set<Fault> broken = new HashSet<>();
     private String change = "";
     private int rate;
-    private final FirstLoad first;
+    private final LoadCalibrator calibrator;
 
     /// Whether the user has set the load or injected a fault, which ends load calibration.
     private boolean touched;
@@ -47,14 +47,14 @@ final class LiveSystem implements AutoCloseable {
     LiveSystem(SystemGuide guide, RunningSystem system) {
         this.guide = guide;
         this.system = system;
-        this.controls = new Controls(guide, system, this::add);
-        this.first = new FirstLoad(guide.load());
+        this.controls = new SystemController(guide, system, this::add);
+        this.calibrator = new LoadCalibrator(guide.load());
     }
 
     /// Begins to send requests in the background. Some clients prepare a lot first: those of the
     /// video system upload a video and wait until it's converted.
     synchronized void begin() {
-        rate = first.rate();
+        rate = calibrator.rate();
         Thread.ofPlatform().daemon().name("first-load").start(this::applyRate);
     }
 
@@ -79,12 +79,12 @@ final class LiveSystem implements AutoCloseable {
         }
     }
 
-    private synchronized void add(Load.Second second) {
+    private synchronized void add(LoadGenerator.Second second) {
         tick();
-        if (!touched && !first.isFound()) { // the chart begins after that
-            first.observe(second);
-            lowered = first.isLowered();
-            rate = first.rate();
+        if (!touched && !calibrator.isFound()) { // the chart begins after that
+            calibrator.observe(second);
+            lowered = calibrator.isLowered();
+            rate = calibrator.rate();
             controls.load(rate);
             return;
         }
@@ -206,7 +206,7 @@ final class LiveSystem implements AutoCloseable {
     }
 
     private synchronized int usualRate() {
-        return first.rate();
+        return calibrator.rate();
     }
 
     synchronized boolean isBroken(Fault fault) {

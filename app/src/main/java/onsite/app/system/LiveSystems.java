@@ -3,8 +3,8 @@ package onsite.app.system;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import onsite.app.web.Refusal;
-import onsite.systems.run.Launch;
+import onsite.app.web.HttpErrorException;
+import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 
@@ -39,7 +39,7 @@ public final class LiveSystems implements AutoCloseable {
 
     /// Returns once all servers are ready, and puts load on them.
     ///
-    /// @throws Refusal if another system runs
+    /// @throws HttpErrorException if another system runs
     synchronized void start(SystemGuide guide) throws IOException, RunningSystem.StartFailed {
         LiveSystem system = startWithoutLoad(guide);
         if (system.isSpare()) {
@@ -49,20 +49,20 @@ public final class LiveSystems implements AutoCloseable {
 
     /// Returns once all servers are ready. If this system runs already, it stays as it is.
     ///
-    /// @throws Refusal if another system runs
+    /// @throws HttpErrorException if another system runs
     synchronized LiveSystem startWithoutLoad(SystemGuide guide) throws IOException, RunningSystem.StartFailed {
         if (current(guide.slug()).isPresent()) {
             return current.orElseThrow();
         }
         Optional<LiveSystem> other = inUse();
         if (other.isPresent()) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     409,
                     "Another system is running",
                     "Stop the " + other.get().guide().name() + " first.");
         }
         stop();
-        var launch = new Launch(PORT, INSTANCES, folder.resolve(guide.slug()), false, guide.options());
+        var launch = new LaunchOptions(PORT, INSTANCES, folder.resolve(guide.slug()), false, guide.options());
         var system = new LiveSystem(guide, RunningSystem.startOnFreePort(guide, launch));
         current = Optional.of(system);
         return system;

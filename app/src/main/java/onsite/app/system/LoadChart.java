@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import onsite.app.system.LiveSystem.Sample;
-import onsite.app.text.Words;
-import onsite.app.web.Plot;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.PlotArea;
 
 /// A chart of the last minute: latency above, and throughput below.
 ///
@@ -24,7 +24,7 @@ public record LoadChart(
         String median,
         String succeeded,
         String failed,
-        List<Plot.Tick> ticks,
+        List<PlotArea.Tick> ticks,
         List<Change> changes) {
     static final int LEFT = 56;
     private static final int TOP = 24;
@@ -33,8 +33,8 @@ public record LoadChart(
     private static final int BOTTOM = 24;
     private static final int SECONDS_MIN = 10;
 
-    /// Outliers are clipped at this multiple of the top tick. Clipping right at the tick would suggest that they had
-    /// that value.
+    /// Outliers are clipped at this multiple of the top tick. Clipping right at the tick would suggest that they
+    /// had that value.
     private static final double OFF_SCALE = 1.08;
 
     /// Rows for staggering labels that would overlap.
@@ -99,7 +99,7 @@ public record LoadChart(
                 while (line < wordsEnd.length - 1 && start < wordsEnd[line]) {
                     line++;
                 }
-                changes.add(new Change(Plot.fixed(x), words, before, 12 + TOP * line));
+                changes.add(new Change(PlotArea.fixed(x), words, before, 12 + TOP * line));
                 wordsEnd[line] = start + length;
             }
         }
@@ -115,7 +115,7 @@ public record LoadChart(
                         tick(zero, 0),
                         tick((zero + TOP) / 2.0, millisMax / 2),
                         tick(TOP, millisMax),
-                        new Plot.Tick(Plot.fixed(bottom - high * rate), rate + "/s")),
+                        new PlotArea.Tick(PlotArea.fixed(bottom - high * rate), rate + "/s")),
                 changes);
     }
 
@@ -142,18 +142,18 @@ public record LoadChart(
         return power * (millis <= 2 * power ? 2 : millis <= 4 * power ? 4 : 10);
     }
 
-    private static Plot.Tick tick(double y, double millis) {
-        return new Plot.Tick(Plot.fixed(y), millis == 0 ? "0" : millis(millis));
+    private static PlotArea.Tick tick(double y, double millis) {
+        return new PlotArea.Tick(PlotArea.fixed(y), millis == 0 ? "0" : millis(millis));
     }
 
     static String millis(double millis) {
         String words = millis < 1000
-                ? Words.micros(Math.round(millis * 1000))
+                ? HumanFormat.micros(Math.round(millis * 1000))
                 : String.format(Locale.ROOT, "%.1f s", millis / 1000);
         return words.replace(".0 ", " ");
     }
 
     private static void point(StringBuilder path, boolean connected, double x, double y) {
-        path.append(connected ? 'L' : 'M').append(Plot.fixed(x)).append(' ').append(Plot.fixed(y));
+        path.append(connected ? 'L' : 'M').append(PlotArea.fixed(x)).append(' ').append(PlotArea.fixed(y));
     }
 }

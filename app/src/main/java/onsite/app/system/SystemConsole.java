@@ -2,20 +2,20 @@ package onsite.app.system;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import onsite.app.terminal.BadInput;
-import onsite.systems.run.Load;
+import onsite.app.terminal.BadInputException;
+import onsite.systems.run.LoadGenerator;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 
 /// The interactive terminal console of a running system.
 final class SystemConsole {
     private final SystemGuide guide;
-    private final Controls controls;
+    private final SystemController controls;
     private final PrintStream out;
 
     SystemConsole(SystemGuide guide, RunningSystem system, PrintStream out) {
         this.guide = guide;
-        this.controls = new Controls(guide, system, this::report);
+        this.controls = new SystemController(guide, system, this::report);
         this.out = out;
     }
 
@@ -34,12 +34,12 @@ final class SystemConsole {
             if (!controls.run(line)) {
                 help();
             }
-        } catch (BadInput | RunningSystem.StartFailed e) {
+        } catch (BadInputException | RunningSystem.StartFailed e) {
             out.println(e.getMessage());
         }
     }
 
-    private void report(Load.Second second) {
+    private void report(LoadGenerator.Second second) {
         out.printf(
                 "%,7d/s   median %,8.1f ms   p99 %,8.1f ms   %,d failed%n",
                 second.succeeded(), second.medianMillis(), second.p99Millis(), second.failed());

@@ -2,25 +2,25 @@ package onsite.app.system;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.systems.run.SystemGuide;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "list", description = "Lists the systems.")
 public final class SystemListCommand implements Runnable {
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    public SystemListCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public SystemListCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public void run() {
-        var out = surroundings.terminal().out();
+        var out = context.terminal().out();
         if (json) {
             out.println(everything());
             return;

@@ -9,13 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
-import onsite.app.practice.Exercises;
-import onsite.app.web.Access;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
-import onsite.app.web.Refusal;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -32,24 +32,24 @@ public final class SystemPages implements Routes {
     /// Proxies and browsers close idle connections.
     private static final long HEARTBEAT_MILLIS = 15_000;
 
-    private final House house;
+    private final AppContext app;
     private final LiveSystems systems;
 
-    public SystemPages(House house, LiveSystems systems) {
-        this.house = house;
+    public SystemPages(AppContext app, LiveSystems systems) {
+        this.app = app;
         this.systems = systems;
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(SYSTEM, this::show);
-        routes.get(SYSTEM + "/events", this::follow, Access.OWN_COMPUTER);
-        routes.post(SYSTEM + "/start", this::start, Access.OWN_COMPUTER);
-        routes.post(SYSTEM + "/stop", this::stop, Access.OWN_COMPUTER);
-        routes.post(SYSTEM + "/load", this::load, Access.OWN_COMPUTER);
-        routes.post(SYSTEM + "/faults/{number}", this::turn, Access.OWN_COMPUTER);
-        routes.post(SYSTEM + "/experiments/{number}", this::experiment, Access.OWN_COMPUTER);
-        routes.post(SYSTEM + "/repair", this::repair, Access.OWN_COMPUTER);
+        routes.get(SYSTEM + "/events", this::follow, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/start", this::start, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/stop", this::stop, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/load", this::load, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/faults/{number}", this::turn, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/experiments/{number}", this::experiment, RouteAccess.OWN_COMPUTER);
+        routes.post(SYSTEM + "/repair", this::repair, RouteAccess.OWN_COMPUTER);
     }
 
     private void show(Context context) {
@@ -57,23 +57,23 @@ public final class SystemPages implements Routes {
     }
 
     private void show(Context context, String failure) {
-        Visit visit = house.visit(context);
+        UserContext user = app.user(context);
         SystemGuide guide = guide(context);
         ExerciseId question = ExerciseId.question(new Slug(guide.slug()));
         var view = new SystemView(
                 guide,
-                systems.current(guide.slug()).map(LiveView::of),
+                systems.current(guide.slug()).map(LiveSystemView::of),
                 systems.inUse().map(LiveSystem::guide),
-                Readings.of(systems.current(guide.slug())
+                SourceWalkthroughBuilder.of(systems.current(guide.slug())
                         .map(live -> guide.on(URI.create(live.address()).getPort()))
                         .orElse(guide)),
-                visit.practice()
+                user.practice()
                         .exercises()
                         .find(question)
-                        .map(each -> Exercises.address(each.id()))
+                        .map(each -> ExerciseRegistry.address(each.id()))
                         .orElse(""),
                 failure);
-        house.show(context, "system/system", guide.name(), Chrome.Section.PRACTICE, view);
+        app.show(context, "system/system", guide.name(), PageLayout.Section.PRACTICE, view);
     }
 
     private void start(Context context) throws IOException {
@@ -89,8 +89,8 @@ public final class SystemPages implements Routes {
         }
     }
 
-    private static Refusal failed(RunningSystem.StartFailed e) {
-        return new Refusal(500, "A server didn't start", e.getMessage() + " Try again.");
+    private static HttpErrorException failed(RunningSystem.StartFailed e) {
+        return new HttpErrorException(500, "A server didn't start", e.getMessage() + " Try again.");
     }
 
     private void stop(Context context) {
@@ -101,9 +101,10 @@ public final class SystemPages implements Routes {
     }
 
     private void load(Context context) {
-        int rate = Forms.whole(context, "rate");
-        if (rate < 0 || rate > LiveView.RATE_MAX) {
-            throw new Refusal(422, "Too much load", "Choose 0 to " + LiveView.RATE_MAX + " requests a second.");
+        int rate = FormParams.integer(context, "rate");
+        if (rate < 0 || rate > LiveSystemView.RATE_MAX) {
+            throw new HttpErrorException(
+                    422, "Too much load", "Choose 0 to " + LiveSystemView.RATE_MAX + " requests a second.");
         }
         running(context).rate(rate);
         back(context);
@@ -114,10 +115,10 @@ public final class SystemPages implements Routes {
         String number = context.pathParam("number");
         var faults = system.guide().faults();
         if (!number.matches("\\d") || Integer.parseInt(number) >= faults.size()) {
-            throw new Refusal(404, "No such switch", "This system has no switch " + number + ".");
+            throw new HttpErrorException(404, "No such switch", "This system has no switch " + number + ".");
         }
         try {
-            system.turn(faults.get(Integer.parseInt(number)), Forms.whole(context, "on") == 1);
+            system.turn(faults.get(Integer.parseInt(number)), FormParams.integer(context, "on") == 1);
         } catch (RunningSystem.StartFailed e) {
             throw failed(e);
         }
@@ -131,7 +132,7 @@ public final class SystemPages implements Routes {
         if (!number.matches("\\d")
                 || Integer.parseInt(number) >= all.size()
                 || all.get(Integer.parseInt(number)).setup().isEmpty()) {
-            throw new Refusal(404, "No such experiment", "The page can't run experiment " + number + ".");
+            throw new HttpErrorException(404, "No such experiment", "The page can't run experiment " + number + ".");
         }
         try {
             system.tryExperiment(Integer.parseInt(number));
@@ -174,8 +175,8 @@ public final class SystemPages implements Routes {
     }
 
     private String live(LiveSystem system) {
-        return house.templates()
-                .text("system/live", Map.of("live", LiveView.of(system)))
+        return app.templates()
+                .text("system/live", Map.of("live", LiveSystemView.of(system)))
                 .lines()
                 .map(line -> "data: " + line + "\n")
                 .collect(Collectors.joining("", "event: live\n", "\n"));
@@ -184,14 +185,14 @@ public final class SystemPages implements Routes {
     private LiveSystem running(Context context) {
         SystemGuide guide = guide(context);
         return systems.current(guide.slug())
-                .orElseThrow(
-                        () -> new Refusal(409, "Not running", "The " + guide.name() + " has stopped. Start it first."));
+                .orElseThrow(() -> new HttpErrorException(
+                        409, "Not running", "The " + guide.name() + " has stopped. Start it first."));
     }
 
     private static SystemGuide guide(Context context) {
         return SystemGuide.find(context.pathParam("slug"))
-                .orElseThrow(
-                        () -> new Refusal(404, "No such system", "The Systems page lists everything you can run."));
+                .orElseThrow(() -> new HttpErrorException(
+                        404, "No such system", "The Systems page lists everything you can run."));
     }
 
     private static void back(Context context) {

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import onsite.app.command.Surroundings;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
-import onsite.systems.run.Launch;
+import onsite.app.command.CommandContext;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
+import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import picocli.CommandLine.Command;
@@ -30,7 +30,7 @@ public final class SystemRunCommand implements Callable<Integer> {
         real
     }
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
     private final InputStream typed;
 
     @Parameters(index = "0", paramLabel = "SLUG", description = "such as url-shortener")
@@ -51,15 +51,15 @@ public final class SystemRunCommand implements Callable<Integer> {
     @Unmatched
     private List<String> options = new ArrayList<>();
 
-    public SystemRunCommand(Surroundings surroundings, InputStream typed) {
-        this.surroundings = surroundings;
+    public SystemRunCommand(CommandContext context, InputStream typed) {
+        this.context = context;
         this.typed = typed;
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         SystemGuide guide = SystemGuide.find(slug)
-                .orElseThrow(() -> new BadInput("There is no system " + slug + ". See ./onsite system list."));
+                .orElseThrow(() -> new BadInputException("There is no system " + slug + ". See ./onsite system list."));
         RunningSystem system = start(guide);
         var stopped = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -69,7 +69,7 @@ public final class SystemRunCommand implements Callable<Integer> {
                             stopped.countDown();
                         },
                         "shutdown"));
-        var out = surroundings.terminal().out();
+        var out = context.terminal().out();
         out.println(guide.name() + " is ready at " + system.address() + " (press Ctrl+C to stop it)");
         out.println("Send a request from another terminal:");
         guide.on(port).example().command().lines().forEach(line -> out.println("  " + line));
@@ -80,19 +80,19 @@ public final class SystemRunCommand implements Callable<Integer> {
             console.run(lines.nextLine().strip());
         }
         stopped.await();
-        return Exit.DONE;
+        return ExitCode.DONE;
     }
 
     private RunningSystem start(SystemGuide guide) throws IOException {
         Path folder = data.orElseGet(
-                () -> surroundings.home().directory().resolve("systems").resolve(slug));
+                () -> context.home().directory().resolve("systems").resolve(slug));
         try {
             return RunningSystem.start(
-                    guide, new Launch(port, instances, folder, storage == Storage.real, ownOptions()));
+                    guide, new LaunchOptions(port, instances, folder, storage == Storage.real, ownOptions()));
         } catch (RunningSystem.PortTaken e) {
-            throw new BadInput(e.getMessage() + " Choose another one with --port.", e);
+            throw new BadInputException(e.getMessage() + " Choose another one with --port.", e);
         } catch (RunningSystem.StartFailed | IllegalArgumentException e) {
-            throw new BadInput(String.valueOf(e.getMessage()), e);
+            throw new BadInputException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -103,11 +103,11 @@ public final class SystemRunCommand implements Callable<Integer> {
         while (words.hasNext()) {
             String word = words.next();
             if (!word.startsWith("--")) {
-                throw new BadInput("Unexpected argument: " + word);
+                throw new BadInputException("Unexpected argument: " + word);
             }
             String[] parts = word.substring(2).split("=", 2);
             if (parts.length == 1 && !words.hasNext()) {
-                throw new BadInput("Unknown option or missing value: " + word);
+                throw new BadInputException("Unknown option or missing value: " + word);
             }
             found.put(parts[0], parts.length == 2 ? parts[1] : words.next());
         }

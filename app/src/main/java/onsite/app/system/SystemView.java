@@ -13,7 +13,7 @@ import onsite.systems.run.SystemGuide;
 /// @param failure why it just failed to start; may be empty
 public record SystemView(
         SystemGuide guide,
-        Optional<LiveView> live,
+        Optional<LiveSystemView> live,
         Optional<SystemGuide> running,
         Reading reading,
         String asked,

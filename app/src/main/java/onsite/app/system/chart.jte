@@ -1,7 +1,7 @@
-@import onsite.app.system.LiveView
+@import onsite.app.system.LiveSystemView
 @import onsite.app.system.LoadChart
 @param LoadChart chart
-@param LiveView live
+@param LiveSystemView live
 @param int to
 @param int from = -24
 !{var right = chart.width();}

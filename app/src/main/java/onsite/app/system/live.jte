@@ -1,5 +1,5 @@
-@import onsite.app.system.LiveView
-@param LiveView live
+@import onsite.app.system.LiveSystemView
+@param LiveSystemView live
 <div id="live" class="live" data-events="/systems/${live.slug()}/events" data-rate="${live.rate()}">
   @if(live.lowered())<p class="notice" id="lowered">This computer couldn't keep up, so Onsite lowered the load to ${live.rate()} requests a second.</p>@endif
   <div class="gauges">

@@ -1,11 +1,11 @@
-@import onsite.app.system.PatternPages
-@import onsite.app.web.Chrome
+@import onsite.app.system.CachePatternPages
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.web.Markdown
 @import onsite.systems.distributedcache.patterns.CachePattern
 @import onsite.systems.distributedcache.patterns.PatternResult.Outcome
-@param Chrome chrome
-@param PatternPages.View view
+@param PageLayout chrome
+@param CachePatternPages.View view
 !{var pattern = view.pattern();}
 @template.web.layout(chrome = chrome, script = "pattern.js", content = @`
 <div class="page narrow pattern">
@@ -14,7 +14,7 @@
     <h1>${pattern.name()}</h1>
   </div>
   <div class="prose reading"><p><b>${pattern.question()}</b></p>${Markdown.render(pattern.task())}</div>
-  <form id="attempt" method="post" action="${PatternPages.address(pattern)}" data-parts="result" data-focus="result">
+  <form id="attempt" method="post" action="${CachePatternPages.address(pattern)}" data-parts="result" data-focus="result">
     <label for="code">Your application, in Lua</label>
     <textarea id="code" name="code" class="code" rows="${Math.max(12, (int) view.code().lines().count() + 3)}" wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off">
 ${view.code()}</textarea>
@@ -38,7 +38,7 @@ ${view.code()}</textarea>
     <p class="notice bad">${result.problem()}</p>
     <div class="prose"><pre tabindex="0" role="group" aria-label="What happened"><code>${String.join("\n", result.story())}</code></pre></div>
     @elseif(view.next().isPresent())
-    <p><a class="button" href="${PatternPages.address(view.next().get())}">Next: ${view.next().get().name()}</a></p>
+    <p><a class="button" href="${CachePatternPages.address(view.next().get())}">Next: ${view.next().get().name()}</a></p>
     @endif
     @endif
   @endif</section>

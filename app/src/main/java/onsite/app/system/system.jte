@@ -1,8 +1,8 @@
-@import onsite.app.system.LiveView
+@import onsite.app.system.LiveSystemView
 @import onsite.app.system.SystemView
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
+@param PageLayout chrome
 @param SystemView view
 !{var guide = view.guide();}
 !{var reading = view.reading();}
@@ -40,7 +40,7 @@
     <form method="post" action="/systems/${guide.slug()}/load" data-parts="live" class="load">
       <h2><label for="rate">Load</label></h2>
       <p><output for="rate" class="problem-name">${String.valueOf(live.rate())}</output> requests a second</p>
-      <input type="range" id="rate" name="rate" min="0" max="${LiveView.RATE_MAX}" step="${LiveView.RATE_STEP}" value="${live.rate()}">
+      <input type="range" id="rate" name="rate" min="0" max="${LiveSystemView.RATE_MAX}" step="${LiveSystemView.RATE_STEP}" value="${live.rate()}">
       <noscript><button>Set</button></noscript>
     </form>
     <form method="post" action="/systems/${guide.slug()}/stop" class="last"><button>${Icons.of("square")}Stop the system</button></form>
@@ -61,7 +61,7 @@
       <form class="row" method="post" action="/systems/${guide.slug()}/start"><button class="primary big" data-busy-words="Starting three ${guide.serverName().toLowerCase(java.util.Locale.ROOT)}s…">${view.failure().isEmpty() ? "Start it" : "Try again"}</button></form>
       @endif
     </div>
-    @template.web.sketch(sketch = onsite.app.web.Sketch.named("systems-" + guide.slug()))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.named("systems-" + guide.slug()))
   </section>
   @endif
   <section class="whole" aria-labelledby="experiments">

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.drawing.Canvas;
+import onsite.app.drawing.DesignCanvas;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
 import onsite.app.rounds.DebriefView.Row;
-import onsite.app.systemdesign.InterviewRoutes.Held;
-import onsite.app.text.Words;
+import onsite.app.systemdesign.DesignInterviewRoutes.LoadedInterview;
+import onsite.app.text.HumanFormat;
 import onsite.design.DeepDive;
 import onsite.design.DesignInterview;
-import onsite.design.Interviewing;
-import onsite.design.Marks;
-import onsite.design.Marks.Flaw;
-import onsite.design.Marks.Topic;
-import onsite.design.Measured;
-import onsite.design.Outcome;
-import onsite.design.Reference;
-import onsite.design.Walkthrough;
+import onsite.design.DesignScorecard;
+import onsite.design.DesignScorecard.Flaw;
+import onsite.design.DesignScorecard.Topic;
+import onsite.design.DesignSession;
+import onsite.design.MetricFormat;
+import onsite.design.ReferenceDesign;
+import onsite.design.SimulationOutcome;
+import onsite.design.WalkthroughQuiz;
 import onsite.exercise.interview.Grade;
 
 /// The view model of a design interview's debrief.
@@ -39,10 +39,10 @@ public record DesignDebrief(
         Optional<String> onward,
         Optional<String> fix,
         Optional<NextStep> next,
-        Optional<Canvas> picture,
+        Optional<DesignCanvas> picture,
         List<Compared> words,
-        Interviewing over,
-        Reference reference) {
+        DesignSession over,
+        ReferenceDesign reference) {
     private static final Set<Topic> OF_THE_DESIGN = EnumSet.of(Topic.PEAK, Topic.FAULTS, Topic.MACHINES, Topic.COST);
 
     public record Compared(String question, String yours, List<String> strong) {}
@@ -51,31 +51,32 @@ public record DesignDebrief(
         words = List.copyOf(words);
     }
 
-    static String subject(Interviewing over) {
+    static String subject(DesignSession over) {
         return over.interview().title()
                 + ", "
                 + (over.isRepair() ? "repaired" : over.level().label());
     }
 
-    static DesignDebrief of(Held held, Optional<String> onward) {
-        Interviewing over = held.now();
-        Marks marks = Marks.of(over);
+    static DesignDebrief of(LoadedInterview held, Optional<String> onward) {
+        DesignSession over = held.now();
+        DesignScorecard marks = DesignScorecard.of(over);
         Optional<DeepDive> dive = marks.weakest().flatMap(Flaw::dive);
-        Optional<Outcome> outcome = dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
+        Optional<SimulationOutcome> outcome =
+                dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
         Optional<String> fix = Optional.of(dive.map(DeepDive::id).orElse("")).filter(_ -> needsRepair(over, marks));
         return new DesignDebrief(
                 held.address(),
                 shared(over, marks),
                 onward,
                 fix,
-                onward.isEmpty() && fix.isEmpty() ? held.visit().next().now() : Optional.empty(),
-                outcome.map(it -> Canvas.of(over.drawing(), "", it.busy())),
+                onward.isEmpty() && fix.isEmpty() ? held.user().next().now() : Optional.empty(),
+                outcome.map(it -> DesignCanvas.of(over.drawing(), "", it.busy())),
                 words(over),
                 over,
-                Reference.of(over.interview(), over.scale()));
+                ReferenceDesign.of(over.interview(), over.scale()));
     }
 
-    private static boolean needsRepair(Interviewing over, Marks marks) {
+    private static boolean needsRepair(DesignSession over, DesignScorecard marks) {
         if (!marks.works()) {
             return over.hasDrawn()
                     && !over.spokeGibberish()
@@ -87,7 +88,7 @@ public record DesignDebrief(
                         row -> OF_THE_DESIGN.contains(row.topic()) && row.flaw().isPresent());
     }
 
-    private static DebriefView shared(Interviewing over, Marks marks) {
+    private static DebriefView shared(DesignSession over, DesignScorecard marks) {
         List<Row> rows = new ArrayList<>();
         marks.rows().forEach(row -> rows.add(new Row(row.topic().label(), row.points(), row.most(), row.measured())));
         String rest = over.spokeGibberish()
@@ -104,7 +105,7 @@ public record DesignDebrief(
                 marks.headline(),
                 marks.weakest()
                         .map(flaw -> new DebriefView.Weakest(
-                                Words.clock(Duration.between(over.began(), flaw.at())),
+                                HumanFormat.clock(Duration.between(over.began(), flaw.at())),
                                 flaw.measured(),
                                 flaw.advice())),
                 over.isRepair() ? "A repair isn't graded" : DebriefView.result(marks.points(), marks.vote()),
@@ -114,12 +115,12 @@ public record DesignDebrief(
                 links);
     }
 
-    private static List<Compared> words(Interviewing over) {
+    private static List<Compared> words(DesignSession over) {
         DesignInterview interview = over.interview();
         List<Compared> words = new ArrayList<>();
-        for (Walkthrough.Answer answer : over.walkthrough().answers()) {
+        for (WalkthroughQuiz.Answer answer : over.walkthrough().answers()) {
             if (!answer.isRight()) {
-                Walkthrough.Question question = answer.question();
+                WalkthroughQuiz.Question question = answer.question();
                 words.add(new Compared(question.ask(), answer.text(), List.of(question.right())));
             }
         }
@@ -135,11 +136,11 @@ public record DesignDebrief(
         return words;
     }
 
-    public Canvas referencePicture() {
-        return Canvas.of(reference.text(), "", Map.of());
+    public DesignCanvas referencePicture() {
+        return DesignCanvas.of(reference.text(), "", Map.of());
     }
 
     public String referenceCost() {
-        return Measured.dollars(reference.drawing().cost());
+        return MetricFormat.dollars(reference.drawing().cost());
     }
 }

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import onsite.app.command.InputFile;
-import onsite.app.terminal.BadInput;
-import onsite.app.terminal.Exit;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.SavedText;
 import onsite.app.text.SizeLimit;
+import onsite.app.text.TextFileDecoder;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
-import onsite.simulation.advice.Remedy;
+import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
-import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -50,39 +50,42 @@ public final class SimulateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws JsonProcessingException {
         Architecture architecture = architecture();
-        Run run;
-        Optional<Remedy> remedy = Optional.empty();
+        SimulationResult run;
+        Optional<SuggestedFix> remedy = Optional.empty();
         try (var progress = new ProgressLine(terminal)) {
             progress.detail("simulating");
             run = Simulation.run(architecture);
             if (explain && !run.meetsObjectives()) {
                 progress.detail("trying changes");
-                remedy = Remedy.find(run);
+                remedy = SuggestedFix.find(run);
             }
         }
         if (json) {
-            terminal.out().println(new ObjectMapper().writeValueAsString(RunJson.of(run, remedy)));
+            terminal.out().println(new ObjectMapper().writeValueAsString(SimulationJson.of(run, remedy)));
         } else {
-            RunText.of(run, terminal.paint()).forEach(terminal.out()::println);
+            SimulationFormatter.of(run, terminal.paint()).forEach(terminal.out()::println);
             if (explain && !run.meetsObjectives()) {
                 terminal.out().println();
-                RunText.of(architecture, remedy).forEach(terminal.out()::println);
+                SimulationFormatter.of(architecture, remedy).forEach(terminal.out()::println);
             }
         }
-        return run.meetsObjectives() || !RunFindings.hasObjective(run.architecture()) ? Exit.DONE : Exit.NOT_ACCEPTED;
+        return run.meetsObjectives() || !SimulationFindings.hasObjective(run.architecture())
+                ? ExitCode.DONE
+                : ExitCode.NOT_ACCEPTED;
     }
 
     private Architecture architecture() {
         var diagnostics = new Diagnostics();
         if (!Files.exists(file)) {
-            throw new BadInput(file + ": there is no such file");
+            throw new BadInputException(file + ": there is no such file");
         }
         var limit = new SizeLimit(1, "a design", "Is it the right file?");
-        String text = SavedText.decode(InputFile.read(file, limit));
+        String text = TextFileDecoder.decode(InputFile.read(file, limit));
         var architecture = ArchitectureFile.read(text, diagnostics.in(file));
         if (architecture.isPresent()) {
             return architecture.get();
         }
-        throw new BadInput(diagnostics.all().stream().map(Diagnostic::toString).collect(Collectors.joining("\n")));
+        throw new BadInputException(
+                diagnostics.all().stream().map(Diagnostic::toString).collect(Collectors.joining("\n")));
     }
 }

@@ -5,21 +5,21 @@ import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.desk.House;
-import onsite.app.store.Turns;
-import onsite.app.web.Chrome;
-import onsite.app.web.Refusal;
+import onsite.app.context.AppContext;
+import onsite.app.store.SerialRunner;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.design.DrawnText;
-import onsite.simulation.advice.Remedy;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.design.DiagramEditor;
+import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.design.Component;
-import onsite.simulation.design.Demand;
-import onsite.simulation.run.Run;
+import onsite.simulation.design.OfferedLoad;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 
 /// The simulator without an interview. It stores nothing: each form sends the whole design.
 final class SimulatorRoutes implements Routes {
@@ -58,11 +58,11 @@ final class SimulatorRoutes implements Routes {
                 machines: 1
             """;
 
-    private final House house;
-    private final Turns simulations;
+    private final AppContext app;
+    private final SerialRunner simulations;
 
-    SimulatorRoutes(House house, Turns simulations) {
-        this.house = house;
+    SimulatorRoutes(AppContext app, SerialRunner simulations) {
+        this.app = app;
         this.simulations = simulations;
     }
 
@@ -82,10 +82,12 @@ final class SimulatorRoutes implements Routes {
     /// `do` is `add`, `run`, `advise`, or `apply`, which runs the text in `advised`. Without it,
     /// the design is only drawn.
     private void act(Context context) {
-        String action = Edits.text(context, "do");
-        String text = Edits.text(context, action.equals("apply") ? "advised" : "text");
+        String action = DiagramFormEdits.text(context, "do");
+        String text = DiagramFormEdits.text(context, action.equals("apply") ? "advised" : "text");
         try {
-            text = action.equals("add") ? Edits.add(context, text, false).text() : text;
+            text = action.equals("add")
+                    ? DiagramFormEdits.add(context, text, false).text()
+                    : text;
         } catch (IllegalArgumentException _) {
             // The text isn't YAML, and the page says where.
         }
@@ -95,7 +97,7 @@ final class SimulatorRoutes implements Routes {
     private void show(Context context, String text, String action) {
         var mistakes = new ArrayList<String>();
         Optional<Architecture> design =
-                ArchitectureFile.read(text, (line, sentence) -> mistakes.add(Board.mistake(line, sentence)));
+                ArchitectureFile.read(text, (line, sentence) -> mistakes.add(DesignBoardView.mistake(line, sentence)));
         Optional<Architecture> runnable = design.map(SimulatorRoutes::shortened);
         if (runnable.filter(it -> visits(it) > VISITS_MAX).isPresent()) {
             mistakes.add("This run is too long for the browser. Shorten it, as in run: {warmup: 5s, duration: 30s},"
@@ -104,11 +106,11 @@ final class SimulatorRoutes implements Routes {
         Optional<SimulatorView.Result> result = runnable.filter(_ ->
                         mistakes.isEmpty() && List.of("run", "advise", "apply").contains(action))
                 .map(it -> simulations.inTurn(() -> result(text, it, action.equals("advise"))));
-        house.show(
+        app.show(
                 context,
                 "systemdesign/simulator",
                 "Simulator",
-                Chrome.Section.PRACTICE,
+                PageLayout.Section.PRACTICE,
                 new SimulatorView(
                         text,
                         mistakes,
@@ -125,30 +127,30 @@ final class SimulatorRoutes implements Routes {
 
     private static double visits(Architecture design) {
         double busiest = design.events().stream()
-                .mapToDouble(event -> Demand.of(design.at(event.at())).total())
-                .reduce(Demand.of(design).total(), Math::max);
+                .mapToDouble(event -> OfferedLoad.of(design.at(event.at())).total())
+                .reduce(OfferedLoad.of(design).total(), Math::max);
         return busiest * (design.warmup() + design.duration());
     }
 
     private static Architecture shortened(Architecture design) {
-        double seconds = Math.max(20, VISITS_ENOUGH / Demand.of(design).total());
+        double seconds = Math.max(20, VISITS_ENOUGH / OfferedLoad.of(design).total());
         return design.isSteady() && seconds < design.duration()
                 ? design.during(List.of(), Math.min(design.warmup(), seconds / 4), Math.rint(seconds))
                 : design;
     }
 
     private static SimulatorView.Result result(String text, Architecture design, boolean advise) {
-        Run run = Simulation.run(design);
+        SimulationResult run = Simulation.run(design);
         if (!advise || run.meetsObjectives()) {
             return SimulatorView.Result.of(run, Optional.empty());
         }
-        Optional<Remedy> remedy = Remedy.find(run);
+        Optional<SuggestedFix> remedy = SuggestedFix.find(run);
         String advised = remedy.filter(
                         it -> it.resized(design).size() == it.changes().size())
                 .map(it -> resized(text, it.resized(design)))
                 .orElse("");
         return SimulatorView.Result.of(
-                run, Optional.of(new SimulatorView.Advice(RunFindings.advice(design, remedy), advised)));
+                run, Optional.of(new SimulatorView.Advice(SimulationFindings.advice(design, remedy), advised)));
     }
 
     /// @return empty if the text can't be edited
@@ -157,7 +159,7 @@ final class SimulatorRoutes implements Routes {
         try {
             for (Component part : parts) {
                 boolean isWhole = part.slots() > 1 && part.servers() % part.slots() == 0;
-                text = DrawnText.set(
+                text = DiagramEditor.set(
                         text,
                         part.name(),
                         isWhole ? "machines" : "servers",
@@ -171,25 +173,25 @@ final class SimulatorRoutes implements Routes {
 
     private List<String> examples() {
         try {
-            Folder root = Folder.open(house.content().root());
+            UntrustedFolder root = UntrustedFolder.open(app.content().root());
             return !root.has(EXAMPLES)
                     ? List.of()
                     : root.folder(EXAMPLES).names().stream()
                             .filter(name -> name.endsWith(YAML))
                             .map(name -> name.replace(YAML, ""))
                             .toList();
-        } catch (UnreadableException _) {
+        } catch (UnreadableFileException _) {
             return List.of();
         }
     }
 
     private String example(String name) {
         if (!examples().contains(name)) {
-            throw new Refusal(404, "No such example", "Choose an example on the simulator's page.");
+            throw new HttpErrorException(404, "No such example", "Choose an example on the simulator's page.");
         }
         try {
-            return Folder.open(house.content().root()).folder(EXAMPLES).read(name + YAML);
-        } catch (UnreadableException e) {
+            return UntrustedFolder.open(app.content().root()).folder(EXAMPLES).read(name + YAML);
+        } catch (UnreadableFileException e) {
             throw new IllegalStateException("the example " + name + " can't be read", e);
         }
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.drawing.Canvas;
-import onsite.design.Measured;
-import onsite.design.Shapes;
+import onsite.app.drawing.DesignCanvas;
+import onsite.design.DiagramShapes;
+import onsite.design.MetricFormat;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.design.Architecture;
-import onsite.simulation.run.Answers;
-import onsite.simulation.run.Run;
+import onsite.simulation.run.ResponseStats;
+import onsite.simulation.run.SimulationResult;
 
 /// The view model of the simulator page.
 ///
@@ -43,18 +43,18 @@ public record SimulatorView(
             Map<String, Double> busy,
             Optional<Advice> advice) {
 
-        static Result of(Run run, Optional<Advice> advice) {
+        static Result of(SimulationResult run, Optional<Advice> advice) {
             Bottleneck bottleneck = Bottleneck.of(run);
             var busy = new HashMap<String, Double>();
             bottleneck.phase().components().forEach((name, visits) -> busy.put(name, visits.utilization()));
-            var findings = new ArrayList<>(RunFindings.of(run, bottleneck));
-            Answers all = run.whole().all();
+            var findings = new ArrayList<>(SimulationFindings.of(run, bottleneck));
+            ResponseStats all = run.whole().all();
             if (run.meetsObjectives()) {
                 findings.addFirst("In %s, it served %s with a p99 of %s."
                         .formatted(
-                                Amounts.time(run.architecture().duration()),
-                                Amounts.rate(all.throughput()),
-                                Amounts.time(all.latency(99).value())));
+                                SimulationFormat.time(run.architecture().duration()),
+                                SimulationFormat.rate(all.throughput()),
+                                SimulationFormat.time(all.latency(99).value())));
             }
             double arrivals = bottleneck.visits().arrivalRate();
             if (!run.misses().isEmpty()
@@ -62,16 +62,16 @@ public record SimulatorView(
                     && bottleneck.component().servers() > 0
                     && arrivals > bottleneck.capacity()) {
                 String cause = "It gets %s, but can only serve %s."
-                        .formatted(Amounts.rate(arrivals), Amounts.rate(bottleneck.capacity()));
+                        .formatted(SimulationFormat.rate(arrivals), SimulationFormat.rate(bottleneck.capacity()));
                 findings.removeLast(); // the same cause, in other words
-                String headline = Measured.label(bottleneck.component().name()) + " can't keep up";
+                String headline = MetricFormat.label(bottleneck.component().name()) + " can't keep up";
                 return new Result(false, headline, List.of(cause), findings, busy, advice);
             }
             var summary = Stream.of(findings.getFirst(), findings.getLast())
                     .distinct()
                     .toList();
             findings.removeAll(summary);
-            return new Result(run.meetsObjectives(), RunFindings.verdict(run), summary, findings, busy, advice);
+            return new Result(run.meetsObjectives(), SimulationFindings.verdict(run), summary, findings, busy, advice);
         }
     }
 
@@ -83,16 +83,16 @@ public record SimulatorView(
         examples = List.copyOf(examples);
     }
 
-    public Canvas canvas() {
-        return Canvas.of(text, "", result.map(Result::busy).orElse(Map.of()));
+    public DesignCanvas canvas() {
+        return DesignCanvas.of(text, "", result.map(Result::busy).orElse(Map.of()));
     }
 
     public List<String> names() {
-        return Shapes.names(text);
+        return DiagramShapes.names(text);
     }
 
     /// Empty unless every price is known.
     public String cost() {
-        return design.flatMap(Architecture::cost).map(Amounts::dollars).orElse("");
+        return design.flatMap(Architecture::cost).map(SimulationFormat::dollars).orElse("");
     }
 }

@@ -1,25 +1,25 @@
 package onsite.app.systemdesign;
 
-import java.util.function.Supplier;
-import java.util.SequencedMap;
 import java.nio.file.Path;
-import onsite.app.lifecycle.ExerciseType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.desk.House;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+import onsite.app.context.AppContext;
+import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Listing;
-import onsite.app.store.Turns;
-import onsite.app.submissions.SharedWorkshop;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.SerialRunner;
+import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
-import onsite.catalog.interview.Questions;
+import onsite.catalog.interview.QuestionBank;
 import onsite.catalog.snapshot.Content;
 import onsite.design.DesignInterview;
-import onsite.design.DesignInterviews;
-import onsite.design.SampleProof;
+import onsite.design.DesignInterviewCatalog;
+import onsite.design.SampleDesignCheck;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -29,7 +29,7 @@ import onsite.exercise.interview.RoundType;
 
 /// System design interviews, which simulate the candidate's drawing.
 public final class SystemDesignType implements ExerciseType<DesignInterview> {
-    static final String KIND = Exercises.SYSTEM_DESIGN;
+    static final String KIND = ExerciseRegistry.SYSTEM_DESIGN;
 
     @Override
     public Names names() {
@@ -37,13 +37,13 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     }
 
     @Override
-    public Listing listing() {
-        return Listing.SYSTEMS.inChapter("Design one").linking(new Tab("Simulator", SimulatorRoutes.PATH));
+    public PracticeListing listing() {
+        return PracticeListing.SYSTEMS.inChapter("Design one").linking(new Tab("Simulator", SimulatorRoutes.PATH));
     }
 
     @Override
     public Loaded<DesignInterview> read(Path content) {
-        DesignInterviews read = DesignInterviews.read(content);
+        DesignInterviewCatalog read = DesignInterviewCatalog.read(content);
         return new Loaded<>(read.interviews().values(), read.diagnostics());
     }
 
@@ -55,7 +55,7 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     /// Takes the theme from the interview question about the same system.
     @Override
     public Exercise describe(DesignInterview interview, Content content) {
-        Questions questions = content.interview().questions();
+        QuestionBank questions = content.interview().questions();
         Optional<Question> question = Optional.ofNullable(questions.questions().get(interview.slug()))
                 .filter(each -> each.round() == RoundType.DESIGN);
         return new Exercise(
@@ -72,16 +72,17 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     }
 
     @Override
-    public Verifier<DesignInterview> verifier(Path content, SharedWorkshop shared) {
-        return (interview, _) -> new Found(SampleProof.complaints(interview), List.of(SampleProof.contents(interview)));
+    public Verifier<DesignInterview> verifier(Path content, SharedProgramRunner shared) {
+        return (interview, _) ->
+                new Found(SampleDesignCheck.complaints(interview), List.of(SampleDesignCheck.contents(interview)));
     }
 
     @Override
-    public Routes pages(House house, Supplier<SequencedMap<Slug, DesignInterview>> interviews) {
-        var simulations = new Turns();
+    public Routes pages(AppContext app, Supplier<SequencedMap<Slug, DesignInterview>> interviews) {
+        var simulations = new SerialRunner();
         return routes -> {
-            new InterviewRoutes(house, interviews, simulations).addTo(routes);
-            new SimulatorRoutes(house, simulations).addTo(routes);
+            new DesignInterviewRoutes(app, interviews, simulations).addTo(routes);
+            new SimulatorRoutes(app, simulations).addTo(routes);
         };
     }
 }

@@ -1,15 +1,15 @@
 @import onsite.app.web.Icons
-@import onsite.app.systemdesign.Board
-@import onsite.design.Measured
-@import onsite.design.Part
-@param Board board
+@import onsite.app.systemdesign.DesignBoardView
+@import onsite.design.MetricFormat
+@import onsite.design.PaletteComponent
+@param DesignBoardView board
 @param String address
 <div id="canvas">
   <div class="palette">
     <form method="post" action="${address}/part" class="inline" data-parts="canvas calls needs text-form" data-focus="editing">
-      <label>New part <select id="part" name="part">@for(Part part : Part.values())<option value="${part.id()}" selected="${part == Part.SERVICE && !board.names().isEmpty()}">${part.label()}</option>@endfor</select></label>
+      <label>New part <select id="part" name="part">@for(PaletteComponent part : PaletteComponent.values())<option value="${part.id()}" selected="${part == PaletteComponent.SERVICE && !board.names().isEmpty()}">${part.label()}</option>@endfor</select></label>
       @if(!board.names().isEmpty())
-      <label>Called by <select id="caller" name="caller">@for(String name : board.names())<option value="${name}" selected="${name.equals(board.caller())}">${Measured.label(name)}</option>@endfor<option value="">nothing</option></select></label>
+      <label>Called by <select id="caller" name="caller">@for(String name : board.names())<option value="${name}" selected="${name.equals(board.caller())}">${MetricFormat.label(name)}</option>@endfor<option value="">nothing</option></select></label>
       @if(board.kinds().size() > 1)<label>For which requests <select name="for"><option value="">all</option>@for(String kind : board.kinds())<option value="${kind}">${kind}</option>@endfor</select></label>@endif
       @endif
       <button class="${board.needs().stream().allMatch(need -> need.met()) ? null : "primary"}" id="add-part">Add</button>

@@ -1,6 +1,6 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.systemdesign.DesignDebrief
-@param Chrome chrome
+@param PageLayout chrome
 @param DesignDebrief view
 @template.rounds.debrief(chrome = chrome, view = view.shared(), next = @`
   @if(view.onward().isPresent())

@@ -1,9 +1,9 @@
-@import onsite.app.systemdesign.Board
-@import onsite.design.Measured
-@param Board board
+@import onsite.app.systemdesign.DesignBoardView
+@import onsite.design.MetricFormat
+@param DesignBoardView board
 @param String address
 !{var shape = board.selected().get();}
-<section class="editing" id="editing" tabindex="-1" aria-label="${Measured.label(shape.name())}">
+<section class="editing" id="editing" tabindex="-1" aria-label="${MetricFormat.label(shape.name())}">
   <form method="post" action="${address}/edit" class="inline" data-parts="canvas calls needs text-form" data-focus="editing">
     <input type="hidden" name="at" value="${shape.name()}">
     <label>Name <input type="text" name="name" value="${shape.name()}" autocomplete="off"></label>

@@ -1,5 +1,5 @@
-@import onsite.app.systemdesign.ResultView
-@param ResultView result
+@import onsite.app.systemdesign.SimulationResultView
+@param SimulationResultView result
 !{var chart = result.chart();}
 <div class="result-head ${result.tone()}"><h2 id="result" tabindex="-1">${result.headline()}</h2><p>${result.summary()}</p></div>
 <table class="dense">

@@ -1,12 +1,12 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.systemdesign.RoomView
+@import onsite.app.systemdesign.DesignRoomView
 @import onsite.design.DeepDive
-@import onsite.design.Measured
-@import onsite.design.Step
-@param Chrome chrome
-@param RoomView view
-!{var now = view.now(); String heading = view.dive().filter(it -> now.step() == Step.DEEP_DIVE && it.dive().event().isPresent() && it.result().isEmpty()).map(it -> it.ask()).or(() -> now.walkthrough().open().map(it -> it.ask())).orElse("");}
+@import onsite.design.MetricFormat
+@import onsite.design.DesignPhase
+@param PageLayout chrome
+@param DesignRoomView view
+!{var now = view.now(); String heading = view.dive().filter(it -> now.step() == DesignPhase.DEEP_DIVE && it.dive().event().isPresent() && it.result().isEmpty()).map(it -> it.ask()).or(() -> now.walkthrough().open().map(it -> it.ask())).orElse("");}
 @template.web.layout(chrome = chrome, script = "interview.js", top = @`
 <header class="top" id="room-head">
   <h1 class="brand">${Icons.of("circle-check")}<span>${now.interview().title()}</span></h1>
@@ -30,7 +30,7 @@
     <ul>@for(String fact : view.confirmed())<li>${fact}</li>@endfor</ul>
     @endif
     </div>
-    @if(now.step() == Step.DESIGN)
+    @if(now.step() == DesignPhase.DESIGN)
     !{var board = view.board();}
     <div class="stack" id="needs">
       <h3>What it has to do</h3>
@@ -40,9 +40,9 @@
     @endif
     @if(view.more())<p class="hint-line">The interviewer has one more question after this one.</p>@endif
   </section>
-  @if(now.step() != Step.CLARIFY)
+  @if(now.step() != DesignPhase.CLARIFY)
   <section class="desk interview-desk" aria-label="Your work">
-    @if(now.step() == Step.ESTIMATE)
+    @if(now.step() == DesignPhase.ESTIMATE)
     <div class="sums">
       <div><h2>Size the system</h2><p class="hint-line">Start from the interviewer's numbers, and show your math: <code>20M users × 10/day ÷ 86,400</code></p></div>
       @for(var sum : view.sums())@if(sum.counts())@template.systemdesign.sum(sum = sum, address = view.address())@endif@endfor
@@ -54,7 +54,7 @@
     </div>
     <div class="actions"><span class="space"></span>
       <form method="post" action="${view.address()}/go"><input type="hidden" name="step" value="design"><button class="primary">Done estimating</button></form></div>
-    @elseif(now.step() == Step.DESIGN)
+    @elseif(now.step() == DesignPhase.DESIGN)
     @template.systemdesign.board(board = view.board(), address = view.address())
     <div class="extras">
       @template.systemdesign.calls(board = view.board(), address = view.address())
@@ -82,9 +82,9 @@
       <form method="post" action="${view.address()}/go" data-wait="Running your design at peak…"><input type="hidden" name="step" value="deep-dive"><button class="primary">Done designing</button></form>
       @endif
     </div>
-    @elseif(now.step() == Step.DEEP_DIVE && now.walkthrough().open().isPresent())
+    @elseif(now.step() == DesignPhase.DEEP_DIVE && now.walkthrough().open().isPresent())
     @template.systemdesign.walkthrough(view = view, question = now.walkthrough().open().get())
-    @elseif(now.step() == Step.DEEP_DIVE && view.dive().isPresent())
+    @elseif(now.step() == DesignPhase.DEEP_DIVE && view.dive().isPresent())
     !{var dive = view.dive().get();}
     <div class="diving" id="${dive.dive().event().isEmpty() ? "asked" : null}">
       @if(dive.result().isPresent())
@@ -99,7 +99,7 @@
         !{var id = each.measure().id();}
         <div class="field"><label for="${id}">${each.ask().orElse(each.measure().label())}</label>
         @if(id.equals("bottleneck"))
-        <select id="${id}" name="${id}">@for(String name : view.board().names())<option value="${name}">${Measured.label(name)}</option>@endfor</select>
+        <select id="${id}" name="${id}">@for(String name : view.board().names())<option value="${name}">${MetricFormat.label(name)}</option>@endfor</select>
         @else
         <span class="row"><input type="text" id="${id}" name="${id}" required pattern=".*[0-9].*" title="A number" inputmode="decimal" autocomplete="off"> ${each.unit().orElse("")}</span>
         @endif
@@ -149,9 +149,9 @@
     <div class="answering">
       <form method="post" action="${view.address()}/say" class="row" data-parts="talk-log confirmed asked onward">
         <input type="text" id="say" name="text" maxlength="2000" required placeholder="Say it out loud, then type it" autocomplete="off" aria-label="To the interviewer">
-        <button class="square ${now.step() == Step.CLARIFY ? "primary" : ""}" aria-label="Say it" title="Say it">${Icons.of("send")}</button>
+        <button class="square ${now.step() == DesignPhase.CLARIFY ? "primary" : ""}" aria-label="Say it" title="Say it">${Icons.of("send")}</button>
       </form>
-      @if(now.step() == Step.CLARIFY)
+      @if(now.step() == DesignPhase.CLARIFY)
       <form method="post" action="${view.address()}/go" class="row enough"><span class="hint-line">Ask in your own words. You only find out what you ask about.</span><input type="hidden" name="step" value="estimate"><button>I know enough</button></form>
       @endif
     </div>

@@ -1,8 +1,8 @@
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.systemdesign.SimulatorView
-@import onsite.design.Measured
-@import onsite.design.Part
-@param Chrome chrome
+@import onsite.design.MetricFormat
+@import onsite.design.PaletteComponent
+@param PageLayout chrome
 @param SimulatorView view
 @template.web.layout(chrome = chrome, script = "interview.js", content = @`
 <div class="page simulator">
@@ -31,8 +31,8 @@
   <form method="post" action="/simulator" class="stack" id="design" data-draws="ran picture price mistakes caller">
     <div class="list-head"><h2>Change the design</h2><p id="price" class="muted">@if(!view.cost().isEmpty())<span id="cost"><strong>${view.cost()}</strong> a month</span>@endif</p></div>
     <div class="inline">
-      <label>New part <select id="part" name="part">@for(Part part : Part.values())<option value="${part.id()}">${part.label()}</option>@endfor</select></label>
-      <label>Called by <select id="caller" name="caller">@for(String name : view.names())<option value="${name}">${Measured.label(name)}</option>@endfor<option value="">nothing</option></select></label>
+      <label>New part <select id="part" name="part">@for(PaletteComponent part : PaletteComponent.values())<option value="${part.id()}">${part.label()}</option>@endfor</select></label>
+      <label>Called by <select id="caller" name="caller">@for(String name : view.names())<option value="${name}">${MetricFormat.label(name)}</option>@endfor<option value="">nothing</option></select></label>
       <button id="add-part" name="do" value="add">Add</button>
     </div>
     <details class="more" id="as-text" open="${view.changed()}"><summary>Edit machines, load and objective as text</summary>
@@ -42,7 +42,7 @@
     <div id="mistakes" role="status">@for(String mistake : view.mistakes())<p class="complaint">${mistake}</p>@endfor</div>
   </form>
   @if(!view.examples().isEmpty())
-  <aside aria-labelledby="failures"><div class="list-head"><h2 id="failures">Or watch a typical failure</h2></div><ul class="examples">@for(var each : view.examples())<li><a href="/simulator?example=${each.name()}">${Measured.label(each.name())}</a><p class="hint-line">${each.about()}</p></li>@endfor</ul></aside>
+  <aside aria-labelledby="failures"><div class="list-head"><h2 id="failures">Or watch a typical failure</h2></div><ul class="examples">@for(var each : view.examples())<li><a href="/simulator?example=${each.name()}">${MetricFormat.label(each.name())}</a><p class="hint-line">${each.about()}</p></li>@endfor</ul></aside>
   @endif
 </div>
 `)

@@ -1,8 +1,8 @@
-@import onsite.app.web.Chrome
-@import onsite.app.systemdesign.StartView
+@import onsite.app.web.PageLayout
+@import onsite.app.systemdesign.DesignStartView
 @import onsite.exercise.interview.Level
-@param Chrome chrome
-@param StartView view
+@param PageLayout chrome
+@param DesignStartView view
 !{var interview = view.interview();}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">

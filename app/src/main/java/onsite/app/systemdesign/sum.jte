@@ -1,4 +1,4 @@
-@param onsite.app.systemdesign.RoomView.Sum sum
+@param onsite.app.systemdesign.DesignRoomView.Sum sum
 @param String address
 <form method="post" action="${address}/estimate" data-parts="sum-${sum.id()} talk-log" data-live="true">
   <input type="hidden" name="id" value="${sum.id()}">

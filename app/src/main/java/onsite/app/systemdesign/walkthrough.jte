@@ -1,7 +1,7 @@
-@import onsite.app.systemdesign.RoomView
-@import onsite.design.Walkthrough
-@param RoomView view
-@param Walkthrough.Question question
+@import onsite.app.systemdesign.DesignRoomView
+@import onsite.design.WalkthroughQuiz
+@param DesignRoomView view
+@param WalkthroughQuiz.Question question
 !{var walk = view.now().walkthrough();}
 <div class="diving">
   <h2>${question.ask()}</h2>
@@ -9,7 +9,7 @@
   <form method="post" action="${view.address()}/choose" class="stack choosing">
     <input type="hidden" name="id" value="${question.id()}">
     @for(String choice : walk.choices(question))<button name="text" value="${choice}">${choice}</button>@endfor
-    <button name="text" value="${Walkthrough.UNSURE}">${Walkthrough.UNSURE}</button>
+    <button name="text" value="${WalkthroughQuiz.UNSURE}">${WalkthroughQuiz.UNSURE}</button>
   </form>
   @template.drawing.canvas(canvas = view.board().canvas())
 </div>

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.KnownList;
-import onsite.app.practice.Listing;
-import onsite.app.practice.Shelf;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeListing;
+import onsite.app.practice.WellKnownList;
 import onsite.app.store.Assignment;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
-import onsite.career.typed.Typed;
+import onsite.app.web.FormParams;
+import onsite.career.typed.InputParser;
 import onsite.coach.plan.TargetCheck;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -48,7 +48,7 @@ public final class AssignForm extends Form {
     }
 
     /// The form's options.
-    record Offer(Exercises exercises, List<Company> companies, List<KnownList> lists) {}
+    record Offer(ExerciseRegistry exercises, List<Company> companies, List<WellKnownList> lists) {}
 
     /// @param chapters with their exercises, in learning order
     public record Choice(String name, Map<String, List<Exercise>> chapters, int chosen) {}
@@ -65,7 +65,7 @@ public final class AssignForm extends Form {
     }
 
     static AssignForm typed(Type type, Offer offer, Context context) {
-        return new AssignForm(type, offer, Forms.typed(context, FIELDS, 200), context.formParams("exercise"));
+        return new AssignForm(type, offer, FormParams.typed(context, FIELDS, 200), context.formParams("exercise"));
     }
 
     public Type type() {
@@ -76,7 +76,7 @@ public final class AssignForm extends Form {
         return offer.companies();
     }
 
-    public List<KnownList> lists() {
+    public List<WellKnownList> lists() {
         return offer.lists();
     }
 
@@ -95,16 +95,17 @@ public final class AssignForm extends Form {
     public List<Choice> shelves() {
         List<Exercise> assignable = assignable();
         return offer.exercises().shelves().stream()
-                .sorted(Comparator.comparingInt(shelf -> shelf.listing().place()))
-                .map(shelf -> choice(shelf, assignable))
+                .sorted(Comparator.comparingInt(
+                        collection -> collection.listing().place()))
+                .map(collection -> choice(collection, assignable))
                 .filter(choice -> !choice.chapters().isEmpty())
                 .toList();
     }
 
-    private Choice choice(Shelf shelf, List<Exercise> assignable) {
-        Listing listing = shelf.listing();
+    private Choice choice(ExerciseCollection collection, List<Exercise> assignable) {
+        PracticeListing listing = collection.listing();
         List<Exercise> all = assignable.stream()
-                .filter(each -> each.id().is(shelf.kind()))
+                .filter(each -> each.id().is(collection.kind()))
                 .sorted(listing.order())
                 .toList();
         Map<String, List<Exercise>> chapters = new LinkedHashMap<>();
@@ -112,14 +113,14 @@ public final class AssignForm extends Form {
         all.forEach(each -> chapters.computeIfAbsent(listing.chapter().apply(each), _ -> new ArrayList<>())
                 .add(each));
         chapters.values().removeIf(List::isEmpty);
-        return new Choice(shelf.name(), chapters, (int)
+        return new Choice(collection.name(), chapters, (int)
                 all.stream().filter(this::isChecked).count());
     }
 
     /// Parses the field `due`. Empty if validation fails.
     static Optional<LocalDate> due(Form form, LocalDate today, boolean ofPlan) {
         form.require("due", "Enter a due date, such as Friday or Mar 12.");
-        Optional<LocalDate> due = form.read("due", text -> Typed.date(text, today));
+        Optional<LocalDate> due = form.read("due", text -> InputParser.date(text, today));
         if (due.filter(day -> day.isBefore(today)).isPresent()) {
             form.complain("due", due.get() + " is in the past. Choose a later date.");
         } else if (due.filter(today::equals).isPresent() && ofPlan) {
@@ -142,7 +143,7 @@ public final class AssignForm extends Form {
                 : switch (type) {
                     case LIST ->
                         list().filter(_ -> checked.isEmpty())
-                                .map(KnownList::name)
+                                .map(WellKnownList::name)
                                 .orElse("Exercises");
                     case PLAN -> "Study plan";
                     case LOOP -> "Mock interview";
@@ -178,11 +179,11 @@ public final class AssignForm extends Form {
 
     private Optional<Assignment.Task> plan() {
         require("hours", "Enter the hours per day, such as 2 or 1.5.");
-        Optional<Integer> minutes = read("hours", text -> Typed.duration(text, ChronoUnit.HOURS))
+        Optional<Integer> minutes = read("hours", text -> InputParser.duration(text, ChronoUnit.HOURS))
                 .map(time -> (int) Math.min(time.toMinutes(), Integer.MAX_VALUE));
         minutes.flatMap(TargetCheck::ofTime).ifPresent(sentence -> complain("hours", sentence));
         Optional<Slug> company = company();
-        Optional<String> list = list().map(KnownList::id);
+        Optional<String> list = list().map(WellKnownList::id);
         return level().flatMap(level -> minutes.map(each -> new Assignment.Plan(company, level, each, list, listed())));
     }
 
@@ -213,7 +214,7 @@ public final class AssignForm extends Form {
         return read("level", Level::of, sentence);
     }
 
-    private Optional<KnownList> list() {
+    private Optional<WellKnownList> list() {
         return read(
                 "list",
                 text -> lists().stream().filter(each -> each.id().equals(text)).findFirst(),

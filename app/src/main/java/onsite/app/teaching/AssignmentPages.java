@@ -7,36 +7,36 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import onsite.app.desk.House;
-import onsite.app.desk.Visit;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.store.Assignment;
-import onsite.app.store.Entries;
-import onsite.app.store.Kind;
+import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntries;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.Words;
-import onsite.app.web.Chrome;
-import onsite.app.web.Forms;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.FormParams;
 import onsite.app.web.Html;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
-import onsite.app.web.Visitor;
-import onsite.career.application.Dates;
+import onsite.career.application.DateLabels;
 import onsite.coach.memory.StudyDay;
-import onsite.coach.plan.Target;
+import onsite.coach.plan.InterviewTarget;
 import onsite.coach.plan.TargetCheck;
 
 /// Routes for members' assignments: a section of Today, and a page that shows what teachers see of them.
 public final class AssignmentPages implements Routes {
     static final String PATH = "/assignments";
 
-    private final House house;
-    private final Course course;
+    private final AppContext app;
+    private final CourseAssignments course;
 
-    public AssignmentPages(House house) {
-        this.house = house;
-        this.course = new Course(house);
+    public AssignmentPages(AppContext app) {
+        this.app = app;
+        this.course = new CourseAssignments(app);
     }
 
     @Override
@@ -49,40 +49,38 @@ public final class AssignmentPages implements Routes {
 
     /// Renders the section of Today; empty for teachers, and while nothing is assigned.
     public Html today(Context context) {
-        List<Assignment> current = Visitor.of(context).is(Role.TEACHER) ? List.of() : course.current();
-        return current.isEmpty()
-                ? Html.NONE
-                : house.templates().part("teaching/today", view(house.visit(context), current));
+        List<Assignment> current = RequestIdentity.of(context).is(Role.TEACHER) ? List.of() : course.current();
+        return current.isEmpty() ? Html.NONE : app.templates().part("teaching/today", view(app.user(context), current));
     }
 
     private void show(Context context) {
-        if (Visitor.of(context).is(Role.TEACHER)) {
+        if (RequestIdentity.of(context).is(Role.TEACHER)) {
             context.redirect(TeacherPages.PATH, HttpStatus.SEE_OTHER);
             return;
         }
-        AssignedView view = view(house.visit(context), course.current());
-        house.show(context, "teaching/assignments", "Assignments", Chrome.Section.TODAY, view);
+        AssignedView view = view(app.user(context), course.current());
+        app.show(context, "teaching/assignments", "Assignments", PageLayout.Section.TODAY, view);
     }
 
-    private AssignedView view(Visit visit, List<Assignment> current) {
-        var homework = new Homework(course, visit, current);
+    private AssignedView view(UserContext user, List<Assignment> current) {
+        var homework = new AssignmentCardBuilder(course, user, current);
         return new AssignedView(
                 current.stream().map(homework::card).toList(),
-                course.assignments().consent(visit.person()),
-                Course.names(house.store().members().all().stream()
+                course.assignments().consent(user.person()),
+                CourseAssignments.names(app.store().members().all().stream()
                         .filter(member -> member.role().includes(Role.TEACHER))
                         .map(Member::name)
                         .toList()));
     }
 
     private void answer(Context context) {
-        boolean shares = switch (Forms.field(context, "share")) {
+        boolean shares = switch (FormParams.field(context, "share")) {
             case "yes" -> true;
             case "no" -> false;
-            default -> throw new Refusal(422, "No answer", "The field 'share' must be yes or no.");
+            default -> throw new HttpErrorException(422, "No answer", "The field 'share' must be yes or no.");
         };
-        course.assignments().setConsent(house.visit(context).person(), shares, house.now());
-        boolean fromToday = Forms.field(context, "from").equals("today");
+        course.assignments().setConsent(app.user(context).person(), shares, app.now());
+        boolean fromToday = FormParams.field(context, "from").equals("today");
         context.redirect(fromToday ? "/today" : PATH, HttpStatus.SEE_OTHER);
     }
 
@@ -95,18 +93,19 @@ public final class AssignmentPages implements Routes {
         if (!(assignment.task() instanceof Assignment.Plan plan)) {
             throw gone();
         }
-        Entries<StoredTarget> targets = house.visit(context).journal().entries(Kind.TARGET);
+        JournalEntries<StoredTarget> targets = app.user(context).journal().entries(EntryKind.TARGET);
         Optional<StoredTarget> before = targets.only();
         Optional<StoredTarget> running = before.filter(own -> !own.date().isBefore(course.today()));
         StoredTarget target = target(assignment, plan, before);
-        String seen = Forms.seen(running.map(StoredTarget::at));
-        if (running.filter(own -> Standings.isAssigned(own, assignment, plan)).isPresent()
+        String seen = FormParams.seen(running.map(StoredTarget::at));
+        if (running.filter(own -> AssignmentProgress.isAssigned(own, assignment, plan))
+                        .isPresent()
                 || (running.isEmpty() && !sent)) {
             context.redirect("/today", HttpStatus.SEE_OTHER);
         } else if (!sent) {
             var view = new AssignedView.Replacing(assignment.n(), words(running.orElseThrow()), words(target), seen);
-            house.show(context, "teaching/replace", "Replace your plan", Chrome.Section.TODAY, view);
-        } else if (running.isPresent() && !Forms.field(context, "seen").equals(seen)) {
+            app.show(context, "teaching/replace", "Replace your plan", PageLayout.Section.TODAY, view);
+        } else if (running.isPresent() && !FormParams.field(context, "seen").equals(seen)) {
             context.redirect(context.path(), HttpStatus.SEE_OTHER);
         } else {
             targets.put(checked(target), target.at());
@@ -114,8 +113,8 @@ public final class AssignmentPages implements Routes {
         }
     }
 
-    private static Refusal gone() {
-        return new Refusal(404, "No such plan", "This plan was withdrawn, or its date has passed.");
+    private static HttpErrorException gone() {
+        return new HttpErrorException(404, "No such plan", "This plan was withdrawn, or its date has passed.");
     }
 
     /// Keeps the member's own settings: their time, languages and known topics.
@@ -132,14 +131,14 @@ public final class AssignmentPages implements Routes {
                 before.map(StoredTarget::known).orElseGet(TreeSet::new),
                 before.filter(own -> own.date().equals(due))
                         .map(StoredTarget::startedOn)
-                        .orElse(StudyDay.of(house.now(), house.zone())),
-                house.now(),
+                        .orElse(StudyDay.of(app.now(), app.zone())),
+                app.now(),
                 plan.list(),
                 before.flatMap(own -> own.firstDateOf(plan.company(), due, course.today())));
     }
 
     private StoredTarget checked(StoredTarget stored) {
-        var target = new Target(
+        var target = new InterviewTarget(
                 Optional.empty(),
                 stored.level(),
                 stored.date(),
@@ -149,14 +148,14 @@ public final class AssignmentPages implements Routes {
                 stored.languages());
         Optional<String> complaint = TargetCheck.complaint(target, course.today());
         if (complaint.isPresent()) {
-            throw new Refusal(409, "Your plan is unchanged", complaint.get());
+            throw new HttpErrorException(409, "Your plan is unchanged", complaint.get());
         }
         return stored;
     }
 
     private String words(StoredTarget target) {
-        return Words.capital(course.goal(target.company(), target.level(), target.list()))
+        return HumanFormat.capitalize(course.goal(target.company(), target.level(), target.list()))
                 + ", until "
-                + Dates.full(target.date());
+                + DateLabels.full(target.date());
     }
 }

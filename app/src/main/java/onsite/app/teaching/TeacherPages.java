@@ -7,73 +7,74 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.desk.House;
+import onsite.app.context.AppContext;
 import onsite.app.store.Assignment;
 import onsite.app.store.Role;
-import onsite.app.web.Access;
-import onsite.app.web.Chrome;
 import onsite.app.web.Form;
-import onsite.app.web.Forms;
+import onsite.app.web.FormParams;
 import onsite.app.web.Group;
-import onsite.app.web.Refusal;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestIdentity;
+import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
-import onsite.app.web.Visitor;
 import org.jspecify.annotations.Nullable;
 
 /// Routes for the teacher's page, and for creating, postponing and withdrawing assignments.
 public final class TeacherPages implements Routes {
     static final String PATH = "/teaching";
 
-    private final House house;
-    private final Course course;
+    private final AppContext app;
+    private final CourseAssignments course;
 
-    public TeacherPages(House house) {
-        this.house = house;
-        this.course = new Course(house);
+    public TeacherPages(AppContext app) {
+        this.app = app;
+        this.course = new CourseAssignments(app);
     }
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, this::overview, Access.TEACHER);
+        routes.get(PATH, this::overview, RouteAccess.TEACHER);
         for (AssignForm.Type type : AssignForm.Type.values()) {
             String path = PATH + "/" + type.word;
-            routes.get(path, context -> show(context, empty(type, context)), Access.TEACHER);
-            routes.post(path, context -> assign(type, context), Access.TEACHER);
+            routes.get(path, context -> show(context, empty(type, context)), RouteAccess.TEACHER);
+            routes.post(path, context -> assign(type, context), RouteAccess.TEACHER);
         }
-        routes.get(PATH + "/{n}/due", this::askForDate, Access.TEACHER);
-        routes.post(PATH + "/{n}/due", this::move, Access.TEACHER);
-        routes.post(PATH + "/{n}/withdraw", context -> withdraw(context, true), Access.TEACHER);
-        routes.post(PATH + "/{n}/restore", context -> withdraw(context, false), Access.TEACHER);
+        routes.get(PATH + "/{n}/due", this::askForDate, RouteAccess.TEACHER);
+        routes.post(PATH + "/{n}/due", this::move, RouteAccess.TEACHER);
+        routes.post(PATH + "/{n}/withdraw", context -> withdraw(context, true), RouteAccess.TEACHER);
+        routes.post(PATH + "/{n}/restore", context -> withdraw(context, false), RouteAccess.TEACHER);
     }
 
     private void overview(Context context) {
-        var overview = new Overview(
+        var overview = new TeacherViewBuilder(
                 course,
-                house.store().members().all().stream()
+                app.store().members().all().stream()
                         .filter(member -> member.role() == Role.MEMBER)
                         .toList(),
-                house.visit(context).practice().exercises());
+                app.user(context).practice().exercises());
         TeacherView view = overview.view(
-                Visitor.of(context).group().map(Group::name).orElseThrow(), number(context.queryParam("withdrawn")));
-        house.show(context, "teaching/overview", "Teaching", Chrome.Section.TEACHING, view);
+                RequestIdentity.of(context).group().map(Group::name).orElseThrow(),
+                number(context.queryParam("withdrawn")));
+        app.show(context, "teaching/overview", "Teaching", PageLayout.Section.TEACHING, view);
         // The Back button mustn't show work that a member has since stopped sharing.
         context.header("Cache-Control", "no-store");
     }
 
     private AssignForm.Offer offer(Context context) {
         return new AssignForm.Offer(
-                house.visit(context).practice().exercises(),
-                List.copyOf(house.interview().companies().values()),
+                app.user(context).practice().exercises(),
+                List.copyOf(app.interview().companies().values()),
                 course.lists());
     }
 
     private AssignForm empty(AssignForm.Type type, Context context) {
-        String seed = String.valueOf(house.random().nextInt(Integer.MAX_VALUE));
+        String seed = String.valueOf(app.random().nextInt(Integer.MAX_VALUE));
         return new AssignForm(type, offer(context), Map.of("level", "senior", "hours", "2", "seed", seed), List.of());
     }
 
     private void show(Context context, AssignForm form) {
-        house.show(context, "teaching/assign", form.type().title, Chrome.Section.TEACHING, form);
+        app.show(context, "teaching/assign", form.type().title, PageLayout.Section.TEACHING, form);
     }
 
     private void assign(AssignForm.Type type, Context context) {
@@ -86,7 +87,7 @@ public final class TeacherPages implements Routes {
             show(context, form);
             return;
         }
-        course.assignments().add(title, task.orElseThrow(), due.orElseThrow(), house.now());
+        course.assignments().add(title, task.orElseThrow(), due.orElseThrow(), app.now());
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
@@ -101,8 +102,8 @@ public final class TeacherPages implements Routes {
         return course.find(context.pathParam("n")).orElseThrow(TeacherPages::missing);
     }
 
-    private static Refusal missing() {
-        return new Refusal(404, "No such assignment", "This assignment doesn't exist anymore.");
+    private static HttpErrorException missing() {
+        return new HttpErrorException(404, "No such assignment", "This assignment doesn't exist anymore.");
     }
 
     private void askForDate(Context context) {
@@ -113,11 +114,11 @@ public final class TeacherPages implements Routes {
     }
 
     private void show(Context context, Moving view) {
-        house.show(context, "teaching/due", "Change the due date", Chrome.Section.TEACHING, view);
+        app.show(context, "teaching/due", "Change the due date", PageLayout.Section.TEACHING, view);
     }
 
     private void move(Context context) {
-        var moving = new Moving(assignment(context), new Form(Forms.typed(context, List.of("due"), 200)));
+        var moving = new Moving(assignment(context), new Form(FormParams.typed(context, List.of("due"), 200)));
         Optional<LocalDate> due = AssignForm.due(moving.form(), course.today(), moving.isPlan());
         if (due.isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);

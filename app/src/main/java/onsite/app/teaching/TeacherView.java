@@ -3,8 +3,8 @@ package onsite.app.teaching;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.store.AssignedWork.FailedTest;
-import onsite.app.text.Words;
+import onsite.app.store.AssignmentProgressQueries.FailedTest;
+import onsite.app.text.HumanFormat;
 
 /// The view model of the teacher's page. Every number but `members` counts only members who consented.
 ///
@@ -53,9 +53,9 @@ public record TeacherView(
             add(words, working, "working on it");
             add(words, stuck, "stuck");
             if (nothing > 0) {
-                words.add("nothing yet from " + Words.count(nothing, "person", "people"));
+                words.add("nothing yet from " + HumanFormat.count(nothing, "person", "people"));
             }
-            return words.isEmpty() ? "" : Words.capital(String.join(", ", words));
+            return words.isEmpty() ? "" : HumanFormat.capitalize(String.join(", ", words));
         }
 
         private static void add(List<String> words, int count, String state) {

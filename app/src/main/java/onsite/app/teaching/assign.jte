@@ -1,8 +1,8 @@
 @import onsite.app.teaching.AssignForm
 @import onsite.app.teaching.AssignForm.Type
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.exercise.interview.Level
-@param Chrome chrome
+@param PageLayout chrome
 @param AssignForm view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page teaching">

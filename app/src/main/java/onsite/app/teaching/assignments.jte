@@ -1,7 +1,7 @@
 @import onsite.app.teaching.AssignedView
-@import onsite.app.web.Chrome
+@import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@param Chrome chrome
+@param PageLayout chrome
 @param AssignedView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow teaching">

@@ -1,5 +1,5 @@
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param onsite.app.teaching.TeacherPages.Moving view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow teaching">

@@ -1,6 +1,6 @@
 @import onsite.app.teaching.TeacherView
-@import onsite.app.web.Chrome
-@param Chrome chrome
+@import onsite.app.web.PageLayout
+@param PageLayout chrome
 @param TeacherView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside teaching">

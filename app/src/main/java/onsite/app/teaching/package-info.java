@@ -3,9 +3,9 @@
 /// In: assignments, and the work of members who agreed to share it. Out: one page for teachers ([TeacherPages]); for
 /// members, a section of Today and a page that shows what teachers see of them ([AssignmentPages]).
 ///
-/// [Standing] defines "done" and "stuck", and [Standings] computes them for everybody. Members' and teachers' pages use
-/// the same two classes. They read only through [onsite.app.store.AssignedWork], whose queries exclude members who
-/// haven't consented.
+/// [AssignmentStatus] defines "done" and "stuck", and [AssignmentProgress] computes them for everybody. Members' and
+/// teachers' pages use the same two classes. They read only through [onsite.app.store.AssignmentProgressQueries], whose
+/// queries exclude members who haven't consented.
 ///
 /// Rejects members who open a teacher's page, and never replaces a member's own plan without confirmation. Only a
 /// group's server has these pages.

@@ -2,12 +2,12 @@ package onsite.app.terminal;
 
 import java.io.PrintStream;
 import java.util.function.Consumer;
-import onsite.app.text.Text;
+import onsite.app.text.TextLayout;
 import onsite.exercise.Judgement;
-import onsite.exercise.Progress;
+import onsite.exercise.JudgingListener;
 
 /// Shows judging progress on stderr: one line updated in place on a TTY, and otherwise one line per step.
-public final class ProgressLine implements Progress, AutoCloseable {
+public final class ProgressLine implements JudgingListener, AutoCloseable {
     private static final String ERASE = "\r\u001b[K";
 
     private final PrintStream err;
@@ -27,7 +27,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
 
     private synchronized void step(String words) {
         if (lively) {
-            err.print(ERASE + Text.cut(words, Terminal.WIDTH - 1));
+            err.print(ERASE + TextLayout.cut(words, Terminal.WIDTH - 1));
             err.flush();
         } else {
             err.println(words);

@@ -11,7 +11,7 @@ import java.util.Map;
 /// @param err progress and errors
 /// @param paint colors for `out`
 /// @param lively whether `err` is a TTY, so that a line can be updated in place
-public record Terminal(PrintStream out, PrintStream err, Paint paint, boolean lively) {
+public record Terminal(PrintStream out, PrintStream err, TerminalColors paint, boolean lively) {
     public static final int WIDTH = 80;
 
     /// Honors `NO_COLOR` and `TERM=dumb`.
@@ -26,7 +26,7 @@ public record Terminal(PrintStream out, PrintStream err, Paint paint, boolean li
         return new Terminal(
                 out,
                 err,
-                outIsTerminal && !plain ? Paint.ANSI : Paint.NONE,
+                outIsTerminal && !plain ? TerminalColors.ANSI : TerminalColors.NONE,
                 errIsTerminal && !environment.getOrDefault("TERM", "").equals("dumb"));
     }
 

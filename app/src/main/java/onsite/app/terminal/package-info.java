@@ -1,5 +1,5 @@
-/// Terminal output in 80 columns: results on stdout, progress on stderr, and colors only on a TTY. [Exit] has the exit
-/// codes.
+/// Terminal output in 80 columns: results on stdout, progress on stderr, and colors only on a TTY. [ExitCode] has the
+/// exit codes.
 @NullMarked
 package onsite.app.terminal;
 

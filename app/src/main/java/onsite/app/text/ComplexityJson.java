@@ -5,10 +5,10 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Growth;
+import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredComplexity.Point;
 import onsite.exercise.Judgement.MeasuredMemory;
-import onsite.exercise.Judgement.Statement;
 
 /// The JSON form of a judgement's measured complexity.
 ///
@@ -21,21 +21,21 @@ record ComplexityJson(
         double exponent,
         List<Point> points,
         @JsonInclude(Include.NON_ABSENT) Optional<Growth> stated,
-        @JsonInclude(Include.NON_ABSENT) Optional<Statement.Outcome> statement,
+        @JsonInclude(Include.NON_ABSENT) Optional<ComplexityClaim.Outcome> statement,
         @JsonInclude(Include.NON_ABSENT) Optional<List<Growth>> others,
         Optional<MeasuredMemory> memory,
         @JsonInclude(Include.NON_ABSENT) Optional<Double> timesReference) {
 
     static ComplexityJson of(MeasuredComplexity complexity) {
-        Optional<Statement> statement = complexity.statement();
+        Optional<ComplexityClaim> statement = complexity.statement();
         return new ComplexityJson(
                 complexity.expected(),
                 complexity.measured(),
                 complexity.exponent(),
                 complexity.points(),
-                statement.map(Statement::stated),
-                statement.map(Statement::outcome),
-                statement.map(Statement::others),
+                statement.map(ComplexityClaim::stated),
+                statement.map(ComplexityClaim::outcome),
+                statement.map(ComplexityClaim::others),
                 complexity.memory(),
                 complexity.timesReference());
     }
@@ -46,7 +46,7 @@ record ComplexityJson(
                 measured,
                 exponent,
                 points,
-                stated.map(growth -> new Statement(growth, statement.orElseThrow(), others.orElseThrow())),
+                stated.map(growth -> new ComplexityClaim(growth, statement.orElseThrow(), others.orElseThrow())),
                 memory,
                 timesReference);
     }

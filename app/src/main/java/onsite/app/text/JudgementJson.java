@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Judged;
+import onsite.exercise.JudgeResult;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
@@ -51,8 +51,8 @@ public record JudgementJson(
         String printed) {
     private static final int PRINTED_MAX = 16 * 1024;
 
-    /// Caches the serialized test cases of live judgements. They are most of a judgement, which is stored and sent once
-    /// with its verdict, and again with its explanation.
+    /// Caches the serialized test cases of live judgements. They are most of a judgement, which is stored and sent
+    /// once with its verdict, and again with its explanation.
     private static final Map<List<CaseResult>, String> CASES = Collections.synchronizedMap(new WeakHashMap<>());
 
     record Tests(int passed, int total) {}
@@ -93,16 +93,16 @@ public record JudgementJson(
 
     /// The judgement of a submission, with the submission's id first. Only for printing, because
     /// `cases` is raw text.
-    public static ObjectNode of(String id, Judged judgement) {
+    public static ObjectNode of(String id, JudgeResult judgement) {
         return JsonNodeFactory.instance.objectNode().put("id", id).setAll(printable(judgement));
     }
 
-    /// The text of [#write(Judged)].
-    public static String text(Judged judgement) {
+    /// The text of [#write(JudgeResult)].
+    public static String text(JudgeResult judgement) {
         return printable(judgement).toString();
     }
 
-    private static ObjectNode printable(Judged judgement) {
+    private static ObjectNode printable(JudgeResult judgement) {
         return tree(judgement, List.of()).putRawValue("cases", new RawValue(casesText(judgement.cases())));
     }
 
@@ -115,11 +115,11 @@ public record JudgementJson(
         return text;
     }
 
-    public static ObjectNode write(Judged judgement) {
+    public static ObjectNode write(JudgeResult judgement) {
         return tree(judgement, judgement.cases());
     }
 
-    private static ObjectNode tree(Judged judgement, List<CaseResult> cases) {
+    private static ObjectNode tree(JudgeResult judgement, List<CaseResult> cases) {
         Timings timings = judgement.timings();
         String printed = judgement.cases().stream().map(CaseResult::printed).collect(Collectors.joining());
         return RecordJson.tree(new JudgementJson(
@@ -138,7 +138,7 @@ public record JudgementJson(
                 printed.length() <= PRINTED_MAX ? printed : printed.substring(0, PRINTED_MAX) + "…"));
     }
 
-    /// Parses the output of [#write(Judged)].
+    /// Parses the output of [#write(JudgeResult)].
     ///
     /// @throws IllegalArgumentException with a user-facing message if it's invalid
     public static Judgement read(JsonNode json) {

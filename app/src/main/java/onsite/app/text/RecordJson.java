@@ -40,9 +40,9 @@ import java.util.stream.Stream;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Growth;
 import onsite.exercise.Identified;
+import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.MeasuredMemory;
-import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
 
@@ -51,8 +51,8 @@ import onsite.exercise.Verdict;
 public final class RecordJson {
     public static final Instant TIME_END = Instant.parse("2200-01-01T00:00:00Z");
 
-    /// Caches parsed ids: the same ones recur over years of practice, and validating one takes longer than reading the
-    /// rest of its record.
+    /// Caches parsed ids: the same ones recur over years of practice, and validating one takes longer than reading
+    /// the rest of its record.
     private static final Map<String, ExerciseId> EXERCISES = new ConcurrentHashMap<>();
 
     private static final int EXERCISES_MAX = 20_000;
@@ -149,8 +149,8 @@ public final class RecordJson {
                                 Stream.of(wrong.getTargetType().getEnumConstants())
                                         .map(each -> id((Enum<?>) each))
                                         .collect(Collectors.joining(", ")),
-                                Legible.quoted(wrong.getValue()));
-            case UnrecognizedPropertyException _ -> "there is no field " + Legible.quoted(name);
+                                DisplaySanitizer.quoted(wrong.getValue()));
+            case UnrecognizedPropertyException _ -> "there is no field " + DisplaySanitizer.quoted(name);
             case JsonProcessingException _ -> "'" + name + "' is missing or has another type";
             default -> String.valueOf(cause.getMessage());
         };
@@ -172,7 +172,7 @@ public final class RecordJson {
             case Identified each -> each.id();
             case Verdict verdict -> verdict.code();
             case Growth growth -> growth.notation();
-            case Statement.Outcome outcome -> outcome.words();
+            case ComplexityClaim.Outcome outcome -> outcome.words();
             case MeasuredMemory.Kind kind -> kind.word();
             default -> value.name();
         };

@@ -4,30 +4,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Interview.Question;
+import onsite.exercise.InterviewerNotes.Question;
 import onsite.explorer.Kata;
-import onsite.listening.questions.Quotes;
-import onsite.listening.questions.TypedQuestion.Meant;
-import onsite.listening.questions.Understanding;
+import onsite.listening.questions.KeywordMatcher.Match;
+import onsite.listening.questions.QuestionMatcher;
+import onsite.listening.questions.StatementQuotes;
 
 /// A candidate's question about a kata, answered with a quote from its statement. Katas have no prepared answers.
 ///
 /// @param address the form's URL
 /// @param typed empty until the candidate asks
 public record KataQuestion(String address, String typed, Html answer) {
-    static KataQuestion of(Understanding understanding, Kata kata, String typed) {
-        String address = Exercises.address(new ExerciseId(Exercises.KATA, kata.slug()))
+    static KataQuestion of(QuestionMatcher questionMatcher, Kata kata, String typed) {
+        String address = ExerciseRegistry.address(new ExerciseId(ExerciseRegistry.KATA, kata.slug()))
                 + "/ask?language="
                 + kata.language().id();
         if (typed.isEmpty()) {
             return new KataQuestion(address, typed, Html.NONE);
         }
-        Map<Integer, Question> quotes = Quotes.of(Statement.withComments(kata));
-        Meant meant = understanding.meant(typed, quotes);
+        Map<Integer, Question> quotes = StatementQuotes.of(KataStatement.withComments(kata));
+        Match meant = questionMatcher.match(typed, quotes);
         List<Question> found = meant.questions().stream()
                 .map(number -> Objects.requireNonNull(quotes.get(number)))
                 .toList();

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.app.practice.MessageView;
+import onsite.app.practice.CompilerMessageView;
 import onsite.app.practice.NextStep;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.VerdictSign;
-import onsite.app.text.Legible;
+import onsite.app.submissions.VerdictBadge;
+import onsite.app.text.DisplaySanitizer;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
@@ -26,12 +26,12 @@ public record KataReport(
         String id,
         String address,
         String language,
-        Optional<VerdictSign> verdict,
+        Optional<VerdictBadge> verdict,
         boolean pending,
         String tried,
         String message,
-        List<MessageView> messages,
-        Optional<OrderTable> order,
+        List<CompilerMessageView> messages,
+        Optional<InterleavingTable> order,
         Optional<NextStep> next) {
 
     public KataReport {
@@ -43,27 +43,27 @@ public record KataReport(
         Optional<Judgement> judged = stored.judgement();
         Verdict verdict = judged.map(Judgement::verdict).orElse(Verdict.JUDGE_ERROR);
         Optional<Failure> failure = judged.flatMap(Judgement::failure);
-        Optional<OrderTable> order = failure.flatMap(OrderTable::of);
+        Optional<InterleavingTable> order = failure.flatMap(InterleavingTable::of);
         return new KataReport(
                 stored.id().text(),
                 address,
                 stored.submission().language().id(),
-                judged.map(each -> VerdictSign.of(each.verdict(), headline(each))),
+                judged.map(each -> VerdictBadge.of(each.verdict(), headline(each))),
                 judged.isEmpty() && awaited,
                 judged.filter(each -> each.testsTotal() > 0)
                         .map(each -> String.format(Locale.ROOT, "%,d", each.testsTotal()))
                         .orElse(""),
-                order.map(OrderTable::why)
+                order.map(InterleavingTable::why)
                         .filter(why -> !why.isEmpty())
-                        .or(() -> failure.map(Failure::message).map(Legible::of))
+                        .or(() -> failure.map(Failure::message).map(DisplaySanitizer::of))
                         .orElse(""),
-                judged.map(MessageView::of).orElse(List.of()),
+                judged.map(CompilerMessageView::of).orElse(List.of()),
                 order,
                 verdict == Verdict.ACCEPTED ? next.get() : Optional.empty());
     }
 
     public boolean accepted() {
-        return verdict.filter(VerdictSign::accepted).isPresent();
+        return verdict.filter(VerdictBadge::accepted).isPresent();
     }
 
     /// The sentence beside the verdict.

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.StoredSubmission;
-import onsite.app.web.Forms;
+import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.exercise.Language;
@@ -28,12 +28,12 @@ final class KataTask implements CodeTask<Kata> {
     @Override
     public Html statement(EditorRequest<Kata> request) {
         Kata kata = kata(request);
-        String typed = Forms.typed(request.context(), List.of("text"), 500).getOrDefault("text", "");
-        Optional<KataQuestion> question = request.house()
+        String typed = FormParams.typed(request.context(), List.of("text"), 500).getOrDefault("text", "");
+        Optional<KataQuestion> question = request.app()
                 .models()
                 .find(Model.MEANING)
-                .map(_ -> KataQuestion.of(request.house().understanding(), kata, typed));
-        return request.part("threads/statement", new KataView(kata, Statement.passages(kata), question));
+                .map(_ -> KataQuestion.of(request.app().understanding(), kata, typed));
+        return request.part("threads/statement", new KataView(kata, KataStatement.passages(kata), question));
     }
 
     @Override
@@ -60,7 +60,7 @@ final class KataTask implements CodeTask<Kata> {
 
     @Override
     public Html report(EditorRequest<Kata> request, StoredSubmission stored) {
-        String address = Exercises.address(stored.submission().exercise());
+        String address = ExerciseRegistry.address(stored.submission().exercise());
         return request.part("threads/report", KataReport.of(stored, address, request.isAwaited(stored), request::next));
     }
 

@@ -1,30 +1,30 @@
 package onsite.app.threads;
 
 import java.nio.file.Path;
-import onsite.app.editor.CodeTask;
-import onsite.app.lifecycle.ExerciseType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.editor.CodeTask;
+import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.Exercises;
-import onsite.app.practice.Listing;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.text.Words;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeListing;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.text.HumanFormat;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
-import onsite.exercise.Progress;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.explorer.Kata;
+import onsite.explorer.KataCatalog;
 import onsite.explorer.KataCheck;
 import onsite.explorer.KataGrader;
-import onsite.explorer.Katas;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 
 /// Threading katas: a class that several threads use at once.
 public final class KataType implements ExerciseType<Kata> {
@@ -39,18 +39,24 @@ public final class KataType implements ExerciseType<Kata> {
 
     @Override
     public Names names() {
-        return new Names(Exercises.KATA, "threads", "Threading katas", "Concurrency");
+        return new Names(ExerciseRegistry.KATA, "threads", "Threading katas", "Concurrency");
     }
 
     @Override
-    public Listing listing() {
-        return Listing.of("Concurrency", 20, "/practice/kata", "Make a class thread-safe, and see what breaks it.").inChapters(KataType::chapter, List.of(SHARING, TURNS, WAITING, STUCK, POOLS));
+    public PracticeListing listing() {
+        return PracticeListing.of(
+                        "Concurrency", 20, "/practice/kata", "Make a class thread-safe, and see what breaks it.")
+                .inChapters(KataType::chapter, List.of(SHARING, TURNS, WAITING, STUCK, POOLS));
     }
 
     @Override
     public Loaded<Kata> read(Path content) {
-        Katas read = Katas.read(content);
-        return new Loaded<>(read.katas().values().stream().sorted(Comparator.comparing(Kata::difficulty).thenComparing(Kata::name)).toList(), read.diagnostics());
+        KataCatalog read = KataCatalog.read(content);
+        return new Loaded<>(
+                read.katas().values().stream()
+                        .sorted(Comparator.comparing(Kata::difficulty).thenComparing(Kata::name))
+                        .toList(),
+                read.diagnostics());
     }
 
     @Override
@@ -75,26 +81,29 @@ public final class KataType implements ExerciseType<Kata> {
         var topics = new ArrayList<>(List.of(THEME));
         topics.addAll(kata.topics());
         return new Exercise(
-                new ExerciseId(Exercises.KATA, kata.slug()),
-                kata.name(),
-                kata.aliases(),
-                kata.difficulty(),
-                kata.topics().stream()
-                        .findFirst()
-                        .map(topic -> Words.capital(topic.replace('-', ' ')))
-                        .orElse("Concurrency"),
-                topics,
-                List.of(RoundType.DOMAIN),
-                Duration.ofMinutes(kata.expectedMinutes()),
-                Optional.empty(),
-                Statement.asked(kata)).in(kata.inEachLanguage().stream().map(Kata::language).toList());
+                        new ExerciseId(ExerciseRegistry.KATA, kata.slug()),
+                        kata.name(),
+                        kata.aliases(),
+                        kata.difficulty(),
+                        kata.topics().stream()
+                                .findFirst()
+                                .map(topic -> HumanFormat.capitalize(topic.replace('-', ' ')))
+                                .orElse("Concurrency"),
+                        topics,
+                        List.of(RoundType.DOMAIN),
+                        Duration.ofMinutes(kata.expectedMinutes()),
+                        Optional.empty(),
+                        KataStatement.asked(kata))
+                .in(kata.inEachLanguage().stream().map(Kata::language).toList());
     }
 
     @Override
-    public Verifier<Kata> verifier(Path content, SharedWorkshop shared) {
+    public Verifier<Kata> verifier(Path content, SharedProgramRunner shared) {
         return (kata, depth) -> {
-            try (Workplace place = shared.workshop().enter(Progress.NONE)) {
-                return new Found(KataCheck.mistakes(place, kata, Katas.folder(content, kata), depth), List.of(KataCheck.contents(kata)));
+            try (Slot slot = shared.runner().acquire(JudgingListener.NONE)) {
+                return new Found(
+                        KataCheck.mistakes(slot, kata, KataCatalog.folder(content, kata), depth),
+                        List.of(KataCheck.contents(kata)));
             }
         };
     }
@@ -105,7 +114,7 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     @Override
-    public Optional<Grader> grader(Kata kata, int stage, SharedWorkshop shared) {
-        return Optional.of(new KataGrader(kata, shared::workshop));
+    public Optional<Grader> grader(Kata kata, int stage, SharedProgramRunner shared) {
+        return Optional.of(new KataGrader(kata, shared::runner));
     }
 }

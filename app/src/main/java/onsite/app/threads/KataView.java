@@ -2,11 +2,11 @@ package onsite.app.threads;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.web.Passage;
+import onsite.app.web.StatementSection;
 import onsite.explorer.Kata;
 
 /// The view model of a kata in the editor, in one language.
-public record KataView(Kata kata, List<Passage> statement, Optional<KataQuestion> question) {
+public record KataView(Kata kata, List<StatementSection> statement, Optional<KataQuestion> question) {
     public String language() {
         return kata.language().id();
     }

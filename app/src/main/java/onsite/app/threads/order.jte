@@ -1,5 +1,5 @@
-@import onsite.app.threads.OrderTable
-@param OrderTable table
+@import onsite.app.threads.InterleavingTable
+@param InterleavingTable table
 @param String language
 <section class="tall">
   @if(!table.promise().isEmpty())<p class="say"><strong>Broken promise.</strong> ${table.promise()}</p>@endif

@@ -9,7 +9,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import onsite.app.store.Home;
+import onsite.app.store.DataFolder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +26,7 @@ public final class AccessToken {
     }
 
     /// Empty if no server has used this folder, or the file holds something else.
-    public static Optional<AccessToken> read(Home home) {
+    public static Optional<AccessToken> read(DataFolder home) {
         try {
             return Optional.of(Files.readString(home.directory().resolve(FILE)).strip())
                     .filter(text -> text.matches("[0-9a-f]{" + 2 * BYTES + "}"))
@@ -37,11 +37,11 @@ public final class AccessToken {
     }
 
     /// Creates one if the folder has none. If it can't be stored, it lasts until the server stops.
-    public static AccessToken of(Home home, SecureRandom random) {
+    public static AccessToken of(DataFolder home, SecureRandom random) {
         return read(home).orElseGet(() -> create(home, random));
     }
 
-    private static AccessToken create(Home home, SecureRandom random) {
+    private static AccessToken create(DataFolder home, SecureRandom random) {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
         var token = new AccessToken(HexFormat.of().formatHex(bytes));

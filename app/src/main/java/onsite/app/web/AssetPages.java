@@ -14,8 +14,8 @@ public final class AssetPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get("/assets/{hash}/<path>", this::file, Access.ANYONE);
-        routes.get("/favicon.ico", context -> context.redirect(latest.get().url("mark.svg")), Access.ANYONE);
+        routes.get("/assets/{hash}/<path>", this::file, RouteAccess.ANYONE);
+        routes.get("/favicon.ico", context -> context.redirect(latest.get().url("mark.svg")), RouteAccess.ANYONE);
     }
 
     private void file(Context context) {
@@ -23,7 +23,8 @@ public final class AssetPages implements Routes {
         String tag = '"' + assets.hash() + '"';
         boolean current = context.pathParam("hash").equals(assets.hash());
         Assets.Asset asset = assets.find(context.pathParam("path"))
-                .orElseThrow(() -> new Refusal(404, "Not found", "There is no file at " + context.path() + "."));
+                .orElseThrow(
+                        () -> new HttpErrorException(404, "Not found", "There is no file at " + context.path() + "."));
         // For a stale hash, serve the current file, but don't let it be cached.
         context.header("Cache-Control", current ? "public, max-age=31536000, immutable" : "no-store");
         context.header("ETag", tag);

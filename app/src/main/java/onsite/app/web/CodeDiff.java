@@ -2,8 +2,8 @@ package onsite.app.web;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.text.Edits;
-import onsite.app.text.Words;
+import onsite.app.text.HumanFormat;
+import onsite.app.text.SequenceDiff;
 
 /// A line diff of two versions of a source file, with unchanged lines collapsed.
 ///
@@ -23,11 +23,11 @@ public record CodeDiff(List<Row> rows, int added, int removed) {
     }
 
     public static CodeDiff between(String before, String after) {
-        List<Edits.Edit<String>> edits =
-                Edits.between(before.lines().toList(), after.lines().toList());
+        List<SequenceDiff.Edit<String>> edits =
+                SequenceDiff.between(before.lines().toList(), after.lines().toList());
         boolean[] near = new boolean[edits.size()];
         for (int i = 0; i < edits.size(); i++) {
-            if (edits.get(i).kind() != Edits.Kind.SAME) {
+            if (edits.get(i).kind() != SequenceDiff.Kind.SAME) {
                 for (int j = Math.max(0, i - CONTEXT); j <= Math.min(edits.size() - 1, i + CONTEXT); j++) {
                     near[j] = true;
                 }
@@ -40,9 +40,9 @@ public record CodeDiff(List<Row> rows, int added, int removed) {
         int added = 0;
         int removed = 0;
         for (int i = 0; i < edits.size(); i++) {
-            Edits.Edit<String> edit = edits.get(i);
-            boolean inOld = edit.kind() != Edits.Kind.ADDED;
-            boolean inNew = edit.kind() != Edits.Kind.REMOVED;
+            SequenceDiff.Edit<String> edit = edits.get(i);
+            boolean inOld = edit.kind() != SequenceDiff.Kind.ADDED;
+            boolean inNew = edit.kind() != SequenceDiff.Kind.REMOVED;
             old += inOld ? 1 : 0;
             now += inNew ? 1 : 0;
             added += inOld ? 0 : 1;
@@ -68,7 +68,7 @@ public record CodeDiff(List<Row> rows, int added, int removed) {
 
     private static void fold(List<Row> rows, int lines) {
         if (lines > 0) {
-            rows.add(new Row("gap", "", "", "…", Words.count(lines, "unchanged line", "unchanged lines")));
+            rows.add(new Row("gap", "", "", "…", HumanFormat.count(lines, "unchanged line", "unchanged lines")));
         }
     }
 }

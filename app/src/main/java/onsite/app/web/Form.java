@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.career.typed.Reading;
+import onsite.career.typed.ParseResult;
 
 /// A form's values and validation errors. `web/field.jte` shows both.
 public class Form {
     private final Map<String, String> values;
     private final Map<String, String> complaints = new HashMap<>();
-    private final Map<String, List<Reading.Choice>> choices = new HashMap<>();
+    private final Map<String, List<ParseResult.Choice>> choices = new HashMap<>();
 
-    /// @param values by field; see [Forms#typed]
+    /// @param values by field; see [FormParams#typed]
     public Form(Map<String, String> values) {
         this.values = Map.copyOf(values);
     }
@@ -53,7 +53,7 @@ public class Form {
     }
 
     /// The suggested answers, if the field's error is a clarifying question.
-    public final List<Reading.Choice> choices(String field) {
+    public final List<ParseResult.Choice> choices(String field) {
         return choices.getOrDefault(field, List.of());
     }
 
@@ -61,23 +61,23 @@ public class Form {
     public final String problem(String field) {
         return choices(field).isEmpty()
                 ? complaint(field)
-                : new Reading.Question<>(complaint(field), choices(field)).problem();
+                : new ParseResult.Question<>(complaint(field), choices(field)).problem();
     }
 
-    /// Parses a field with a method of [onsite.career.typed.Typed]. Ambiguous or invalid input becomes the field's
-    /// error, and [Forms#typed] picks up the chosen answer on resubmission.
+    /// Parses a field with a method of [onsite.career.typed.InputParser]. Ambiguous or invalid input becomes the
+    /// field's error, and [FormParams#typed] picks up the chosen answer on resubmission.
     ///
     /// @return empty if the field is blank, ambiguous or invalid
-    public final <T> Optional<T> read(String field, Function<String, Reading<T>> reader) {
+    public final <T> Optional<T> read(String field, Function<String, ParseResult<T>> reader) {
         return has(field) ? accept(field, reader.apply(value(field))) : Optional.empty();
     }
 
     /// Returns the parsed value, or else records the field's error.
-    public final <T> Optional<T> accept(String field, Reading<T> reading) {
+    public final <T> Optional<T> accept(String field, ParseResult<T> reading) {
         switch (reading) {
-            case Reading.Value<T> _ -> {}
-            case Reading.Refused<T> refused -> complain(field, refused.sentence());
-            case Reading.Question<T> question -> {
+            case ParseResult.Value<T> _ -> {}
+            case ParseResult.Refused<T> refused -> complain(field, refused.sentence());
+            case ParseResult.Question<T> question -> {
                 if (complaints.putIfAbsent(field, question.sentence()) == null) {
                     choices.put(field, question.choices());
                 }

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 public final class Templates {
     private final TemplateEngine engine;
     private final Supplier<Assets> assets;
-    private final Supplier<Protection> protection;
+    private final Supplier<SandboxStatus> protection;
 
-    private Templates(TemplateEngine engine, Supplier<Assets> assets, Supplier<Protection> protection) {
+    private Templates(TemplateEngine engine, Supplier<Assets> assets, Supplier<SandboxStatus> protection) {
         this.engine = engine;
         this.assets = assets;
         this.protection = protection;
@@ -28,7 +28,7 @@ public final class Templates {
     /// Uses the templates compiled at build time.
     ///
     /// @param protection checked for each page
-    public static Templates precompiled(Assets assets, Supplier<Protection> protection) {
+    public static Templates precompiled(Assets assets, Supplier<SandboxStatus> protection) {
         return new Templates(TemplateEngine.createPrecompiled(ContentType.Html), () -> assets, protection);
     }
 
@@ -36,7 +36,7 @@ public final class Templates {
     ///
     /// @param source the folder of the templates
     /// @param classes the output folder for compiled templates
-    public static Templates inDevelopment(Path source, Path classes, Supplier<Protection> protection) {
+    public static Templates inDevelopment(Path source, Path classes, Supplier<SandboxStatus> protection) {
         TemplateEngine engine = TemplateEngine.create(new SourceFolder(source), classes, ContentType.Html);
         engine.setTrimControlStructures(true);
         return new Templates(engine, Assets.load()::hashedAgain, protection);
@@ -59,7 +59,7 @@ public final class Templates {
         }
     }
 
-    public Protection protection() {
+    public SandboxStatus protection() {
         return protection.get();
     }
 
@@ -68,7 +68,7 @@ public final class Templates {
     }
 
     /// @param template its package and name, such as `plan/today`
-    public void show(Context context, String template, String title, Chrome.Section section, Object view) {
+    public void show(Context context, String template, String title, PageLayout.Section section, Object view) {
         show(context, template, title, section, view, List::of);
     }
 
@@ -77,19 +77,19 @@ public final class Templates {
             Context context,
             String template,
             String title,
-            Chrome.Section section,
+            PageLayout.Section section,
             Object view,
             Supplier<List<Tab>> kinds) {
         String query = context.queryParam("q");
-        var chrome = new Chrome(
+        var chrome = new PageLayout(
                 title,
                 section,
                 query == null ? "" : query,
                 assets.get(),
-                Guard.nonce(context),
+                RequestGuard.nonce(context),
                 protection.get(),
                 kinds,
-                Visitor.of(context));
+                RequestIdentity.of(context));
         render(context, template, Map.of("chrome", chrome, "view", view));
     }
 
@@ -98,7 +98,7 @@ public final class Templates {
     /// @param template its package and name, such as `coding/result`
     public void render(Context context, String template, Map<String, Object> parameters) {
         // Browsers may store a page, but must revalidate it.
-        context.header("Cache-Control", Visitor.of(context).inGroup() ? "private, no-cache" : "no-cache")
+        context.header("Cache-Control", RequestIdentity.of(context).inGroup() ? "private, no-cache" : "no-cache")
                 .contentType("text/html; charset=utf-8")
                 .result(text(template, parameters));
     }

@@ -16,11 +16,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import onsite.app.store.DatabaseDown;
-import onsite.app.store.DiskFull;
-import onsite.app.store.StoreBusy;
-import onsite.app.store.StoreUnusable;
-import onsite.systems.blocks.http.Methods;
+import onsite.app.store.DatabaseDownException;
+import onsite.app.store.DiskFullException;
+import onsite.app.store.StoreBusyException;
+import onsite.app.store.StoreUnusableException;
+import onsite.systems.blocks.http.HttpMethodRules;
 import org.eclipse.jetty.http.MimeTypes;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -49,9 +49,9 @@ public final class WebServer implements AutoCloseable {
     private final String listen;
 
     /// Empty for a group, whose people sign in.
-    private final Optional<OwnerOnly> door;
+    private final Optional<OwnerOnlyHandler> door;
 
-    private WebServer(Javalin javalin, String listen, Optional<OwnerOnly> door) {
+    private WebServer(Javalin javalin, String listen, Optional<OwnerOnlyHandler> door) {
         this.javalin = javalin;
         this.listen = listen;
         this.door = door;
@@ -64,11 +64,11 @@ public final class WebServer implements AutoCloseable {
             int port,
             Site site,
             Optional<Supplier<Site>> latest,
-            Guard guard,
+            RequestGuard guard,
             AccessToken token,
             MeterRegistry registry) {
-        var door = new OwnerOnly(token, Accounts.OF_THIS_MACHINE);
-        return start(LOOPBACK, port, site, latest, guard, Optional.of(door), registry);
+        var ownerOnly = new OwnerOnlyHandler(token, SocketOwnerLookup.OF_THIS_MACHINE);
+        return start(LOOPBACK, port, site, latest, guard, Optional.of(ownerOnly), registry);
     }
 
     /// Does the slow part of startup that needs no site, so that another thread can do it early.
@@ -81,7 +81,12 @@ public final class WebServer implements AutoCloseable {
     ///
     /// @param listen the IP address of a network interface
     public static WebServer startForGroup(
-            String listen, int port, Site site, Optional<Supplier<Site>> latest, Guard guard, MeterRegistry registry) {
+            String listen,
+            int port,
+            Site site,
+            Optional<Supplier<Site>> latest,
+            RequestGuard guard,
+            MeterRegistry registry) {
         return start(listen, port, site, latest, guard, Optional.empty(), registry);
     }
 
@@ -90,8 +95,8 @@ public final class WebServer implements AutoCloseable {
             int port,
             Site site,
             Optional<Supplier<Site>> latest,
-            Guard guard,
-            Optional<OwnerOnly> door,
+            RequestGuard guard,
+            Optional<OwnerOnlyHandler> door,
             MeterRegistry registry) {
         Javalin javalin = Javalin.create(config -> {
             config.jetty.modifyServer(server -> door.ifPresent(server::setHandler));
@@ -99,7 +104,7 @@ public final class WebServer implements AutoCloseable {
             usePlatformThreads(config);
             latest.ifPresent(sites -> follow(
                     config,
-                    new LatestSite(
+                    new HotReloadFilter(
                             sites,
                             now -> Javalin.create(fresh -> configure(fresh, now, guard, registry))
                                     .javalinServlet())));
@@ -135,17 +140,17 @@ public final class WebServer implements AutoCloseable {
         config.jetty.threadPool = threads;
     }
 
-    private static void follow(JavalinConfig config, LatestSite latest) {
+    private static void follow(JavalinConfig config, HotReloadFilter latest) {
         config.jetty.modifyServletContextHandler(
                 context -> context.addFilter(latest, "/*", EnumSet.of(DispatcherType.REQUEST)));
     }
 
-    private static void configure(JavalinConfig config, Site site, Guard guard, MeterRegistry registry) {
+    private static void configure(JavalinConfig config, Site site, RequestGuard guard, MeterRegistry registry) {
         ErrorPage errorPage = site.errorPage();
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
-        var methods = new Methods(config);
+        var methods = new HttpMethodRules(config);
         config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
         var metrics = new HttpMetrics(registry);
         config.routes.before(metrics::before);
@@ -153,29 +158,29 @@ public final class WebServer implements AutoCloseable {
         config.routes.before(WebServer::refuseMultipart);
         config.routes.wsBeforeUpgrade(guard::checkUpgrade);
         config.jetty.modifyWebSocketServletFactory(factory -> {
-            factory.setMaxTextMessageSize(Body.BYTES_MAX);
+            factory.setMaxTextMessageSize(RequestBody.BYTES_MAX);
             factory.setMaxBinaryMessageSize(BINARY_BYTES_MAX);
             factory.setIdleTimeout(IDLE_MAX);
             factory.setMaxOutgoingFrames(UNREAD_MAX);
         });
         site.routes().forEach(each -> each.addTo(config.routes));
-        config.routes.exception(Refusal.class, (e, context) -> answer(context, e.problem(), errorPage));
+        config.routes.exception(HttpErrorException.class, (e, context) -> answer(context, e.problem(), errorPage));
         config.routes.exception(
                 HttpResponseException.class, (e, context) -> answer(context, problem(e, context, methods), errorPage));
-        config.routes.exception(DiskFull.class, (e, context) -> {
+        config.routes.exception(DiskFullException.class, (e, context) -> {
             log.warn("{}", e.getMessage());
             answer(context, new ProblemDetail(507, "Disk full", String.valueOf(e.getMessage())), errorPage);
         });
-        config.routes.exception(StoreBusy.class, (e, context) -> {
+        config.routes.exception(StoreBusyException.class, (e, context) -> {
             log.warn("{}", e.getMessage());
             answer(context, new ProblemDetail(503, "Database busy", String.valueOf(e.getMessage())), errorPage);
         });
         config.routes.exception(
-                DatabaseDown.class,
+                DatabaseDownException.class,
                 (e, context) -> answer(
                         context, new ProblemDetail(503, "Database down", String.valueOf(e.getMessage())), errorPage));
         config.routes.exception(
-                StoreUnusable.class,
+                StoreUnusableException.class,
                 (e, context) -> answer(
                         context,
                         new ProblemDetail(503, "Onsite can't use your data", String.valueOf(e.getMessage())),
@@ -201,7 +206,7 @@ public final class WebServer implements AutoCloseable {
     private static void refuseMultipart(Context context) {
         String type = context.contentType();
         if (type != null && type.toLowerCase(Locale.ROOT).startsWith("multipart/")) {
-            throw new Refusal(
+            throw new HttpErrorException(
                     400,
                     "Multipart request",
                     "Onsite doesn't read multipart requests: send JSON to the API, and forms as"
@@ -209,7 +214,7 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    private static ProblemDetail problem(HttpResponseException e, Context context, Methods methods) {
+    private static ProblemDetail problem(HttpResponseException e, Context context, HttpMethodRules methods) {
         return switch (e.getStatus()) {
             case 404 -> new ProblemDetail(404, "Not found", "There is nothing at " + context.path() + ".");
             case 405 ->
@@ -261,7 +266,7 @@ public final class WebServer implements AutoCloseable {
 
     /// Whether even the owner's browser has to show the [AccessToken].
     public boolean needsToken() {
-        return Accounts.isWsl()
+        return SocketOwnerLookup.isWsl()
                 || !door.orElseThrow().knowsAccounts(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port()));
     }
 

@@ -1,4 +1,4 @@
-@param onsite.app.web.Chrome chrome
+@param onsite.app.web.PageLayout chrome
 @param onsite.app.web.ProblemDetail view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow">
@@ -6,7 +6,7 @@
   <p class="lead">${view.detail()}</p>
   <p class="row">
     <button class="primary big" type="button" data-do="back">Go back</button>
-    @if(chrome.visitor().isStranger())<a class="button big" href="/sign-in">Sign in</a>@else<a class="button big" href="/practice">Find an exercise</a>@endif
+    @if(chrome.visitor().isAnonymous())<a class="button big" href="/sign-in">Sign in</a>@else<a class="button big" href="/practice">Find an exercise</a>@endif
   </p>
 </div>
 `)

@@ -1,8 +1,8 @@
-@import onsite.app.web.Chrome
-@import onsite.app.web.Chrome.Section
+@import onsite.app.web.PageLayout
+@import onsite.app.web.PageLayout.Section
 @import onsite.app.web.Icons
-@import onsite.app.web.Protection
-@param Chrome chrome
+@import onsite.app.web.SandboxStatus
+@param PageLayout chrome
 @param gg.jte.Content content
 @param String script = null
 @param boolean bench = false
@@ -36,7 +36,7 @@
 <a class="skip" href="#main">Skip to content</a>
 @if(top != null)
 ${top}
-@elseif(!bare && !chrome.visitor().isStranger())
+@elseif(!bare && !chrome.visitor().isAnonymous())
 <header class="top">
   <a class="brand" href="/today" aria-label="Onsite">${Icons.of("circle-check")}<span>Onsite</span></a>
   <nav aria-label="Main">
@@ -63,14 +63,14 @@ ${top}
 @endif
 @if(!chrome.isolated() && chrome.visitor().inGroup())
 <p id="sandbox" class="notice warn unisolated" role="alert">This server has no sandbox, so it runs no code. Tell whoever runs it.</p>
-@elseif(chrome.protection() == Protection.ASKING)
+@elseif(chrome.protection() == SandboxStatus.ASKING)
 <div id="sandbox" class="notice warn unisolated" role="alert">
   <form class="row" method="post" action="/setup/sandbox/waive" data-parts="${chrome.section() == Section.SETUP ? null : "sandbox"}" data-focus="main">
     <span>There's no sandbox here, so code that you run could read and change your files. Onsite runs nothing until you allow it.</span>
     <button>Run code without a sandbox</button> <a href="/setup">Why is there none?</a>
   </form>
 </div>
-@elseif(chrome.protection() == Protection.WAIVED)
+@elseif(chrome.protection() == SandboxStatus.WAIVED)
 <p id="sandbox" class="notice warn unisolated" role="alert">Your code runs without a sandbox and can access your files. <a href="/setup">Change this</a></p>
 @else
 <div id="sandbox" hidden></div>

@@ -1,22 +1,22 @@
 /// The web infrastructure shared by pages and the API: the server, the page layout with navigation and keyboard
 /// shortcuts (`layout.jte`), forms, Markdown, errors, and request filtering.
 ///
-/// In: [Routes] of the API and of the pages. Out: a server. [Guard] rejects unknown host names (DNS rebinding) and
-/// cross-site writes (CSRF). [OwnerOnly] rejects other accounts on this machine. In a group, routes declare their
-/// [Access] instead, and a request has a [Visitor]. Oversized bodies are rejected, too.
+/// In: [Routes] of the API and of the pages. Out: a server. [RequestGuard] rejects unknown host names (DNS rebinding)
+/// and cross-site writes (CSRF). [OwnerOnlyHandler] rejects other accounts on this machine. In a group, routes declare
+/// their [RouteAccess] instead, and a request has a [RequestIdentity]. Oversized bodies are rejected, too.
 ///
 /// Each request has a platform thread, so a slow one blocks no other, unless it holds a lock or the database's write
-/// lock. CPU-heavy work runs one task at a time ([onsite.app.store.Turns]), or in the background.
+/// lock. CPU-heavy work runs one task at a time ([onsite.app.store.SerialRunner]), or in the background.
 ///
 /// To add a page:
 ///
-/// - Write a `…Pages` class with the routes, and a `…View` record with what the template shows. Pass it the `House`.
-///   `RoadmapPages` is a short example.
+/// - Write a `…Pages` class with the routes, and a `…View` record with what the template shows. Pass it the
+///   `AppContext`. `RoadmapPages` is a short example.
 /// - Write the template beside it, from the parts that `onsite.css` lists under "Components". The build fails if it
 ///   doesn't match the record, and `StylesheetsTest` if a class is never used.
 /// - If its path has a parameter, give `Belongings` an example, so that `PermissionsTest` can try it.
-/// - Add your class to `Pages.java`, and the page to `BarriersTest`, which checks its accessibility in light and dark,
-///   wide and narrow.
+/// - Add your class to `PageRoutes.java`, and the page to `BarriersTest`, which checks its accessibility in light and
+///   dark, wide and narrow.
 @NullMarked
 package onsite.app.web;
 

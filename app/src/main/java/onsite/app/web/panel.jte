@@ -3,7 +3,7 @@
 @param gg.jte.Content actions
 @param String note = ""
 @param String text = ""
-@param onsite.app.web.Sketch sketch = null
+@param onsite.app.web.ExerciseThumbnail sketch = null
 @param String size = ""
 @param String id = "next"
 <section class="next ${size}" aria-labelledby="${id}">

@@ -1,2 +1,2 @@
-@param onsite.app.web.Sketch sketch
+@param onsite.app.web.ExerciseThumbnail sketch
 <svg class="sketch" viewBox="0 0 160 80" aria-hidden="true">${sketch.shapes()}</svg>

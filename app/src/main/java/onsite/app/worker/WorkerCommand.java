@@ -3,10 +3,10 @@ package onsite.app.worker;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.store.Store;
-import onsite.app.submissions.SharedWorkshop;
-import onsite.app.terminal.BadInput;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Language;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 public final class WorkerCommand implements Callable<Integer> {
     private static final String DATABASE = "ONSITE_DATABASE";
 
-    private final Surroundings surroundings;
+    private final CommandContext context;
 
     @Option(
             names = "--database",
@@ -33,37 +33,33 @@ public final class WorkerCommand implements Callable<Integer> {
             description = "how many programs to time at once; default: one for each core")
     private int cores = Runtime.getRuntime().availableProcessors();
 
-    public WorkerCommand(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    public WorkerCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        String url = database != null ? database : surroundings.environment().getOrDefault(DATABASE, "");
+        String url = database != null ? database : context.environment().getOrDefault(DATABASE, "");
         if (url.isBlank()) {
-            throw new BadInput("A worker needs the group's database: add --database postgresql://USER@HOST/NAME.");
+            throw new BadInputException(
+                    "A worker needs the group's database: add --database postgresql://USER@HOST/NAME.");
         }
         int there = Runtime.getRuntime().availableProcessors();
         if (cores < 1 || cores > there) {
-            throw new BadInput("--cores takes 1 to %d on this machine, not %d.".formatted(there, cores));
+            throw new BadInputException("--cores takes 1 to %d on this machine, not %d.".formatted(there, cores));
         }
         var stopping = new CountDownLatch(1);
         var stopped = new CountDownLatch(1);
         try (Store store = Store.join(url);
-                SharedWorkshop shared = surroundings.workshopForWorker(cores)) {
+                SharedProgramRunner shared = context.runnerForWorker(cores)) {
             shared.open();
-            Content content = surroundings.everything();
-            Edition edition = Edition.of(surroundings.content());
-            try (Worker worker = Worker.of(
-                            store,
-                            id -> surroundings.grader(id, content, shared),
-                            shared,
-                            edition,
-                            cores,
-                            surroundings.clock())
+            Content content = context.loadContent();
+            BuildFingerprint edition = BuildFingerprint.of(context.content());
+            try (JudgeWorker worker = JudgeWorker.of(
+                            store, id -> context.grader(id, content, shared), shared, edition, cores, context.clock())
                     .start()) {
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopping, stopped), "shutdown"));
-                surroundings.terminal().out().println(greeting(worker, edition));
+                context.terminal().out().println(greeting(worker, edition));
                 stopping.await();
             }
         } finally {
@@ -72,7 +68,7 @@ public final class WorkerCommand implements Callable<Integer> {
         return 0;
     }
 
-    private String greeting(Worker worker, Edition edition) {
+    private String greeting(JudgeWorker worker, BuildFingerprint edition) {
         return "Judging %s on %d %s as %s, edition %s (press Ctrl+C to stop)"
                 .formatted(
                         worker.languages().stream()

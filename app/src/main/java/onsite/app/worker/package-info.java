@@ -1,11 +1,13 @@
 /// Judges a group's submissions: in `onsite worker`, and inside a group's server.
 ///
-/// In: jobs from PostgreSQL ([onsite.app.store.Jobs]), through db-scheduler. Out: progress signals, and judgements in
-/// the database. A worker reads code, but never learns whose it is.
+/// In: jobs from PostgreSQL ([onsite.app.store.JudgeJobQueue]), through db-scheduler. Out: progress signals, and
+/// judgements in the database. A worker reads code, but never learns whose it is.
 ///
-/// Start with [Worker]. It has one [Lane] for timed programs and one for the others, and runs each job as an [Attempt].
+/// Start with [JudgeWorker]. It has one [JobPoller] for timed programs and one for the others, and runs each job as an
+/// [JudgingAttempt].
 ///
-/// Refuses to run without a sandbox, and never takes a job of another [Edition] or in a language that it lacks.
+/// Refuses to run without a sandbox, and never takes a job of another [BuildFingerprint] or in a language that it
+/// lacks.
 @NullMarked
 package onsite.app.worker;
 

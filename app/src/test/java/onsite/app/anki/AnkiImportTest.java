@@ -28,7 +28,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.store.Kind;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +65,7 @@ class AnkiImportTest {
 
     private List<String> cards() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            return store.journal().entries(Kind.OWN_CARD).current().stream()
+            return store.journal().entries(EntryKind.OWN_CARD).current().stream()
                     .map(each -> each.body().question() + " → " + each.body().answer())
                     .toList();
         }
@@ -111,7 +111,7 @@ class AnkiImportTest {
         assertThat(cards()).containsExactly("What does an index cost? → Slower writes.");
 
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            var own = store.journal().entries(Kind.OWN_CARD);
+            var own = store.journal().entries(EntryKind.OWN_CARD);
             own.remove(own.current().getFirst().id(), Instant.EPOCH);
         }
         run("import", file);
@@ -145,7 +145,7 @@ class AnkiImportTest {
 
     @Test
     void htmlBecomesMarkdown() {
-        assertThat(FieldMarkdown.of("O(n<sup>2</sup>)&nbsp;is <b>slow </b>here<div>a_b</div><ul><li>x<li>y</ul>"
+        assertThat(HtmlToMarkdown.of("O(n<sup>2</sup>)&nbsp;is <b>slow </b>here<div>a_b</div><ul><li>x<li>y</ul>"
                         + "<pre><code>if a &lt; b:<br>  c *= 2</code></pre><style>p {}</style>"))
                 .isEqualTo("O(n^2) is **slow** here  \na_b\n\n- x\n- y\n\n```\nif a < b:\n  c *= 2\n```");
     }
@@ -246,16 +246,16 @@ class AnkiImportTest {
                             .mapToObj(parts::get)
                             .collect(Collectors.joining())
                     + "end";
-            assertThat(Cloze.cards(new Note("", 0, html, "")))
+            assertThat(Cloze.cards(new ImportedNote("", 0, html, "")))
                     .as(html)
                     .isNotEmpty()
-                    .allMatch(card -> FieldMarkdown.of(card.front()).contains("end"));
+                    .allMatch(card -> HtmlToMarkdown.of(card.front()).contains("end"));
         }
     }
 
     @Test
     void codeTypedIntoAFieldKeepsItsIndentation() {
-        assertThat(FieldMarkdown.of("if a:<br>&nbsp; b()<div>&nbsp; c()</div>"))
+        assertThat(HtmlToMarkdown.of("if a:<br>&nbsp; b()<div>&nbsp; c()</div>"))
                 .isEqualTo("if a:  \n\u00a0\u00a0b()  \n\u00a0\u00a0c()");
     }
 }

@@ -11,7 +11,7 @@ import onsite.app.lab.LabType;
 import onsite.app.practice.ExerciseCheck.Inputs;
 import onsite.app.systemdesign.SystemDesignType;
 import onsite.exercise.Language;
-import onsite.workshop.Environment;
+import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.language.Toolchain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +25,8 @@ class ProofCacheTest {
 
     private ProofCache on(String sandbox, String go) {
         var toolchain = Toolchain.found(Language.GO, go, Path.of("go"));
-        return new ProofCache(cache, new Environment(sandbox, true, List.of(toolchain), List.of()), Clock.systemUTC());
+        return new ProofCache(
+                cache, new JudgeEnvironment(sandbox, true, List.of(toolchain), List.of()), Clock.systemUTC());
     }
 
     private String key(ProofCache proofs, Class<?> prover) {
@@ -53,7 +54,7 @@ class ProofCacheTest {
 
     @Test
     void aProofDependsOnTheModulesThatItReachesAndOnNoOthers() throws IOException {
-        assertThat(new ProverCode().modules(LabType.class).toString())
+        assertThat(new CheckerCodeHasher().modules(LabType.class).toString())
                 .contains("engine/labs/", "engine/linearizability/", "engine/harness/")
                 .doesNotContain("engine/career/", "engine/judge/");
     }
@@ -61,7 +62,7 @@ class ProofCacheTest {
     @Test
     void aCorruptEntryIsNoProof() throws IOException {
         ProofCache proofs = on("bubblewrap", "1.26");
-        proofs.remember("key", Checked.passed(List.of("slow"), List.of("3 tests")));
+        proofs.remember("key", ContentCheckResult.passed(List.of("slow"), List.of("3 tests")));
         assertThat(proofs.find("key").orElseThrow().warnings()).containsExactly("slow");
 
         Files.writeString(cache.resolve("key"), "{\"day\":");

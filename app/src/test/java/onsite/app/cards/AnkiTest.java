@@ -21,13 +21,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import onsite.app.TestContent;
-import onsite.app.store.Done;
-import onsite.app.store.DoneLog;
+import onsite.app.store.PracticeEntry;
+import onsite.app.store.PracticeEntryLog;
 import onsite.app.store.Store;
 import onsite.catalog.Decks;
 import onsite.coach.memory.Rating;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
 import onsite.exercise.Card;
 import onsite.exercise.Card.Code;
 import onsite.exercise.Card.Kind;
@@ -43,16 +43,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AnkiTest {
     private static final Decks DECKS = TestContent.all().decks();
-    private static final List<AnkiNote> NOTES = AnkiNotes.of(DECKS.decks().values());
+    private static final List<ExportedAnkiNote> NOTES =
+            AnkiNoteConverter.of(DECKS.decks().values());
     private static final Instant NOW = Instant.parse("2026-11-05T10:15:30Z");
 
-    /// Reads what [AnkiCsv] writes: every field is in quotes.
-    static List<AnkiNote> read(String csv) {
+    /// Reads what [AnkiCsvWriter] writes: every field is in quotes.
+    static List<ExportedAnkiNote> read(String csv) {
         String field = "\"((?:[^\"]|\"\")*)\"";
         return Pattern.compile(String.join(",", Collections.nCopies(5, field)) + "\n")
                 .matcher(csv)
                 .results()
-                .map(row -> new AnkiNote(
+                .map(row -> new ExportedAnkiNote(
                         unquoted(row, 1),
                         unquoted(row, 2),
                         unquoted(row, 3),
@@ -69,7 +70,7 @@ class AnkiTest {
     class Notes {
         private final Code code = new Code(Language.JAVA, Side.QUESTION, "if (a < b) x();", "<&>\n  2");
 
-        private AnkiNote note(Kind kind, Code shown) {
+        private ExportedAnkiNote note(Kind kind, Code shown) {
             var card = new Card(
                     new Slug("less"),
                     kind,
@@ -77,13 +78,13 @@ class AnkiTest {
                     "What does `a < b` do?",
                     "It *compares*.",
                     Optional.of(shown));
-            return AnkiNotes.of(List.of(new Deck(new Slug("d"), "A::B", Set.of(), List.of(card))))
+            return AnkiNoteConverter.of(List.of(new Deck(new Slug("d"), "A::B", Set.of(), List.of(card))))
                     .getFirst();
         }
 
         @Test
         void showCodeWithTheQuestionAndItsOutputWithTheAnswer() {
-            AnkiNote note = note(Kind.PRINTS, code);
+            ExportedAnkiNote note = note(Kind.PRINTS, code);
 
             assertThat(note.guid()).isEqualTo("less");
             assertThat(note.deck()).isEqualTo("Onsite::A:B");
@@ -103,7 +104,8 @@ class AnkiTest {
 
         @Test
         void keepCodeOfTheAnswerOffTheFront() {
-            AnkiNote note = note(Kind.RECALL, new Code(code.language(), Side.ANSWER, code.source(), code.prints()));
+            ExportedAnkiNote note =
+                    note(Kind.RECALL, new Code(code.language(), Side.ANSWER, code.source(), code.prints()));
 
             assertThat(note.front()).doesNotContain("<pre>");
             assertThat(note.back()).contains("x();", "&lt;&amp;&gt;");
@@ -115,7 +117,7 @@ class AnkiTest {
         @Test
         void isReadAsItWasWritten() {
             assertThat(NOTES).hasSizeGreaterThan(100);
-            assertThat(read(AnkiCsv.write(NOTES))).isEqualTo(NOTES);
+            assertThat(read(AnkiCsvWriter.write(NOTES))).isEqualTo(NOTES);
         }
 
         @Test
@@ -125,9 +127,9 @@ class AnkiTest {
             for (int round = 0; round < 2_000; round++) {
                 String front = "f" + letters(random, alphabet);
                 String back = "b" + letters(random, alphabet);
-                var note = new AnkiNote("g" + round, "d", front, back, List.of("t1", "t#2"));
+                var note = new ExportedAnkiNote("g" + round, "d", front, back, List.of("t1", "t#2"));
 
-                assertThat(read(AnkiCsv.write(List.of(note)))).containsExactly(note);
+                assertThat(read(AnkiCsvWriter.write(List.of(note)))).containsExactly(note);
             }
         }
 
@@ -142,7 +144,7 @@ class AnkiTest {
 
         @Test
         void tellsAnkiWhatItsColumnsAre() {
-            assertThat(AnkiCsv.write(List.of())).isEqualTo("""
+            assertThat(AnkiCsvWriter.write(List.of())).isEqualTo("""
                             #separator:Comma
                             #html:true
                             #notetype:Onsite
@@ -158,14 +160,14 @@ class AnkiTest {
         @TempDir
         private Path folder;
 
-        private Path unpacked(List<AnkiNote> notes) throws IOException {
-            return unpacked(notes, new AnkiHistory(Map.of(), ZoneOffset.UTC));
+        private Path unpacked(List<ExportedAnkiNote> notes) throws IOException {
+            return unpacked(notes, new AnkiHistoryExport(Map.of(), ZoneOffset.UTC));
         }
 
-        private Path unpacked(List<AnkiNote> notes, AnkiHistory history) throws IOException {
+        private Path unpacked(List<ExportedAnkiNote> notes, AnkiHistoryExport history) throws IOException {
             Path file = folder.resolve("cards.apkg");
             try (var out = Files.newOutputStream(file)) {
-                AnkiPackage.write(out, notes, history, NOW);
+                AnkiPackageWriter.write(out, notes, history, NOW);
             }
             Path collection = folder.resolve("collection.anki2");
             try (var zip = new ZipFile(file.toFile())) {
@@ -182,7 +184,7 @@ class AnkiTest {
         void holdsEveryNoteWithItsDeckAndTags() throws IOException {
             Jdbi jdbi = Jdbi.create("jdbc:sqlite:" + unpacked(NOTES));
 
-            List<AnkiNote> found = jdbi.withHandle(handle -> {
+            List<ExportedAnkiNote> found = jdbi.withHandle(handle -> {
                 JsonNode decks = new ObjectMapper()
                         .readTree(handle.select("select decks from col")
                                 .mapTo(String.class)
@@ -191,7 +193,7 @@ class AnkiTest {
                                 + " nid = notes.id order by due")
                         .map((row, _) -> {
                             String[] fields = row.getString("flds").split("\u001f");
-                            return new AnkiNote(
+                            return new ExportedAnkiNote(
                                     row.getString("guid"),
                                     decks.get(row.getString("did")).get("name").asText(),
                                     fields[0],
@@ -207,14 +209,14 @@ class AnkiTest {
         @Test
         void hasTheReviewsThatWereNotTakenBack() throws IOException {
             var card = ExerciseId.card(new Slug(NOTES.getFirst().guid()));
-            var scheduler = new Scheduler(Schedule.DEFAULT);
-            AnkiHistory history;
+            var scheduler = new ReviewScheduler(SchedulerSettings.DEFAULT);
+            AnkiHistoryExport history;
             try (Store store = Store.open(folder.resolve("onsite.db"))) {
-                DoneLog log = store.journal().done();
-                log.add(Done.rated(card, Rating.EASY, Duration.ofSeconds(4), NOW.minus(Duration.ofDays(2))));
-                log.add(Done.rated(card, Rating.AGAIN, Duration.ZERO, NOW));
+                PracticeEntryLog log = store.journal().done();
+                log.add(PracticeEntry.rated(card, Rating.EASY, Duration.ofSeconds(4), NOW.minus(Duration.ofDays(2))));
+                log.add(PracticeEntry.rated(card, Rating.AGAIN, Duration.ZERO, NOW));
                 log.takeBack(log.lastCard().orElseThrow(), NOW);
-                history = AnkiHistory.of(log, scheduler, ZoneOffset.UTC);
+                history = AnkiHistoryExport.of(log, scheduler, ZoneOffset.UTC);
             }
             long days = scheduler
                     .review(Optional.empty(), Rating.EASY, NOW.minus(Duration.ofDays(2)))
@@ -261,7 +263,7 @@ class AnkiTest {
         @Test
         void sumsTheWordsOfTheFront() throws IOException {
             // SHA-1 of "abc" begins with a9993e36 (FIPS 180)
-            Path collection = unpacked(List.of(new AnkiNote("g", "d", "<p>abc</p>\n", "b", List.of())));
+            Path collection = unpacked(List.of(new ExportedAnkiNote("g", "d", "<p>abc</p>\n", "b", List.of())));
 
             assertThat(Jdbi.create("jdbc:sqlite:" + collection)
                             .<Long, RuntimeException>withHandle(

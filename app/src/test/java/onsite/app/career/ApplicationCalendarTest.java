@@ -11,7 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import onsite.app.store.Applications;
+import onsite.app.store.ApplicationStore;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.career.application.Application;
@@ -35,7 +35,7 @@ class ApplicationCalendarTest {
     private Path folder;
 
     private Store store;
-    private Applications applications;
+    private ApplicationStore applications;
 
     /// Stores no event numbers, like older versions.
     @BeforeEach

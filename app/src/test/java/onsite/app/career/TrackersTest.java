@@ -20,12 +20,12 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.Ran;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.store.Store;
 import onsite.app.terminal.Terminal;
-import onsite.career.application.Board;
-import onsite.career.application.Odds;
-import onsite.career.application.Tracked;
+import onsite.career.application.ApplicationBoard;
+import onsite.career.application.StagePassRate;
+import onsite.career.application.TrackedApplication;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,18 +44,18 @@ class TrackersTest {
         return Files.readString(Path.of("src/test/resources/onsite/app/career", name));
     }
 
-    private static ApplicationTable table(String text) {
-        return new ApplicationTable(text, new Corrections(), TODAY);
+    private static ApplicationImport table(String text) {
+        return new ApplicationImport(text, new ImportOverrides(), TODAY);
     }
 
     private static List<String> read(String text) {
-        ApplicationTable table = table(text);
+        ApplicationImport table = table(text);
         assertThat(table.refusal()).isEmpty();
         assertThat(table.problems()).isEmpty();
         return table.listed().stream()
                 .map(each -> each.application().company()
                         + " "
-                        + new Status(
+                        + new ApplicationStatus(
                                         each.application().stage(),
                                         each.application().outcome())
                                 .id()
@@ -75,16 +75,16 @@ class TrackersTest {
         var out = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
         Map<String, String> environment = Map.of("ONSITE_HOME", home.toString());
         var terminal = Terminal.of(out, out, false, false, environment);
-        var surroundings = new Surroundings(terminal, environment, home, home, Optional.empty(), CLOCK, List.of());
+        var context = new CommandContext(terminal, environment, home, home, Optional.empty(), CLOCK, List.of());
         var command =
-                new ApplicationsCommand(surroundings, Optional.of(new ByteArrayInputStream(keys.getBytes(UTF_8))));
+                new ImportApplicationsCommand(context, Optional.of(new ByteArrayInputStream(keys.getBytes(UTF_8))));
         assertThat(new CommandLine(command)
                         .execute(Files.writeString(home.resolve("jobs.csv"), text)
                                 .toString()))
                 .isZero();
     }
 
-    private List<Tracked> stored() {
+    private List<TrackedApplication> stored() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             return store.journal().applications().all(ZoneOffset.UTC);
         }
@@ -146,7 +146,7 @@ class TrackersTest {
         "Offer?,"
     })
     void aStatusIsReadOnlyIfEveryPartIsClear(String text, String id) {
-        assertThat(Status.read(text).map(Status::id)).isEqualTo(Optional.ofNullable(id));
+        assertThat(ApplicationStatus.read(text).map(ApplicationStatus::id)).isEqualTo(Optional.ofNullable(id));
     }
 
     @Test
@@ -206,7 +206,7 @@ class TrackersTest {
 
         run(text, "--column", "Firma=company");
         run("Acme,SRE\nMeta,SRE", "--no-header");
-        assertThat(stored()).map(Tracked::company).containsExactlyInAnyOrder("Harbor Tea", "Acme", "Meta");
+        assertThat(stored()).map(TrackedApplication::company).containsExactlyInAnyOrder("Harbor Tea", "Acme", "Meta");
     }
 
     @Test
@@ -229,7 +229,7 @@ class TrackersTest {
         assertThat(stored()).isEmpty();
 
         type(text, answers + "Absage=withdrawn\ny\n");
-        Tracked added = stored().getFirst();
+        TrackedApplication added = stored().getFirst();
         assertThat(added.now().outcome().id()).isEqualTo("withdrawn");
         assertThat(added.changes().getFirst().on()).hasToString("2026-11-03");
     }
@@ -237,16 +237,16 @@ class TrackersTest {
     @Test
     void aSavedJobHasNoRemindersAndNoOdds() throws IOException {
         run("Company,Status\nAcme,Saved\n");
-        List<Tracked> saved = stored();
+        List<TrackedApplication> saved = stored();
         assertThat(saved.getFirst().changes()).hasSize(1);
         for (int days : List.of(8, 60)) {
             LocalDate later = TODAY.plusDays(days);
-            assertThat(new Board(saved, later).followUps()).isEmpty();
+            assertThat(new ApplicationBoard(saved, later).followUps()).isEmpty();
             assertThat(saved.getFirst().isSilent(later)).isFalse();
-            assertThat(Odds.of(saved, later)).allMatch(odds -> odds.decided() + odds.waiting() == 0);
+            assertThat(StagePassRate.of(saved, later)).allMatch(odds -> odds.decided() + odds.waiting() == 0);
         }
         run("Company,Status\nMeta,Signed\n");
-        assertThat(new Board(stored(), TODAY).followUps()).isEmpty();
+        assertThat(new ApplicationBoard(stored(), TODAY).followUps()).isEmpty();
     }
 
     @Test
@@ -295,7 +295,7 @@ class TrackersTest {
             String text = random.ints(random.nextInt(25), 0, parts.size())
                     .mapToObj(parts::get)
                     .collect(Collectors.joining());
-            ApplicationTable table = table(text);
+            ApplicationImport table = table(text);
             assertThat(table.problems()).as(text).allMatch(each -> each.startsWith("Line "));
             assertThat(table.listed())
                     .as(text)

@@ -10,15 +10,15 @@ import onsite.exercise.Complexity;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Growth;
-import onsite.exercise.Interview;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
-import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Judgement.Timings;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
@@ -54,7 +54,7 @@ public final class Judgements {
                 new Complexity(Growth.LINEAR, Growth.LINEAR, "", Optional.empty()),
                 "",
                 List.of(),
-                new Interview(List.of(), List.of(), List.of(), List.of()),
+                new InterviewerNotes(List.of(), List.of(), List.of(), List.of()),
                 "",
                 Path.of("two-sum"),
                 "1");
@@ -77,7 +77,7 @@ public final class Judgements {
     }
 
     /// Accepted, with a statement that became of this, and with its memory.
-    public static Judgement stated(Statement statement) {
+    public static Judgement stated(ComplexityClaim statement) {
         Judgement accepted = accepted();
         var complexity = new MeasuredComplexity(
                 Growth.LINEAR,
@@ -107,16 +107,16 @@ public final class Judgements {
     }
 
     /// `n log n`, which fits as well as n does.
-    public static Statement confirmed() {
-        return new Statement(Growth.LINEARITHMIC, Statement.Outcome.CONFIRMED, List.of(Growth.LINEAR));
+    public static ComplexityClaim confirmed() {
+        return new ComplexityClaim(Growth.LINEARITHMIC, ComplexityClaim.Outcome.CONFIRMED, List.of(Growth.LINEAR));
     }
 
-    public static Statement refuted() {
-        return new Statement(Growth.QUADRATIC, Statement.Outcome.REFUTED, List.of(Growth.LINEAR));
+    public static ComplexityClaim refuted() {
+        return new ComplexityClaim(Growth.QUADRATIC, ComplexityClaim.Outcome.REFUTED, List.of(Growth.LINEAR));
     }
 
-    public static Statement notClear() {
-        return new Statement(Growth.LOGARITHMIC, Statement.Outcome.NOT_CLEAR, List.of());
+    public static ComplexityClaim notClear() {
+        return new ComplexityClaim(Growth.LOGARITHMIC, ComplexityClaim.Outcome.NOT_CLEAR, List.of());
     }
 
     /// With every piece of a failure present.
@@ -190,7 +190,7 @@ public final class Judgements {
 
     /// What all languages say of a submission without the class or method asked for.
     public static Judgement wrongSignature() {
-        String sentence = Judgement.MISFIT + "rename find to two_sum";
+        String sentence = Judgement.SIGNATURE_MISMATCH + "rename find to two_sum";
         return new Judgement(
                 Verdict.COMPILE_ERROR,
                 TWO_SUM,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import onsite.app.command.Surroundings;
+import onsite.app.command.CommandContext;
 import onsite.app.terminal.Terminal;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -35,7 +35,7 @@ class PlainJudgeCommandTest {
 
     @Test
     void whatItReadsWithoutPicocliIsWhatPicocliReads() {
-        var surroundings = new Surroundings(
+        var context = new CommandContext(
                 Terminal.of(System.out, System.err, false, false, Map.of()),
                 Map.of(),
                 Path.of("home"),
@@ -50,11 +50,10 @@ class PlainJudgeCommandTest {
                     .mapToObj(WORDS::get)
                     .toList();
             Optional<JudgeCommand> plain = JudgeCommand.ofPlain(
-                    surroundings,
-                    Stream.concat(Stream.of("judge"), words.stream()).toArray(String[]::new));
+                    context, Stream.concat(Stream.of("judge"), words.stream()).toArray(String[]::new));
             if (plain.isPresent()) {
                 read++;
-                var parsed = new JudgeCommand(surroundings);
+                var parsed = new JudgeCommand(context);
                 new CommandLine(parsed).parseArgs(words.toArray(String[]::new));
                 assertThat(plain.get())
                         .as("%s", words)

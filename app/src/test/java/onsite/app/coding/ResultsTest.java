@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.ResultView;
-import onsite.app.submissions.Results;
+import onsite.app.submissions.ResultViewBuilder;
+import onsite.app.submissions.SubmissionResultView;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Test;
 
@@ -46,16 +46,19 @@ class ResultsTest {
                 SAID,
                 "\tשלום\u202A\n",
                 failure.message());
-        ResultView view = view(new Scope.All(), failure, test);
+        SubmissionResultView view = view(new TestScope.All(), failure, test);
 
         assertThat(view.message()).isEqualTo("It said \uFFFDx.");
         assertThat(view.printed()).isEqualTo("\tשלום\uFFFD\n");
         assertThat(view.evidence().getFirst().actual().orElseThrow().text()).isEqualTo("\"a\uFFFDb\uFFFD\"");
-        assertThat(view(new Scope.Samples(), failure, test).cases().getFirst().printed())
+        assertThat(view(new TestScope.Samples(), failure, test)
+                        .cases()
+                        .getFirst()
+                        .printed())
                 .isEqualTo("\tשלום\uFFFD\n");
     }
 
-    private static ResultView view(Scope scope, Failure failure, CaseResult test) {
+    private static SubmissionResultView view(TestScope scope, Failure failure, CaseResult test) {
         var judgement = new Judgement(
                 Verdict.WRONG_ANSWER,
                 ExerciseId.of("two-sum"),
@@ -76,6 +79,7 @@ class ResultsTest {
                 NOW,
                 false,
                 Optional.of(new StoredSubmission.Judged(judgement, NOW, true)));
-        return new Results(Clock.fixed(NOW, ZoneOffset.UTC), ZoneOffset.UTC, id -> true).view(stored, Optional.empty());
+        return new ResultViewBuilder(Clock.fixed(NOW, ZoneOffset.UTC), ZoneOffset.UTC, id -> true)
+                .view(stored, Optional.empty());
     }
 }

@@ -8,7 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import onsite.app.terminal.BadInput;
+import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Growth;
 import onsite.exercise.Language;
@@ -51,10 +51,10 @@ class SourceFileTest {
 
     @Test
     void anotherEncodingIsNotBinary() {
-        assertThatExceptionOfType(BadInput.class)
+        assertThatExceptionOfType(BadInputException.class)
                 .isThrownBy(() -> submission("a b.py", "# déjà vu\n", StandardCharsets.ISO_8859_1))
                 .withMessageEndingWith("a b.py isn't in UTF-8. A submission must be text in UTF-8.");
-        assertThatExceptionOfType(BadInput.class)
+        assertThatExceptionOfType(BadInputException.class)
                 .isThrownBy(() -> submission("a b.py", "é\0", StandardCharsets.ISO_8859_1))
                 .withMessageEndingWith("a b.py is binary. A submission must be text in UTF-8.");
     }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.authoring.CatalogTable;
-import onsite.app.practice.KnownList;
 import onsite.app.practice.ProblemList;
+import onsite.app.practice.WellKnownList;
 import onsite.catalog.Catalog;
-import onsite.catalog.guide.Coverage;
+import onsite.catalog.guide.GuideCoverage;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Category;
 import org.junit.jupiter.api.Test;
@@ -64,13 +64,13 @@ class GuideContentTest {
     @Test
     void bothChaptersOnCodingAreCovered() {
         assertThat(CATALOG.guide().coverage().orElseThrow().sections())
-                .extracting(Coverage.Section::chapter)
+                .extracting(GuideCoverage.Section::chapter)
                 .contains("Coding Interview Strategies", "Advanced Coding Topics");
     }
 
     @Test
     void wellKnownListsNameExactlyTheProblemsThatTheCatalogLacks() {
-        for (KnownList list : KnownList.read(TestContent.ALL)) {
+        for (WellKnownList list : WellKnownList.read(TestContent.ALL)) {
             List<Integer> there = CATALOG.problems().values().stream()
                     .filter(list::has)
                     .map(problem -> ProblemList.leetCodeNumber(problem.aliases()))
@@ -87,7 +87,7 @@ class GuideContentTest {
 
     @Test
     void tableForAuthorsNamesEveryProblem() {
-        String table = new CatalogTable(CATALOG, KnownList.read(TestContent.ALL)).markdown();
+        String table = new CatalogTable(CATALOG, WellKnownList.read(TestContent.ALL)).markdown();
 
         assertThat(CATALOG.problems().keySet())
                 .allSatisfy(slug -> assertThat(table).contains("| `" + slug + "` |"));

@@ -9,9 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import onsite.app.TestContent;
-import onsite.app.practice.Exercises;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.Handout;
-import onsite.app.practice.KnownList;
+import onsite.app.practice.WellKnownList;
 import onsite.exercise.ExerciseId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +20,16 @@ class HandoutsTest {
     @Test
     void everyLinkNamesSomethingThatExists() throws IOException {
         var known = new HashSet<>(List.of("/mocks", "/stories", "/reviews/problems"));
-        KnownList.read(TestContent.ALL).forEach(list -> known.add("/problems?list=" + list.id()));
+        WellKnownList.read(TestContent.ALL).forEach(list -> known.add("/problems?list=" + list.id()));
         TestContent.all()
                 .catalog()
                 .problems()
                 .keySet()
-                .forEach(slug -> known.add(Exercises.address(ExerciseId.problem(slug))));
+                .forEach(slug -> known.add(ExerciseRegistry.address(ExerciseId.problem(slug))));
         try (var labs = Files.list(TestContent.ALL.resolve("labs"))) {
             labs.filter(Files::isDirectory)
-                    .map(lab -> ExerciseId.of(Exercises.LAB + ":" + lab.getFileName()))
-                    .forEach(lab -> known.add(Exercises.address(lab)));
+                    .map(lab -> ExerciseId.of(ExerciseRegistry.LAB + ":" + lab.getFileName()))
+                    .forEach(lab -> known.add(ExerciseRegistry.address(lab)));
         }
         List<String> links = Handout.read(TestContent.ALL).stream()
                 .flatMap(each ->

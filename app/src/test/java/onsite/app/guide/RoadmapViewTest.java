@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.guide.RoadmapView.Standing;
-import onsite.app.practice.Progress;
+import onsite.app.guide.RoadmapView.TopicStatus;
+import onsite.app.practice.SubmissionProgress;
 import onsite.app.store.SubmissionHistory;
 import onsite.catalog.Catalog;
 import onsite.catalog.guide.Roadmap;
@@ -21,13 +21,13 @@ class RoadmapViewTest {
     private static final Catalog CATALOG = TestContent.all().catalog();
     private static final Roadmap ROADMAP = CATALOG.guide().roadmap().orElseThrow();
 
-    private static Progress solved(Stream<Slug> problems) {
-        return Progress.of(problems.map(slug ->
+    private static SubmissionProgress solved(Stream<Slug> problems) {
+        return SubmissionProgress.of(problems.map(slug ->
                         new SubmissionHistory.Standing(ExerciseId.problem(slug), Language.JAVA, 1, true, Instant.EPOCH))
                 .toList());
     }
 
-    private static RoadmapView.Topic topic(String id, Progress progress) {
+    private static RoadmapView.Topic topic(String id, SubmissionProgress progress) {
         return RoadmapView.topics(ROADMAP, progress).stream()
                 .filter(topic -> topic.id().equals(id))
                 .findFirst()
@@ -36,43 +36,43 @@ class RoadmapViewTest {
 
     @Test
     void topicIsReadyOnceSomethingOfAllItNeedsIsSolved() {
-        Progress nothing = solved(Stream.empty());
-        assertThat(topic("arrays", nothing).standing()).isEqualTo(Standing.READY);
-        assertThat(topic("tries", nothing).standing()).isEqualTo(Standing.LATER);
+        SubmissionProgress nothing = solved(Stream.empty());
+        assertThat(topic("arrays", nothing).standing()).isEqualTo(TopicStatus.READY);
+        assertThat(topic("tries", nothing).standing()).isEqualTo(TopicStatus.LATER);
         Stream<Slug> oneTree =
                 ROADMAP.topic("trees").orElseThrow().problems().stream().limit(1);
-        assertThat(topic("tries", solved(oneTree)).standing()).isEqualTo(Standing.LATER);
+        assertThat(topic("tries", solved(oneTree)).standing()).isEqualTo(TopicStatus.LATER);
         Stream<Slug> treeAndHash = Stream.of("trees", "hashing")
                 .flatMap(id ->
                         ROADMAP.topic(id).orElseThrow().problems().stream().limit(1));
-        assertThat(topic("tries", solved(treeAndHash)).standing()).isEqualTo(Standing.READY);
+        assertThat(topic("tries", solved(treeAndHash)).standing()).isEqualTo(TopicStatus.READY);
     }
 
     @Test
     void topicIsDoneWhenEverythingInItIsSolved() {
         var hashing = ROADMAP.topic("hashing").orElseThrow().problems();
         assertThat(topic("hashing", solved(hashing.stream().skip(1))).standing())
-                .isEqualTo(Standing.BEGUN);
+                .isEqualTo(TopicStatus.BEGUN);
         RoadmapView.Topic done = topic("hashing", solved(hashing.stream()));
-        assertThat(done.standing()).isEqualTo(Standing.DONE);
+        assertThat(done.standing()).isEqualTo(TopicStatus.DONE);
         assertThat(done.spoken()).isEqualTo("Hashing: " + hashing.size() + " of " + hashing.size() + " solved, Done");
     }
 
     @Test
     void topicOfTheNextProblemComesFirstEvenIfItIsNotReady() {
-        Progress nothing = solved(Stream.empty());
+        SubmissionProgress nothing = solved(Stream.empty());
         var view = new RoadmapView(
                 false,
                 RoadmapView.topics(ROADMAP, nothing),
                 Optional.empty(),
-                ProblemBars.of(CATALOG, nothing),
+                ProgressBars.of(CATALOG, nothing),
                 Optional.empty(),
                 "tries");
 
-        assertThat(view.those(Standing.BEGUN)).isEmpty();
-        assertThat(view.those(Standing.LATER).getFirst().id()).isEqualTo("tries");
-        assertThat(view.isOpen(Standing.LATER)).isTrue();
-        assertThat(view.isOpen(Standing.DONE)).isFalse();
+        assertThat(view.those(TopicStatus.BEGUN)).isEmpty();
+        assertThat(view.those(TopicStatus.LATER).getFirst().id()).isEqualTo("tries");
+        assertThat(view.isOpen(TopicStatus.LATER)).isTrue();
+        assertThat(view.isOpen(TopicStatus.DONE)).isFalse();
     }
 
     @Test
@@ -97,13 +97,13 @@ class RoadmapViewTest {
 
     @Test
     void barsAddUpToTheCatalog() {
-        ProblemBars bars = ProblemBars.of(CATALOG, solved(Stream.of(new Slug("two-sum"))));
+        ProgressBars bars = ProgressBars.of(CATALOG, solved(Stream.of(new Slug("two-sum"))));
         assertThat(bars.total().there()).isEqualTo(CATALOG.problems().size());
         assertThat(bars.total().target()).isEqualTo(200);
         assertThat(bars.total().solved()).isEqualTo(1);
-        assertThat(bars.difficulties()).extracting(ProblemBars.Share::asked).containsExactly("30%", "60%", "10%");
+        assertThat(bars.difficulties()).extracting(ProgressBars.Share::asked).containsExactly("30%", "60%", "10%");
         assertThat(bars.difficulties())
-                .extracting(ProblemBars.Share::solvedShare)
+                .extracting(ProgressBars.Share::solvedShare)
                 .containsExactly("100%", "0%", "0%");
     }
 }

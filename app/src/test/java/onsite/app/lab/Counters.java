@@ -8,43 +8,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import onsite.labs.world.Action;
-import onsite.labs.world.Action.Kind;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Call;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
+import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.Replay;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.ServerAction;
+import onsite.labs.world.ServerAction.Kind;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 
 /// Three servers that count, in the real simulator and without a sandbox. The last `total` is wrong
 /// unless it's 1.
 ///
 /// @param heartbeat how often each server pings the others, in milliseconds; 0 for never
-record Counters(int heartbeat, int clientDistance) implements Rules {
+record Counters(int heartbeat, int clientDistance) implements LabRules {
     Counters(int heartbeat) {
         this(heartbeat, 1);
     }
 
     @Override
     public Story story(Random random, int size) {
-        var requests = new ArrayList<Request>();
+        var requests = new ArrayList<ClientRequest>();
         for (int i = 0; i < size; i++) {
             String method = List.of("like", "save", "total", "shy", "mute").get(random.nextInt(5));
-            requests.add(Request.of(1 + random.nextInt(200), 1 + i % 3, "n" + (1 + random.nextInt(3)), method));
+            requests.add(ClientRequest.of(1 + random.nextInt(200), 1 + i % 3, "n" + (1 + random.nextInt(3)), method));
         }
         return story(requests, List.of());
     }
 
-    static Story story(List<Request> requests, List<Fault> faults) {
+    static Story story(List<ClientRequest> requests, List<Fault> faults) {
         return new Story(
-                3, 1, requests, faults, List.of(Request.of(0, 8, "n1", "total"), Request.of(0, 9, "n2", "total")));
+                3,
+                1,
+                requests,
+                faults,
+                List.of(ClientRequest.of(0, 8, "n1", "total"), ClientRequest.of(0, 9, "n2", "total")));
     }
 
     @Override
@@ -53,12 +57,12 @@ record Counters(int heartbeat, int clientDistance) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
         return run.answers().stream()
-                .filter(Answer::last)
+                .filter(CompletedRequest::last)
                 .filter(answer -> !Long.valueOf(1).equals(answer.result()))
                 .findFirst()
-                .map(answer -> Mistake.in(answer, answer.server() + " counts wrong."));
+                .map(answer -> RuleViolation.in(answer, answer.server() + " counts wrong."));
     }
 
     @Override
@@ -67,68 +71,69 @@ record Counters(int heartbeat, int clientDistance) implements Rules {
     }
 
     Replay replay(Story story) {
-        return Replay.of(play(Run.shown(this, story)));
+        return Replay.of(play(SimulatedRun.shown(this, story)));
     }
 
     /// With up to six faults of any kind.
     Replay replay(Random random) {
-        var chaos = new Chaos(this, random, 1 + random.nextInt(6), Map.of());
-        return replay(
-                play(Run.of(this, chaos.prepared(story(random, 6)), chaos)).told());
+        var chaos = new RandomFaultInjector(this, random, 1 + random.nextInt(6), Map.of());
+        return replay(play(SimulatedRun.of(this, chaos.prepared(story(random, 6)), chaos))
+                .recordedStory());
     }
 
-    private Run play(Run run) {
+    private SimulatedRun play(SimulatedRun run) {
         var counts = new HashMap<String, Integer>();
-        for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
+        for (Optional<HandlerCall> call = run.next(); call.isPresent(); call = run.next()) {
             run.did(handle(call.get(), counts));
         }
         return run;
     }
 
-    private List<Action> handle(Call call, Map<String, Integer> counts) {
+    private List<ServerAction> handle(HandlerCall call, Map<String, Integer> counts) {
         String me = call.server();
-        String client = Values.list(call.arguments()).stream()
+        String client = JsonValues.list(call.arguments()).stream()
                 .limit(1)
                 .map(String::valueOf)
                 .findFirst()
                 .orElse("");
-        var did = new ArrayList<Action>();
+        var did = new ArrayList<ServerAction>();
         switch (call.method()) {
-            case Call.START -> {
+            case HandlerCall.START -> {
                 counts.put(me, 0);
                 beat(me, did);
             }
             case "beat" -> beat(me, did);
-            case "ping" -> did.add(new Action(Kind.KNOWS, "heard", "", "" + call.clock()));
+            case "ping" -> did.add(new ServerAction(Kind.KNOWS, "heard", "", "" + call.clock()));
             case "like", "save" -> {
                 counts.merge(me, 1, Integer::sum);
                 if (call.method().equals("save")) {
-                    did.add(new Action(Kind.PRINT, "", "", "\"<saving>\\n\""));
-                    did.add(new Action(Kind.APPEND, "likes", "", "\"+\""));
-                    did.add(new Action(Kind.SYNC, "", "", "null"));
+                    did.add(new ServerAction(Kind.PRINT, "", "", "\"<saving>\\n\""));
+                    did.add(new ServerAction(Kind.APPEND, "likes", "", "\"+\""));
+                    did.add(new ServerAction(Kind.SYNC, "", "", "null"));
                 }
-                did.add(new Action(Kind.REPLY, client, "", "null"));
+                did.add(new ServerAction(Kind.REPLY, client, "", "null"));
                 toOthers(me, "add", "[1]", did);
             }
             case "add" -> counts.merge(me, 1, Integer::sum);
-            case "total" -> did.add(new Action(Kind.REPLY, client, "", "" + counts.get(me)));
-            case "shy" -> did.add(new Action(me.equals("n3") ? Kind.REPLY : Kind.REFUSE, client, "", "\"ask n3\""));
+            case "total" -> did.add(new ServerAction(Kind.REPLY, client, "", "" + counts.get(me)));
+            case "shy" ->
+                did.add(new ServerAction(me.equals("n3") ? Kind.REPLY : Kind.REFUSE, client, "", "\"ask n3\""));
             default -> {}
         }
-        did.add(new Action(Kind.KNOWS, "likes", "", "" + counts.get(me)));
+        did.add(new ServerAction(Kind.KNOWS, "likes", "", "" + counts.get(me)));
         return did;
     }
 
-    private void beat(String me, List<Action> did) {
+    private void beat(String me, List<ServerAction> did) {
         if (heartbeat > 0) {
             toOthers(me, "ping", "[]", did);
-            did.add(new Action(Kind.AFTER, "" + heartbeat, "beat", "[]"));
+            did.add(new ServerAction(Kind.AFTER, "" + heartbeat, "beat", "[]"));
         }
     }
 
-    private static void toOthers(String me, String method, String arguments, List<Action> did) {
+    private static void toOthers(String me, String method, String arguments, List<ServerAction> did) {
         Story.names(3).stream()
                 .filter(other -> !other.equals(me))
-                .forEach(other -> did.add(new Action(Kind.SEND, other, method, arguments)));
+                .forEach(other -> did.add(new ServerAction(Kind.SEND, other, method, arguments)));
     }
 }

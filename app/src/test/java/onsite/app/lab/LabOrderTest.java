@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.util.List;
 import onsite.app.TestContent;
 import onsite.labs.Lab;
-import onsite.labs.Labs;
+import onsite.labs.LabCatalog;
 import org.junit.jupiter.api.Test;
 
 class LabOrderTest {
-    private static final List<Lab> LABS = LabOrder.of(Labs.read(TestContent.ALL));
+    private static final List<Lab> LABS = LabOrder.of(LabCatalog.read(TestContent.ALL));
 
     /// Otherwise, it would count toward the first area's theme without a word.
     @Test

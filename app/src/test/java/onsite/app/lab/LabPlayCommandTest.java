@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.terminal.BadInput;
-import onsite.systems.run.Engine;
+import onsite.app.terminal.BadInputException;
+import onsite.systems.run.BackingService;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +75,7 @@ class LabPlayCommandTest {
     @Test
     @Tag("slow")
     void rabbitMqRedeliversAfterACrashSoOnlyAProgramThatDeduplicatesShipsOnce() {
-        Assumptions.assumeTrue(Engine.RABBITMQ.isUp(), "./onsite system engines start");
+        Assumptions.assumeTrue(BackingService.RABBITMQ.isUp(), "./onsite system engines start");
 
         assertThatOnlyDeduplicationShipsOnce("RabbitMQ", "--with", "real");
     }
@@ -108,7 +108,7 @@ class LabPlayCommandTest {
             String address = "amqp://127.0.0.1:" + reserved.getLocalPort();
 
             assertThatThrownBy(() -> new RabbitOrderQueue(address).close())
-                    .isInstanceOf(BadInput.class)
+                    .isInstanceOf(BadInputException.class)
                     .hasMessageStartingWith("RabbitMQ doesn't respond.");
         }
     }

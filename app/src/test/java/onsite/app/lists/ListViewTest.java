@@ -1,6 +1,5 @@
 package onsite.app.lists;
 
-import onsite.app.practice.Listing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,12 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import onsite.app.practice.Area;
+import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.NextStep;
-import onsite.app.practice.Progress;
-import onsite.app.practice.Remembered;
-import onsite.app.practice.Shelf;
-import onsite.app.web.Sketch;
+import onsite.app.practice.PracticeArea;
+import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeState;
+import onsite.app.practice.SubmissionProgress;
+import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -43,7 +43,7 @@ class ListViewTest {
     private static ListView list(int size) {
         List<Exercise> toys =
                 IntStream.range(0, size).mapToObj(ListViewTest::exercise).toList();
-        var remembered = new Remembered(
+        var remembered = new PracticeState(
                 Map.of(),
                 Set.of(exercise(0).id(), exercise(1).id()),
                 new TreeMap<>(),
@@ -56,7 +56,7 @@ class ListViewTest {
                 Optional.of(exercise(2).id()),
                 "Toy 2",
                 "",
-                Sketch.named("toy"),
+                ExerciseThumbnail.named("toy"),
                 20,
                 "",
                 "Start",
@@ -64,8 +64,13 @@ class ListViewTest {
                 Optional.empty(),
                 false);
         return ListView.of(
-                new Area(List.of(new Shelf("toy", "Toys", () -> toys, Listing.of("Toys", 60, "/practice/toy", "Play with toys.")))),
-                new Standings(remembered, Progress.of(List.of()), Optional.empty(), Instant.EPOCH, ZoneOffset.UTC),
+                new PracticeArea(List.of(new ExerciseCollection(
+                        "toy",
+                        "Toys",
+                        () -> toys,
+                        PracticeListing.of("Toys", 60, "/practice/toy", "Play with toys.")))),
+                new ExerciseProgress(
+                        remembered, SubmissionProgress.of(List.of()), Optional.empty(), Instant.EPOCH, ZoneOffset.UTC),
                 Optional.of(next),
                 Optional.empty(),
                 0);
@@ -81,7 +86,9 @@ class ListViewTest {
 
     @Test
     void thePictureInThePanelIsNotShownAgain() {
-        assertThat(list(20).chapters().get(1).items()).extracting(Item::address).containsExactly("/toy/toy-3");
+        assertThat(list(20).chapters().get(1).items())
+                .extracting(ExerciseListItem::address)
+                .containsExactly("/toy/toy-3");
     }
 
     @Test
@@ -100,7 +107,7 @@ class ListViewTest {
         ListView list = list(21);
 
         assertThat(list.chapters().getFirst().items())
-                .extracting(Item::address)
+                .extracting(ExerciseListItem::address)
                 .containsExactly("/toy/toy-1", "/toy/toy-0");
         assertThat(list.chapters()).extracting(ListView.Chapter::tally).containsExactly("2 of 2", "2", "17");
     }

@@ -75,14 +75,14 @@ class LiveRoomsTest {
     void thePeopleOfADeadServerSoonCountAsAway() {
         rooms.join(LOOP, Side.CANDIDATE, 1, candidate::add, null);
         otherServer.join(LOOP, Side.INTERVIEWER, 2, interviewer::add, null);
-        for (int i = 0; i < 2 * OtherServers.BEATS_MISSED_MAX; i++) {
+        for (int i = 0; i < 2 * LiveRoomRelay.BEATS_MISSED_MAX; i++) {
             otherServer.others().beat();
             rooms.others().beat();
         }
         assertThat(candidate).containsExactly(ABSENT, PRESENT);
 
         otherServer.close();
-        for (int i = 0; i <= OtherServers.BEATS_MISSED_MAX; i++) {
+        for (int i = 0; i <= LiveRoomRelay.BEATS_MISSED_MAX; i++) {
             rooms.others().beat();
         }
         assertThat(candidate).containsExactly(ABSENT, PRESENT, ABSENT);

@@ -15,9 +15,9 @@ import onsite.app.TestModels;
 import onsite.catalog.Catalog;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
-import onsite.listening.questions.Quotes;
-import onsite.listening.questions.TypedQuestion;
-import onsite.listening.questions.TypedQuestion.Meant;
+import onsite.listening.questions.KeywordMatcher;
+import onsite.listening.questions.KeywordMatcher.Match;
+import onsite.listening.questions.StatementQuotes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,9 +31,9 @@ class TypedQuestionTest {
     private static final Catalog CATALOG = TestContent.all().catalog();
     private static final int NONE = -1;
 
-    private record Typed(String words, int expected, Meant meant) {
+    private record Typed(String words, int expected, Match meant) {
         boolean answerable() {
-            return expected != NONE && expected != TypedQuestion.CONSTRAINTS;
+            return expected != NONE && expected != KeywordMatcher.CONSTRAINTS;
         }
 
         boolean right() {
@@ -65,13 +65,13 @@ class TypedQuestionTest {
         String first = line[1].replaceFirst("[ |].*", "");
         int expected = switch (first) {
             case "none", "says" -> NONE; // words alone can't find a quote
-            case "constraints" -> TypedQuestion.CONSTRAINTS;
+            case "constraints" -> KeywordMatcher.CONSTRAINTS;
             default -> Integer.parseInt(first);
         };
         return new Typed(line[2], expected, meant(line[0], line[2]));
     }
 
-    private static Meant meant(String slug, String typed) {
+    private static Match meant(String slug, String typed) {
         Problem problem = CATALOG.problem(new Slug(slug)).orElseThrow();
         return Clarifications.meant(TestModels.WORDS_ALONE, typed, Clarifications.of(problem));
     }
@@ -109,7 +109,7 @@ class TypedQuestionTest {
         "max size?, 1000",
     })
     void manyWordsMeanTheSame(String typed, int question) {
-        assertThat(meant("two-sum", typed)).isEqualTo(new Meant(true, List.of(question)));
+        assertThat(meant("two-sum", typed)).isEqualTo(new Match(true, List.of(question)));
     }
 
     @ParameterizedTest
@@ -120,7 +120,7 @@ class TypedQuestionTest {
         "Are the values sorted?, 0",
     })
     void basicQuestionsGetAnAnswerWhateverTheInputIsCalled(String typed, int question) {
-        assertThat(meant("single-number", typed)).isEqualTo(new Meant(true, List.of(question)));
+        assertThat(meant("single-number", typed)).isEqualTo(new Match(true, List.of(question)));
     }
 
     @Test
@@ -128,11 +128,11 @@ class TypedQuestionTest {
         for (Problem problem : CATALOG.problems().values()) {
             var questions = Clarifications.of(problem);
             var suggested = new TreeMap<>(questions);
-            suggested.keySet().removeIf(Quotes::isQuote);
+            suggested.keySet().removeIf(StatementQuotes::isQuote);
             suggested.forEach((number, question) -> assertThat(
                             Clarifications.meant(TestModels.WORDS_ALONE, question.question(), questions))
                     .as(question.question())
-                    .isEqualTo(new Meant(true, List.of(number))));
+                    .isEqualTo(new Match(true, List.of(number))));
         }
     }
 
@@ -150,12 +150,12 @@ class TypedQuestionTest {
     @Test
     void theSizeOfTheInputIsNotThatOfSomethingElse() {
         assertThat(meant("edit-distance", "How large can the array get?"))
-                .isEqualTo(new Meant(true, List.of(TypedQuestion.CONSTRAINTS)));
+                .isEqualTo(new Match(true, List.of(KeywordMatcher.CONSTRAINTS)));
     }
 
     @ParameterizedTest
     @CsvSource({"What is the weather like?", "may it be", "?", "lorem ipsum"})
     void nonsenseMeansNothing(String typed) {
-        assertThat(meant("two-sum", typed)).isEqualTo(new Meant(false, List.of()));
+        assertThat(meant("two-sum", typed)).isEqualTo(new Match(false, List.of()));
     }
 }

@@ -1,6 +1,5 @@
 package onsite.app.objectdesign;
 
-import onsite.app.submissions.EditorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -13,19 +12,20 @@ import java.util.Random;
 import java.util.SortedMap;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
-import onsite.app.editor.Attempt;
+import onsite.app.editor.StagedAttempt;
 import onsite.app.store.Draft.Origin;
 import onsite.app.store.Draft.Text;
-import onsite.app.store.Editor;
+import onsite.app.store.DraftKey;
 import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
+import onsite.app.submissions.EditorCode;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.objects.ObjectDesign;
-import onsite.objects.ObjectDesigns;
+import onsite.objects.ObjectDesignCatalog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,9 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AttemptTest {
     private static final SortedMap<Slug, ObjectDesign> ALL =
-            ObjectDesigns.read(TestContent.ALL).designs();
+            ObjectDesignCatalog.read(TestContent.ALL).designs();
     private static final ObjectDesign LOT = Objects.requireNonNull(ALL.get(new Slug("parking-lot")));
-    private static final List<Task> TASKS = Task.tasks(LOT);
+    private static final List<DesignStageRef> TASKS = DesignStageRef.tasks(LOT);
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
 
     @TempDir
@@ -53,23 +53,23 @@ class AttemptTest {
         store.close();
     }
 
-    private Attempt attempt(Task task, Instant since, Instant now) {
-        return new Attempt(
+    private StagedAttempt attempt(DesignStageRef task, Instant since, Instant now) {
+        return new StagedAttempt(
                 store.journal(), task.exercise(), task.design().stages().size(), since, now);
     }
 
-    private static EditorCode code(Task task, Attempt attempt) {
+    private static EditorCode code(DesignStageRef task, StagedAttempt attempt) {
         return attempt.code(new ObjectDesignTask(), task.design(), task.number(), Language.JAVA, true);
     }
 
-    private void pass(Task task, Instant at) {
+    private void pass(DesignStageRef task, Instant at) {
         SubmissionId id = SubmissionId.next(at, new Random(task.number()));
         store.submissions()
                 .accept(
                         Person.LOCAL,
                         id,
                         new Submission(task.id(), Language.JAVA, task.stage().reference(), Optional.empty()),
-                        new Scope.All(),
+                        new TestScope.All(),
                         at);
         store.submissions().judged(id, Judgements.accepted(), at);
     }
@@ -93,7 +93,7 @@ class AttemptTest {
     @Test
     void aRefactoringStartsWithWorkingCode() {
         ObjectDesign rates = Objects.requireNonNull(ALL.get(new Slug("parcel-rates")));
-        Task first = Task.tasks(rates).getFirst();
+        DesignStageRef first = DesignStageRef.tasks(rates).getFirst();
 
         assertThat(code(first, attempt(first, Instant.EPOCH, NOON)).starter())
                 .contains("class PostOffice implements Counter", "if (service == Service.LOCKER)");
@@ -101,7 +101,7 @@ class AttemptTest {
 
     @Test
     void aNewAttemptKeepsTheOldCodeAsAVersion() {
-        var editor = new Editor.OfExercise(TASKS.getFirst().id(), Language.JAVA);
+        var editor = new DraftKey.OfExercise(TASKS.getFirst().id(), Language.JAVA);
         store.journal().drafts().save(editor, Text.of("old"), Origin.UNKNOWN, 0, List.of(), NOON);
         TASKS.forEach(task -> pass(task, NOON));
         assertThat(attempt(TASKS.getFirst(), Instant.EPOCH, NOON).next()).isEqualTo(TASKS.size());

@@ -11,7 +11,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
-import onsite.objects.ObjectDesigns;
+import onsite.objects.ObjectDesignCatalog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +20,7 @@ class ClassDiagramTest {
     @Test
     void linesLeadToSupertypesAndFields() {
         DesignStage stage = Objects.requireNonNull(
-                        ObjectDesigns.read(TestContent.ALL).designs().get(new Slug("parking-lot")))
+                        ObjectDesignCatalog.read(TestContent.ALL).designs().get(new Slug("parking-lot")))
                 .stages()
                 .getLast();
 
@@ -36,7 +36,7 @@ class ClassDiagramTest {
     @CsvSource({"PYTHON, Hold", "GO, hold"})
     void pythonAndGoAreDrawnToo(Language language, String hold) {
         DesignStage stage = Objects.requireNonNull(
-                        ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")))
+                        ObjectDesignCatalog.read(TestContent.FEW).designs().get(new Slug("parking-lot")))
                 .in(language)
                 .orElseThrow()
                 .stages()
@@ -68,7 +68,7 @@ class ClassDiagramTest {
     void codeThatIsHalfTypedIsDrawn() {
         var random = new Random(1);
         ObjectDesign lot = Objects.requireNonNull(
-                ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
+                ObjectDesignCatalog.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
         for (int i = 0; i < 100; i++) {
             DesignStage stage =
                     lot.in(lot.languages().get(i % 3)).orElseThrow().stages().getLast();

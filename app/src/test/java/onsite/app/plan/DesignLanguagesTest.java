@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import onsite.app.Features;
 import onsite.app.TestContent;
-import onsite.app.desk.Feature;
-import onsite.app.practice.Exercises;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.rounds.PastRounds;
 import onsite.app.store.Store;
 import onsite.app.store.StoredTarget;
 import onsite.catalog.snapshot.Content;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
 import onsite.coach.plan.Plan;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -36,13 +36,13 @@ class DesignLanguagesTest {
     void aPlanOnlyHasObjectDesignsInTheCandidatesLanguages(@TempDir Path folder) {
         Content content = TestContent.all();
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
-            var planning = new Planning(
+            var planning = new StudyPlanService(
                     content,
                     new PracticeHistory(
                             store.journal(),
                             new PastRounds(store.journal().sessions()),
                             Feature.exercises(Features.ALL, content, store.journal()),
-                            new Scheduler(Schedule.DEFAULT),
+                            new ReviewScheduler(SchedulerSettings.DEFAULT),
                             ZoneOffset.UTC,
                             () -> Instant.parse("2100-01-01T00:00:00Z")),
                     Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
@@ -56,7 +56,7 @@ class DesignLanguagesTest {
         }
     }
 
-    private static List<String> designs(Planning planning, Set<Language> languages) {
+    private static List<String> designs(StudyPlanService planning, Set<Language> languages) {
         var target = new StoredTarget(
                 Optional.of(new Slug("amazon")),
                 Level.SENIOR,
@@ -72,7 +72,7 @@ class DesignLanguagesTest {
                 .days().stream()
                         .flatMap(day -> day.sessions().stream())
                         .flatMap(session -> session.items().stream())
-                        .filter(id -> id.is(Exercises.OBJECT))
+                        .filter(id -> id.is(ExerciseRegistry.OBJECT))
                         .map(id -> id.slug().text())
                         .toList();
     }

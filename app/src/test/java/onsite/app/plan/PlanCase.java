@@ -18,18 +18,18 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import onsite.app.Features;
 import onsite.app.TestContent;
-import onsite.app.desk.Feature;
-import onsite.app.practice.Exercises;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.rounds.PastRounds;
 import onsite.app.store.Store;
 import onsite.app.store.StoredTarget;
 import onsite.catalog.snapshot.Content;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
 import onsite.coach.plan.Plan;
-import onsite.coach.plan.Session;
-import onsite.coach.plan.Session.Kind;
+import onsite.coach.plan.StudySession;
+import onsite.coach.plan.StudySession.Kind;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -57,7 +57,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         return plan.days().size();
     }
 
-    List<Session> sessions(Kind kind) {
+    List<StudySession> sessions(Kind kind) {
         return plan.days().stream()
                 .flatMap(day -> day.sessions().stream())
                 .filter(session -> session.kind() == kind)
@@ -72,7 +72,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
     Map<Exercise, Integer> first(RoundType type) {
         Map<Exercise, Integer> found = new LinkedHashMap<>();
         for (int day = 0; day < size(); day++) {
-            for (Session session : plan.days().get(day).sessions()) {
+            for (StudySession session : plan.days().get(day).sessions()) {
                 if (session.kind() == Kind.NEW && session.round() == type) {
                     found.put(exercise(session), day);
                 }
@@ -82,16 +82,16 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
     }
 
     boolean isTypical(Exercise problem) {
-        Company.Typical typical = company.typical();
+        Company.Favorites typical = company.typical();
         return typical.problems().contains(problem.id().slug())
                 || problem.topics().stream().anyMatch(typical.topics()::contains);
     }
 
-    double minutes(Predicate<Session> which) {
+    double minutes(Predicate<StudySession> which) {
         return plan.days().stream()
                 .flatMap(day -> day.sessions().stream())
                 .filter(which)
-                .mapToInt(Session::minutes)
+                .mapToInt(StudySession::minutes)
                 .sum();
     }
 
@@ -113,15 +113,15 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
     static List<PlanCase> of(Path folder, List<StoredTarget> targets) {
         List<PlanCase> cases = new ArrayList<>();
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
-            Exercises exercises = Feature.exercises(Features.ALL, CONTENT, store.journal());
+            ExerciseRegistry exercises = Feature.exercises(Features.ALL, CONTENT, store.journal());
             exercises.all().forEach(exercise -> EXERCISES.put(exercise.id(), exercise));
-            var planning = new Planning(
+            var planning = new StudyPlanService(
                     CONTENT,
                     new PracticeHistory(
                             store.journal(),
                             new PastRounds(store.journal().sessions()),
                             exercises,
-                            new Scheduler(Schedule.DEFAULT),
+                            new ReviewScheduler(SchedulerSettings.DEFAULT),
                             ZoneOffset.UTC,
                             () -> Instant.parse("2100-01-01T00:00:00Z")),
                     Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
@@ -151,7 +151,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
                 Optional.empty());
     }
 
-    static Exercise exercise(Session session) {
+    static Exercise exercise(StudySession session) {
         return exercise(session.items().getFirst());
     }
 

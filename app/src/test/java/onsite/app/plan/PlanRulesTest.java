@@ -19,11 +19,11 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.practice.KnownList;
-import onsite.coach.plan.Counts;
+import onsite.app.practice.WellKnownList;
+import onsite.coach.plan.DifficultyCounts;
 import onsite.coach.plan.PlanDay;
-import onsite.coach.plan.Session;
-import onsite.coach.plan.Session.Kind;
+import onsite.coach.plan.StudySession;
+import onsite.coach.plan.StudySession.Kind;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
@@ -119,7 +119,7 @@ class PlanRulesTest {
             assertThat(day.minutes()).isLessThanOrEqualTo(whole);
             assertThat(minutes(day, Kind.REVIEW)).isLessThanOrEqualTo(whole / 5);
             assertThat(minutes(day, Kind.CARDS)).isLessThanOrEqualTo(30);
-            for (Session session : day.sessions()) {
+            for (StudySession session : day.sessions()) {
                 assertThat(EXERCISES.keySet().containsAll(session.items())).isTrue();
                 assertThat(session.items().isEmpty()).isEqualTo(session.kind() == Kind.MOCK);
             }
@@ -133,7 +133,7 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("all")
     void theFirstDayBeginsWithCodingAndHasAMediumProblemAndAStory(PlanCase each) {
-        List<Session> first = each.plan().days().getFirst().sessions();
+        List<StudySession> first = each.plan().days().getFirst().sessions();
 
         assertThat(first.getFirst().round()).isEqualTo(RoundType.CODING);
         assertThat(first)
@@ -186,7 +186,7 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("ofWeeksWithCoding")
     void whatTheCompanyAsksIsPlannedAndItsTopicsAreOpenEarly(PlanCase each) {
-        Company.Typical typical = each.company().typical();
+        Company.Favorites typical = each.company().typical();
         Map<Exercise, Integer> problems = each.problems();
         Set<Slug> wanted = new HashSet<>(typical.problems());
         // Juniors have no hard problems.
@@ -226,7 +226,7 @@ class PlanRulesTest {
     @MethodSource("ofSixWeeksWithCoding")
     void problemsAreBalanced(PlanCase each) {
         Set<Exercise> problems = each.problems().keySet();
-        Company.Typical typical = each.company().typical();
+        Company.Favorites typical = each.company().typical();
         // Where a company's topics are all about graphs, 35 % would leave too few of them.
         boolean graphs =
                 Set.of("uber", "linkedin").contains(each.company().slug().text());
@@ -326,7 +326,7 @@ class PlanRulesTest {
     void solvedProblemsComeBack(PlanCase each) {
         Map<ExerciseId, List<LocalDate>> reviews = new HashMap<>();
         for (PlanDay day : each.plan().days()) {
-            for (Session session : day.sessions()) {
+            for (StudySession session : day.sessions()) {
                 if (session.kind() == Kind.REVIEW && session.round() == RoundType.CODING) {
                     reviews.computeIfAbsent(session.items().getFirst(), _ -> new ArrayList<>())
                             .add(day.date());
@@ -367,7 +367,7 @@ class PlanRulesTest {
     @MethodSource("ofSixWeeksForSeniors")
     void wellKnownProblemsComeBeforeObscureOnes(PlanCase each) {
         Set<Exercise> problems = each.problems().keySet();
-        Company.Typical typical = each.company().typical();
+        Company.Favorites typical = each.company().typical();
 
         assertThat(problems.stream().map(problem -> problem.id().slug().text()))
                 .contains("level-order", "grid-islands", "lru-cache", "coin-change")
@@ -450,7 +450,7 @@ class PlanRulesTest {
     void mocksBeginEarlyAndRehearseEveryRound(PlanCase each) {
         Map<Integer, RoundType> mocks = new LinkedHashMap<>();
         for (int day = 0; day < each.size(); day++) {
-            for (Session session : each.plan().days().get(day).sessions()) {
+            for (StudySession session : each.plan().days().get(day).sessions()) {
                 if (session.kind() == Kind.MOCK) {
                     mocks.put(day, session.round());
                 }
@@ -494,7 +494,7 @@ class PlanRulesTest {
     @MethodSource("ofNineDays")
     void shortPlansHaveWhatMattersMost(PlanCase each) {
         List<RoundType> mocks =
-                each.sessions(Kind.MOCK).stream().map(Session::round).toList();
+                each.sessions(Kind.MOCK).stream().map(StudySession::round).toList();
         assertThat(mocks).hasSize(2);
         assertThat(each.first(RoundType.DESIGN)).isNotEmpty();
         if (each.codes()) {
@@ -523,14 +523,14 @@ class PlanRulesTest {
     private static int minutes(PlanDay day, Kind kind) {
         return day.sessions().stream()
                 .filter(each -> each.kind() == kind)
-                .mapToInt(Session::minutes)
+                .mapToInt(StudySession::minutes)
                 .sum();
     }
 
     @ParameterizedTest
     @MethodSource("ofTwelveWeeksWithCoding")
     void longPlansKeepThirtySixtyTen(PlanCase each) {
-        Counts counts = each.plan().planned();
+        DifficultyCounts counts = each.plan().planned();
         double tenth = each.problems().size() / (each.level() == Level.JUNIOR ? 9.0 : 10.0);
 
         assertThat((double) counts.easy()).isCloseTo(3 * tenth, within(2.0));
@@ -562,7 +562,8 @@ class PlanRulesTest {
 
     @Test
     void aListComesBeforeOtherProblemsAndWhatIsLeftOutIsSaid(@TempDir Path folder) {
-        KnownList list = KnownList.named(KnownList.read(TestContent.all().root()), "NeetCode 150")
+        WellKnownList list = WellKnownList.named(
+                        WellKnownList.read(TestContent.all().root()), "NeetCode 150")
                 .orElseThrow();
         PlanCase enough = google(folder, 84, 180, Optional.of(list.id()));
         PlanCase brief = google(folder, 28, 120, Optional.of(list.id()));

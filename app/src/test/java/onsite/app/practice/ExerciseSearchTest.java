@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.Features;
 import onsite.app.TestContent;
-import onsite.app.desk.Feature;
+import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Match;
 import onsite.app.practice.ExerciseSearch.Query;
@@ -54,14 +54,14 @@ class ExerciseSearchTest {
                 .flatMap(exercise -> search.match(exercise, Query.of(text)));
     }
 
-    private static String text(Excerpt excerpt) {
-        return excerpt.pieces().stream().map(Excerpt.Piece::text).collect(Collectors.joining());
+    private static String text(SearchExcerpt excerpt) {
+        return excerpt.pieces().stream().map(SearchExcerpt.Piece::text).collect(Collectors.joining());
     }
 
-    private static List<String> marked(Excerpt excerpt) {
+    private static List<String> marked(SearchExcerpt excerpt) {
         return excerpt.pieces().stream()
-                .filter(Excerpt.Piece::found)
-                .map(Excerpt.Piece::text)
+                .filter(SearchExcerpt.Piece::found)
+                .map(SearchExcerpt.Piece::text)
                 .toList();
     }
 

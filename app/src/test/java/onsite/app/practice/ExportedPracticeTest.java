@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import onsite.app.rounds.EventCheck;
-import onsite.app.store.Archive;
+import onsite.app.rounds.SessionEventValidator;
+import onsite.app.store.ExportArchive;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,12 +39,12 @@ class ExportedPracticeTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new Archive(store, store.journal(), EventCheck::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), SessionEventValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<String, Integer> imported(Store store, String export) throws IOException {
-        return new Archive(store, store.journal(), EventCheck::complaint)
+        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
                 .read(new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }

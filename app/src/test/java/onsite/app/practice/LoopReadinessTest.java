@@ -17,26 +17,26 @@ import java.util.OptionalDouble;
 import java.util.Random;
 import onsite.app.Features;
 import onsite.app.TestContent;
-import onsite.app.desk.Feature;
-import onsite.app.mock.Sessions;
+import onsite.app.context.Feature;
+import onsite.app.mock.MockSessionService;
 import onsite.app.mock.StageTimes;
 import onsite.app.progress.LoopReadiness;
-import onsite.app.rounds.OwnRooms;
+import onsite.app.rounds.MockRoundLinker;
 import onsite.app.rounds.PastRounds;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.RoundScores;
-import onsite.app.store.Done;
-import onsite.app.store.Kind;
+import onsite.app.rounds.RoundScorer;
+import onsite.app.store.EntryKind;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog;
 import onsite.app.store.Store;
 import onsite.catalog.snapshot.Content;
 import onsite.coach.loop.Discipline;
-import onsite.coach.loop.Loop;
+import onsite.coach.loop.InterviewLoop;
 import onsite.coach.memory.Rating;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -58,7 +58,7 @@ class LoopReadinessTest {
     private Store store;
     private PracticeHistory history;
     private LoopReadiness readiness;
-    private Sessions sessions;
+    private MockSessionService sessions;
     private final List<SessionId> changedLoops = new ArrayList<>();
 
     @BeforeEach
@@ -69,13 +69,14 @@ class LoopReadinessTest {
                 store.journal(),
                 rounds,
                 Feature.exercises(Features.ALL, ALL, store.journal()),
-                new Scheduler(Schedule.DEFAULT),
+                new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
-        var scores = new RoundScores(store.journal(), ALL.catalog(), Stage::ids, CLOCK);
+        var scores = new RoundScorer(store.journal(), ALL.catalog(), ExerciseStage::ids, CLOCK);
         readiness = new LoopReadiness(
-                store.journal().entries(Kind.TARGET), history, rounds, scores::vote, ALL.interview(), CLOCK);
-        sessions = new Sessions(store.journal(), scores, CLOCK, new Random(5), readiness::foreseen, changedLoops::add);
+                store.journal().entries(EntryKind.TARGET), history, rounds, scores::vote, ALL.interview(), CLOCK);
+        sessions = new MockSessionService(
+                store.journal(), scores, CLOCK, new Random(5), readiness::foreseen, changedLoops::add);
     }
 
     @AfterEach
@@ -117,7 +118,7 @@ class LoopReadinessTest {
 
     @Test
     void everyKindOfRoundOfTheLoopHasItsFigure() {
-        assertThat(readiness.loop()).isEqualTo(Loop.TYPICAL);
+        assertThat(readiness.loop()).isEqualTo(InterviewLoop.TYPICAL);
         assertThat(readiness.rounds(history.now()))
                 .extracting(RoundReadiness::discipline)
                 .containsExactlyInAnyOrder(Discipline.CODING, Discipline.DESIGN, Discipline.BEHAVIORAL);
@@ -130,7 +131,7 @@ class LoopReadinessTest {
         double behavioral = of(Discipline.BEHAVIORAL).practice();
 
         var question = ExerciseId.of("question:url-shortener");
-        store.journal().done().add(Done.rated(question, Rating.EASY, Duration.ofMinutes(40), NOON));
+        store.journal().done().add(PracticeEntry.rated(question, Rating.EASY, Duration.ofMinutes(40), NOON));
 
         assertThat(of(Discipline.DESIGN).practice()).isGreaterThan(design);
         assertThat(of(Discipline.BEHAVIORAL).practice()).isEqualTo(behavioral);
@@ -197,7 +198,7 @@ class LoopReadinessTest {
 
     @Test
     void whatADesignInterviewMeasuredCounts() {
-        OwnRooms rooms = sessions.ownRooms();
+        MockRoundLinker rooms = sessions.ownRooms();
         var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
         String round = rooms.enter("", design, "/design/news-feed/1").text();
         assertThat(of(Discipline.DESIGN).mocks()).isZero();
@@ -237,12 +238,12 @@ class LoopReadinessTest {
     void ownGradesInAMockRoundNeitherAddToPracticeNorHideIt() throws Exception {
         ExerciseId question = ExerciseId.question(new Slug("url-shortener"));
         Instant yesterday = NOON.minus(Duration.ofDays(1));
-        store.journal().done().add(Done.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
+        store.journal().done().add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
         double before = of(Discipline.DESIGN).practice();
 
         selfRated("Everything I said.", Duration.ofMinutes(45));
 
-        assertThat(history.now().of(question)).map(Known::rating).contains(Rating.EASY);
+        assertThat(history.now().of(question)).map(LearnedExercise::rating).contains(Rating.EASY);
         assertThat(of(Discipline.DESIGN).practice()).isEqualTo(before);
     }
 
@@ -251,7 +252,7 @@ class LoopReadinessTest {
         mock(RoundType.DESIGN, "url-shortener", "yes");
 
         assertThat(history.now().of(ExerciseId.question(new Slug("url-shortener"))))
-                .map(Known::rating)
+                .map(LearnedExercise::rating)
                 .contains(Rating.GOOD);
         assertThat(history.now().minutes()).containsEntry(Discipline.DESIGN, 40);
     }

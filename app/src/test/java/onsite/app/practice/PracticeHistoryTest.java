@@ -15,30 +15,30 @@ import java.util.Random;
 import onsite.app.Features;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
-import onsite.app.desk.Feature;
+import onsite.app.context.Feature;
 import onsite.app.rounds.PastRounds;
-import onsite.app.store.Done;
-import onsite.app.store.DoneLog;
-import onsite.app.store.InterviewLog;
-import onsite.app.store.Kind;
+import onsite.app.store.EntryKind;
+import onsite.app.store.HintLog;
 import onsite.app.store.OwnExercise;
 import onsite.app.store.Person;
+import onsite.app.store.PracticeEntry;
+import onsite.app.store.PracticeEntryLog;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.catalog.snapshot.Content;
 import onsite.coach.loop.Discipline;
-import onsite.coach.memory.Memory;
 import onsite.coach.memory.Rating;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
-import onsite.coach.plan.History.Past;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.ReviewState;
+import onsite.coach.memory.SchedulerSettings;
+import onsite.coach.plan.StudyHistory.Past;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PracticeHistoryTest {
     private static final Content ALL = TestContent.all();
-    private static final Scheduler SCHEDULER = new Scheduler(Schedule.DEFAULT);
+    private static final ReviewScheduler SCHEDULER = new ReviewScheduler(SchedulerSettings.DEFAULT);
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
     private static final Slug CARD = ALL.decks().cards().getFirst().id();
     private static final Slug TWO_SUM = new Slug("two-sum");
@@ -80,7 +80,7 @@ class PracticeHistoryTest {
     }
 
     private void review(Rating rating, Instant at) {
-        store.journal().done().add(Done.rated(ExerciseId.card(CARD), rating, Duration.ofSeconds(9), at));
+        store.journal().done().add(PracticeEntry.rated(ExerciseId.card(CARD), rating, Duration.ofSeconds(9), at));
     }
 
     private SubmissionId submitted(Judgement judgement, Instant at) {
@@ -90,18 +90,18 @@ class PracticeHistoryTest {
                         Person.LOCAL,
                         id,
                         Submission.of(TWO_SUM, Language.JAVA, "class Solution {}"),
-                        new Scope.All(),
+                        new TestScope.All(),
                         at);
         store.submissions().judged(id, judgement, at);
         return id;
     }
 
-    private Known solved() {
+    private LearnedExercise solved() {
         return history.now().of(ExerciseId.problem(TWO_SUM)).orElseThrow();
     }
 
-    private Memory expected(Scheduler scheduler, List<Rating> ratings, List<Instant> times) {
-        Optional<Memory> memory = Optional.empty();
+    private ReviewState expected(ReviewScheduler scheduler, List<Rating> ratings, List<Instant> times) {
+        Optional<ReviewState> memory = Optional.empty();
         for (int i = 0; i < ratings.size(); i++) {
             memory = Optional.of(scheduler.review(memory, ratings.get(i), times.get(i)));
         }
@@ -115,7 +115,7 @@ class PracticeHistoryTest {
         assertThat(history.now().all(ExerciseId.CARD)).hasSize(1);
         review(Rating.HARD, later);
 
-        Known card = history.now().of(ExerciseId.card(CARD)).orElseThrow();
+        LearnedExercise card = history.now().of(ExerciseId.card(CARD)).orElseThrow();
 
         assertThat(card.memory())
                 .isEqualTo(expected(SCHEDULER, List.of(Rating.GOOD, Rating.HARD), List.of(NOON, later)));
@@ -126,11 +126,11 @@ class PracticeHistoryTest {
     @Test
     void aGradeThatWasTakenBackLeavesNoTrace() {
         review(Rating.GOOD, NOON);
-        Remembered before = history.now();
+        PracticeState before = history.now();
         review(Rating.AGAIN, NOON.plusSeconds(60));
         history.now();
 
-        DoneLog done = store.journal().done();
+        PracticeEntryLog done = store.journal().done();
         done.takeBack(done.lastCard().orElseThrow(), NOON.plusSeconds(90));
 
         assertThat(history.now().exercises()).isEqualTo(before.exercises());
@@ -146,18 +146,18 @@ class PracticeHistoryTest {
         review(Rating.EASY, earlier);
 
         assertThat(history.now().of(ExerciseId.card(CARD)))
-                .map(Known::memory)
+                .map(LearnedExercise::memory)
                 .contains(expected(SCHEDULER, List.of(Rating.EASY, Rating.GOOD), List.of(earlier, NOON)));
     }
 
     @Test
     void aSolvedProblemIsRatedByItsEvidence() {
         submitted(Judgements.wrong(), NOON);
-        store.journal().interviews().record(TWO_SUM, InterviewLog.Help.HINT, 0, NOON.plusSeconds(60));
+        store.journal().hints().record(TWO_SUM, HintLog.Help.HINT, 0, NOON.plusSeconds(60));
         assertThat(history.now().unsolved()).isEqualTo(Map.of(ExerciseId.problem(TWO_SUM), 1));
         submitted(Judgements.accepted(), NOON.plusSeconds(600));
 
-        Known solved = solved();
+        LearnedExercise solved = solved();
 
         assertThat(solved.rating()).isEqualTo(Rating.HARD);
         assertThat(solved.last().reason()).contains("1 hint");
@@ -213,7 +213,7 @@ class PracticeHistoryTest {
                         Person.LOCAL,
                         waiting,
                         Submission.of(TWO_SUM, Language.JAVA, "class Solution {}"),
-                        new Scope.All(),
+                        new TestScope.All(),
                         NOON);
         submitted(Judgements.wrong(), NOON.plusSeconds(5));
         assertThat(history.now().verdicts()).isEqualTo(Map.of("WA", Map.of(ExerciseId.problem(TWO_SUM), 1)));
@@ -234,12 +234,12 @@ class PracticeHistoryTest {
         review(Rating.AGAIN, NOON.plus(Duration.ofDays(13)));
         review(Rating.GOOD, NOON.plus(Duration.ofDays(16)));
 
-        List<RecallAfter> recall = history.now().recall();
+        List<RecallBucket> recall = history.now().recall();
 
         assertThat(recall)
-                .extracting(RecallAfter::daysLeast, RecallAfter::daysMost, RecallAfter::reviews)
+                .extracting(RecallBucket::daysLeast, RecallBucket::daysMost, RecallBucket::reviews)
                 .containsExactly(tuple(2, 3, 2), tuple(8, 14, 1));
-        assertThat(recall).extracting(RecallAfter::recalled).containsExactly(2, 0);
+        assertThat(recall).extracting(RecallBucket::recalled).containsExactly(2, 0);
         assertThat(recall.getFirst().foreseen()).isBetween(1.0, 2.0);
         assertThat(fresh().now().recall()).isEqualTo(recall);
     }
@@ -247,17 +247,17 @@ class PracticeHistoryTest {
     @Test
     void exercisesThatNothingJudgesAreRememberedAndCounted() {
         var question = ExerciseId.of("question:url-shortener");
-        DoneLog done = store.journal().done();
+        PracticeEntryLog done = store.journal().done();
         var maze = new OwnExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 30, NOON);
         Instant later = NOON.plus(Duration.ofDays(4));
-        store.journal().entries(Kind.OWN_EXERCISE).put("maze", maze, NOON);
-        done.add(Done.rated(question, Rating.HARD, Duration.ofMinutes(40), NOON));
-        done.add(Done.rated(question, Rating.GOOD, Duration.ofMinutes(35), later));
-        done.add(Done.rated(ExerciseId.own("maze"), Rating.EASY, Duration.ofMinutes(25), NOON));
+        store.journal().entries(EntryKind.OWN_EXERCISE).put("maze", maze, NOON);
+        done.add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), NOON));
+        done.add(PracticeEntry.rated(question, Rating.GOOD, Duration.ofMinutes(35), later));
+        done.add(PracticeEntry.rated(ExerciseId.own("maze"), Rating.EASY, Duration.ofMinutes(25), NOON));
 
-        Remembered remembered = history.now();
+        PracticeState remembered = history.now();
 
-        Known known = remembered.of(question).orElseThrow();
+        LearnedExercise known = remembered.of(question).orElseThrow();
         assertThat(known.memory())
                 .isEqualTo(expected(SCHEDULER.withoutSteps(), List.of(Rating.HARD, Rating.GOOD), List.of(NOON, later)));
         assertThat(known.times()).isEqualTo(2);
@@ -269,7 +269,7 @@ class PracticeHistoryTest {
 
         done.takeBack(done.lastRated(question).orElseThrow(), later);
         assertThat(history.now().of(question).orElseThrow())
-                .extracting(Known::times, Known::rating)
+                .extracting(LearnedExercise::times, LearnedExercise::rating)
                 .containsExactly(1, Rating.HARD);
     }
 
@@ -311,7 +311,7 @@ class PracticeHistoryTest {
     @Test
     void aCardThatIsGoneKeepsItsReviews() {
         Slug gone = new Slug("a-card-that-was-taken-out");
-        store.journal().done().add(Done.rated(ExerciseId.card(gone), Rating.GOOD, Duration.ofMillis(0), NOON));
+        store.journal().done().add(PracticeEntry.rated(ExerciseId.card(gone), Rating.GOOD, Duration.ofMillis(0), NOON));
 
         assertThat(history.now().isDone(ExerciseId.card(gone))).isTrue();
         assertThat(CardQueue.of(

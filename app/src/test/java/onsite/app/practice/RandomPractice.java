@@ -14,18 +14,18 @@ import java.util.TreeSet;
 import onsite.app.Features;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
-import onsite.app.desk.Feature;
+import onsite.app.context.Feature;
 import onsite.app.rounds.PastRounds;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.store.Done;
-import onsite.app.store.DoneLog;
 import onsite.app.store.Draft;
-import onsite.app.store.Editor;
-import onsite.app.store.InterviewLog;
-import onsite.app.store.Kind;
-import onsite.app.store.Kind.Text;
+import onsite.app.store.DraftKey;
+import onsite.app.store.EntryKind;
+import onsite.app.store.EntryKind.Text;
+import onsite.app.store.HintLog;
 import onsite.app.store.OwnExercise;
 import onsite.app.store.Person;
+import onsite.app.store.PracticeEntry;
+import onsite.app.store.PracticeEntryLog;
 import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog;
 import onsite.app.store.Store;
@@ -34,14 +34,14 @@ import onsite.app.store.SubmissionId;
 import onsite.career.application.Application;
 import onsite.catalog.snapshot.Content;
 import onsite.coach.memory.Rating;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
 
@@ -68,12 +68,12 @@ final class RandomPractice {
                 store.journal(),
                 new PastRounds(store.journal().sessions()),
                 Feature.exercises(Features.ALL, ALL, store.journal()),
-                new Scheduler(Schedule.DEFAULT),
+                new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
     }
 
-    Remembered remembered() {
+    PracticeState remembered() {
         return history.now();
     }
 
@@ -101,13 +101,13 @@ final class RandomPractice {
         Slug slug = any(SLUGS);
         Rating rating = any(List.of(Rating.values()));
         ExerciseId question = ExerciseId.question(slug);
-        DoneLog done = store.journal().done();
+        PracticeEntryLog done = store.journal().done();
         switch (random.nextInt(10)) {
-            case 0, 1 -> done.add(Done.rated(ExerciseId.card(slug), rating, Duration.ofSeconds(9), now));
+            case 0, 1 -> done.add(PracticeEntry.rated(ExerciseId.card(slug), rating, Duration.ofSeconds(9), now));
             case 2 -> done.lastCard().ifPresent(last -> done.takeBack(last, now));
-            case 3 -> done.add(Done.rated(question, rating, Duration.ofMinutes(25), now));
+            case 3 -> done.add(PracticeEntry.rated(question, rating, Duration.ofMinutes(25), now));
             case 4 -> done.lastRated(question).ifPresent(last -> done.takeBack(last, now));
-            case 5 -> store.journal().interviews().record(slug, InterviewLog.Help.HINT, random.nextInt(5), now);
+            case 5 -> store.journal().hints().record(slug, HintLog.Help.HINT, random.nextInt(5), now);
             case 6 -> {
                 if (!submissions.isEmpty()) {
                     done.correct(any(submissions), rating, now);
@@ -126,7 +126,7 @@ final class RandomPractice {
                         Person.LOCAL,
                         id,
                         Submission.of(slug, Language.JAVA, "class Solution {}"),
-                        random.nextInt(4) == 0 ? new Scope.Samples() : new Scope.All(),
+                        random.nextInt(4) == 0 ? new TestScope.Samples() : new TestScope.All(),
                         now);
         store.submissions().judged(id, random.nextBoolean() ? Judgements.accepted() : Judgements.wrong(), now);
     }
@@ -157,13 +157,13 @@ final class RandomPractice {
         SubmissionId id = SubmissionId.next(now, random);
         String name = "x" + random.nextInt(5);
         switch (random.nextInt(7)) {
-            case 0 -> store.journal().entries(Kind.TARGET).put(target(1 + random.nextInt(600)), now);
+            case 0 -> store.journal().entries(EntryKind.TARGET).put(target(1 + random.nextInt(600)), now);
             case 1 ->
                 store.journal()
-                        .entries(Kind.OWN_EXERCISE)
+                        .entries(EntryKind.OWN_EXERCISE)
                         .put(name, new OwnExercise(name, name, "", "", Difficulty.EASY, 25, now), now);
-            case 2 -> store.journal().entries(Kind.OWN_EXERCISE).remove(name, now);
-            case 3 -> store.journal().entries(Kind.WIN).put(id.text(), new Text(name), now);
+            case 2 -> store.journal().entries(EntryKind.OWN_EXERCISE).remove(name, now);
+            case 3 -> store.journal().entries(EntryKind.WIN).put(id.text(), new Text(name), now);
             case 4 -> store.journal().applications().add(id, Application.to(name, ""), Optional.empty(), now);
             default -> type(name);
         }
@@ -185,7 +185,7 @@ final class RandomPractice {
 
     /// Types one of a few texts, so that drafts often return to an earlier one.
     private void type(String text) {
-        var editor = new Editor.OfProblem(any(SLUGS), Language.JAVA);
+        var editor = new DraftKey.OfProblem(any(SLUGS), Language.JAVA);
         long version = store.journal().drafts().find(editor).map(Draft::version).orElse(0L);
         store.journal()
                 .drafts()

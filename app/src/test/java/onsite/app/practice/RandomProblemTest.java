@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import onsite.app.TestContent;
-import onsite.app.coding.CodingProblems;
+import onsite.app.coding.CodingProblemsFeature;
 import onsite.app.store.SubmissionHistory.Standing;
 import onsite.catalog.Catalog;
 import onsite.exercise.ExerciseId;
@@ -34,8 +34,8 @@ class RandomProblemTest {
                         query,
                         CATALOG,
                         COMPANIES,
-                        KnownList.read(TestContent.ALL),
-                        new Exercises(List.of(CodingProblems.shelf(CATALOG))),
+                        WellKnownList.read(TestContent.ALL),
+                        new ExerciseRegistry(List.of(CodingProblemsFeature.shelf(CATALOG))),
                         new ExerciseSearch(),
                         standings)
                 .rows();

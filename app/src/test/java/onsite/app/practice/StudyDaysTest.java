@@ -13,21 +13,21 @@ import java.util.Random;
 import onsite.app.Features;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
-import onsite.app.desk.Feature;
+import onsite.app.context.Feature;
 import onsite.app.rounds.PastRounds;
-import onsite.app.store.Done;
 import onsite.app.store.Person;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.catalog.snapshot.Content;
 import onsite.coach.memory.Rating;
-import onsite.coach.memory.Schedule;
-import onsite.coach.memory.Scheduler;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class StudyDaysTest {
                 store.journal(),
                 new PastRounds(store.journal().sessions()),
                 Feature.exercises(Features.ALL, ALL, store.journal()),
-                new Scheduler(Schedule.DEFAULT),
+                new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneId.of(zone),
                 () -> now);
     }
@@ -73,11 +73,11 @@ class StudyDaysTest {
         now = LocalDateTime.parse(time).atZone(history.zone()).toInstant();
     }
 
-    private Known review(String time, Rating... ratings) {
+    private LearnedExercise review(String time, Rating... ratings) {
         setClock(time);
         for (Rating rating : ratings) {
             now = now.plusSeconds(1);
-            store.journal().done().add(Done.rated(CARD, rating, Duration.ofSeconds(9), now));
+            store.journal().done().add(PracticeEntry.rated(CARD, rating, Duration.ofSeconds(9), now));
         }
         return history.now().of(CARD).orElseThrow();
     }
@@ -92,7 +92,7 @@ class StudyDaysTest {
     @ParameterizedTest
     @CsvSource({"2026-11-10T03:59, due in 1 day", "2026-11-10T04:00, due now"})
     void listsAgreeWithTheQueue(String time, String words) {
-        Known card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
+        LearnedExercise card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
         setClock(time);
 
         assertThat(SelfRating.state(card, now, history.zone())).endsWith(words);
@@ -108,7 +108,7 @@ class StudyDaysTest {
         "2026-10-24T04:30, 2026-10-25"
     })
     void oneDayEndsAtFourInTheMorning(String reviewed, String due) {
-        Known card = review(reviewed, Rating.AGAIN, Rating.GOOD, Rating.GOOD);
+        LearnedExercise card = review(reviewed, Rating.AGAIN, Rating.GOOD, Rating.GOOD);
 
         assertThat(card.memory().interval()).hasDays(1);
         assertThat(isDue(due + "T03:59")).isFalse();
@@ -124,7 +124,7 @@ class StudyDaysTest {
         review("2027-11-09T12:01", Rating.AGAIN);
         assertThat(isDue("2026-11-09T12:02")).isTrue();
 
-        Known card = review("2026-11-09T12:03", Rating.EASY);
+        LearnedExercise card = review("2026-11-09T12:03", Rating.EASY);
         assertThat(card.times()).isEqualTo(seenBefore ? 3 : 2);
         assertThat(store.journal().done().lastCard(now)).contains(card.last());
         assertThat(isDue("2026-11-09T18:00")).isFalse();
@@ -133,7 +133,7 @@ class StudyDaysTest {
 
     @Test
     void aClockThatWasBehindLeavesNoTrace() {
-        Known card = review("2026-11-09T12:00", Rating.EASY);
+        LearnedExercise card = review("2026-11-09T12:00", Rating.EASY);
         assertThat(isDue("2020-01-01T12:00")).isTrue();
 
         assertThat(isDue("2026-11-09T13:00")).isFalse();
@@ -165,7 +165,7 @@ class StudyDaysTest {
                             Person.LOCAL,
                             id,
                             Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}"),
-                            new Scope.All(),
+                            new TestScope.All(),
                             now);
             store.submissions().judged(id, Judgements.accepted(), now);
         }

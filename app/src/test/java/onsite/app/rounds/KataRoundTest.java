@@ -25,11 +25,11 @@ import onsite.app.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.sandbox.HostFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +54,7 @@ class KataRoundTest {
 
     @Test
     void aFullDiskIsNoReasonToVoteNo() {
-        assertThat(vote(20, 0, code -> Judgement.error(code, MachineTrouble.DISK.sentence(), "")))
+        assertThat(vote(20, 0, code -> Judgement.error(code, HostFailure.DISK.sentence(), "")))
                 .isEmpty();
     }
 
@@ -75,12 +75,12 @@ class KataRoundTest {
                     KATA, Language.JAVA, new TreeMap<>(Map.of("Queue.java", "class Queue {}")), Optional.empty());
             for (Instant at : List.of(after(accepted), after(170))) {
                 SubmissionId id = SubmissionId.next(at, random);
-                store.submissions().accept(Person.LOCAL, id, code, new Scope.All(), at);
+                store.submissions().accept(Person.LOCAL, id, code, new TestScope.All(), at);
                 store.submissions().judged(id, judge.apply(code), at);
             }
             log.append(round, Kind.ENDED, body, after(180));
 
-            var scores = new RoundScores(
+            var scores = new RoundScorer(
                     store.journal(), TestContent.all().catalog(), List::of, Clock.fixed(after(200), ZoneOffset.UTC));
 
             return scores.vote(RoundState.of(log.of(round)).orElseThrow());

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.store.Entries;
-import onsite.app.store.Home;
-import onsite.app.store.Kind;
+import onsite.app.store.DataFolder;
+import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntries;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,15 +43,15 @@ class BackupCommandsTest {
     }
 
     private Store open(String... wins) {
-        Store store = Store.open(Home.open(Map.of(), folder).database());
+        Store store = Store.open(DataFolder.open(Map.of(), folder).database());
         for (String id : wins) {
-            store.journal().entries(Kind.WIN).put(id, new Kind.Text("won " + id), NOON);
+            store.journal().entries(EntryKind.WIN).put(id, new EntryKind.Text("won " + id), NOON);
         }
         return store;
     }
 
     private static List<String> wins(Store store) {
-        return store.journal().entries(Kind.WIN).current().stream()
+        return store.journal().entries(EntryKind.WIN).current().stream()
                 .map(entry -> entry.body().text())
                 .toList();
     }
@@ -60,10 +60,10 @@ class BackupCommandsTest {
     void aRestoreBesideAnOpenStoreBringsBackWhatWasDeletedAndKeepsLaterWork() {
         try (Store store = open("a", "b")) {
             assertThat(run("backup").out()).startsWith("Wrote");
-            Entries<Kind.Text> wins = store.journal().entries(Kind.WIN);
+            JournalEntries<EntryKind.Text> wins = store.journal().entries(EntryKind.WIN);
             wins.remove("a", NOON);
-            wins.put("b", new Kind.Text("edited"), NOON);
-            wins.put("c", new Kind.Text("new"), NOON);
+            wins.put("b", new EntryKind.Text("edited"), NOON);
+            wins.put("c", new EntryKind.Text("new"), NOON);
             assertThat(wins(store)).containsExactly("edited", "new");
 
             assertThat(run("restore").out()).startsWith("Restored 1 item that you had deleted");

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Language;
-import onsite.workshop.Environment;
+import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.language.Toolchain;
 import org.junit.jupiter.api.Test;
 
 class SetupViewTest {
     private static SetupView with(Toolchain tool) {
         return new SetupView(
-                new Environment("bubblewrap", true, List.of(tool), List.of()), 1, List.of(), Path.of("home"));
+                new JudgeEnvironment("bubblewrap", true, List.of(tool), List.of()), 1, List.of(), Path.of("home"));
     }
 
     @Test

@@ -23,13 +23,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import onsite.app.rounds.EventCheck;
+import onsite.app.rounds.SessionEventValidator;
 import onsite.app.setup.ImportReport;
 import onsite.career.application.Application;
-import onsite.career.application.Letter;
+import onsite.career.application.EmailType;
 import onsite.career.application.Outcome;
 import onsite.career.application.Stage;
-import onsite.career.application.Tracked;
+import onsite.career.application.TrackedApplication;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,22 +59,22 @@ class EditedExportTest {
 
     private String export(Journal journal) throws IOException {
         var out = new ByteArrayOutputStream();
-        new Archive(store, journal, EventCheck::complaint).write(out, LATER);
+        new ExportArchive(store, journal, SessionEventValidator::complaint).write(out, LATER);
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    private Imported read(byte[] file, Predicate<Difference> replace) throws IOException {
-        return new Archive(store, store.journal(), EventCheck::complaint)
+    private ImportResult read(byte[] file, Predicate<ImportConflict> replace) throws IOException {
+        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
                 .read(new ByteArrayInputStream(file), "mine.json", replace, LATER);
     }
 
-    private Imported read(String file, Predicate<Difference> replace) throws IOException {
+    private ImportResult read(String file, Predicate<ImportConflict> replace) throws IOException {
         return read(file.getBytes(StandardCharsets.UTF_8), replace);
     }
 
     private String title() {
         return store.journal()
-                .entries(Kind.STORY)
+                .entries(EntryKind.STORY)
                 .find("a")
                 .orElseThrow()
                 .body()
@@ -85,35 +85,35 @@ class EditedExportTest {
     void anEditedStoryWaitsForAChoice() throws Exception {
         String edited = export(store.journal()).replace("Deadlock", "Livelock");
 
-        Imported first = read(edited, _ -> false);
+        ImportResult first = read(edited, _ -> false);
         assertThat(new ImportReport(first).sentences()).containsExactly("1 story differs and wasn't changed.");
         assertThat(first.differences().getFirst().fields())
-                .containsExactly(new Difference.Field("title", "Deadlock", "Livelock"));
+                .containsExactly(new ImportConflict.Field("title", "Deadlock", "Livelock"));
         assertThat(title()).isEqualTo("Deadlock");
 
         assertThat(new ImportReport(read(edited, _ -> true)).sentences()).containsExactly("Replaced 1 story.");
         assertThat(title()).isEqualTo("Livelock");
-        assertThat(read(edited, _ -> false)).isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
+        assertThat(read(edited, _ -> false)).isEqualTo(new ImportResult(Map.of(), List.of(), List.of(), List.of()));
     }
 
     @Test
     void aStoryThatChangedOnBothComputersIsNamed() throws Exception {
         Journal laptop = store.journal(store.person("laptop", LATER));
-        laptop.entries(Kind.STORY).put("a", FullJournal.story("Deadlock"), FullJournal.NOON);
-        laptop.entries(Kind.STORY).put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
-        store.journal().entries(Kind.STORY).put("a", FullJournal.story("At home"), LATER);
+        laptop.entries(EntryKind.STORY).put("a", FullJournal.story("Deadlock"), FullJournal.NOON);
+        laptop.entries(EntryKind.STORY).put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
+        store.journal().entries(EntryKind.STORY).put("a", FullJournal.story("At home"), LATER);
 
         assertThat(read(export(laptop), _ -> false).differences())
-                .extracting(Difference::name)
+                .extracting(ImportConflict::name)
                 .containsExactly("At home");
         assertThat(title()).isEqualTo("At home");
         read(export(laptop), _ -> true);
         assertThat(title()).isEqualTo("On the train");
 
-        laptop.entries(Kind.STORY).put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
+        laptop.entries(EntryKind.STORY).put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
         assertThat(read(export(laptop), _ -> false).overtaken())
-                .flatMap(Difference::fields)
-                .containsExactly(new Difference.Field("title", "On the train", "Next day"));
+                .flatMap(ImportConflict::fields)
+                .containsExactly(new ImportConflict.Field("title", "On the train", "Next day"));
         assertThat(title()).isEqualTo("Next day");
     }
 
@@ -144,7 +144,7 @@ class EditedExportTest {
         return laptop;
     }
 
-    private Tracked initech() {
+    private TrackedApplication initech() {
         return store.journal().applications().all(ZoneOffset.UTC).stream()
                 .filter(each -> each.id().equals(INITECH.text()))
                 .findFirst()
@@ -157,19 +157,20 @@ class EditedExportTest {
         change(laptop, application("", "Ask about on-call"), 20);
         change(store.journal(), application("Dana", ""), 10);
 
-        Imported first = read(export(laptop), _ -> false);
+        ImportResult first = read(export(laptop), _ -> false);
         assertThat(new ImportReport(first).sentences()).containsExactly("1 application differs and wasn't changed.");
         assertThat(ImportReport.title(first.differences().getFirst())).isEqualTo("Application: Initech");
         assertThat(first.differences().getFirst().fields())
                 .containsExactly(
-                        new Difference.Field("contact", "Dana", ""),
-                        new Difference.Field("notes", "", "Ask about on-call"));
+                        new ImportConflict.Field("contact", "Dana", ""),
+                        new ImportConflict.Field("notes", "", "Ask about on-call"));
         assertThat(initech().now()).isEqualTo(application("Dana", ""));
 
         assertThat(read(export(laptop), _ -> true).replaced()).hasSize(1);
         assertThat(initech().now()).isEqualTo(application("", "Ask about on-call"));
-        assertThat(initech().changes()).map(Tracked.Change::after).contains(application("Dana", ""));
-        assertThat(read(export(laptop), _ -> true)).isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
+        assertThat(initech().changes()).map(TrackedApplication.Change::after).contains(application("Dana", ""));
+        assertThat(read(export(laptop), _ -> true))
+                .isEqualTo(new ImportResult(Map.of(), List.of(), List.of(), List.of()));
     }
 
     @Test
@@ -179,25 +180,25 @@ class EditedExportTest {
         change(laptop, application("", "Ask about on-call"), 10);
 
         assertThat(read(export(laptop), _ -> false).overtaken())
-                .flatMap(Difference::fields)
-                .contains(new Difference.Field("contact", "Dana", ""));
+                .flatMap(ImportConflict::fields)
+                .contains(new ImportConflict.Field("contact", "Dana", ""));
         assertThat(initech().changes())
-                .map(Tracked.Change::after)
+                .map(TrackedApplication.Change::after)
                 .endsWith(application("Dana", ""), application("", "Ask about on-call"));
 
         change(laptop, application("Lee", "Ask about on-call"), 5);
         assertThat(read(export(laptop), _ -> false))
-                .isEqualTo(new Imported(Map.of("application", 1), List.of(), List.of(), List.of()));
+                .isEqualTo(new ImportResult(Map.of("application", 1), List.of(), List.of(), List.of()));
     }
 
     @Test
     void aStepThatHidesNothingIsNoDifference() throws Exception {
         Journal laptop = laptop();
-        laptop.applications().add(INITECH, application("", ""), Optional.of(Letter.STATUS), LATER.minusSeconds(20));
+        laptop.applications().add(INITECH, application("", ""), Optional.of(EmailType.STATUS), LATER.minusSeconds(20));
         change(store.journal(), application("Dana", ""), 10);
 
         assertThat(read(export(laptop), _ -> false))
-                .isEqualTo(new Imported(Map.of("application", 1), List.of(), List.of(), List.of()));
+                .isEqualTo(new ImportResult(Map.of("application", 1), List.of(), List.of(), List.of()));
         assertThat(initech().now()).isEqualTo(application("Dana", ""));
     }
 
@@ -212,7 +213,7 @@ class EditedExportTest {
 
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             assertThat(read(saved.getBytes(charset), _ -> false))
-                    .isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
+                    .isEqualTo(new ImportResult(Map.of(), List.of(), List.of(), List.of()));
         }
     }
 
@@ -274,12 +275,12 @@ class EditedExportTest {
                 }
             }
             if (random.nextBoolean()) {
-                store.journal().entries(Kind.STORY).put("a", FullJournal.story("Mine " + seed), LATER);
+                store.journal().entries(EntryKind.STORY).put("a", FullJournal.story("Mine " + seed), LATER);
             }
             String mine = title();
             boolean replace = random.nextBoolean();
 
-            Imported imported = read(file.toString(), _ -> replace);
+            ImportResult imported = read(file.toString(), _ -> replace);
 
             String there = export(store.journal()) + imported.differences();
             assertThat(edits).as("seed %d", seed).allMatch(there::contains);

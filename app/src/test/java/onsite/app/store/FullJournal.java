@@ -12,36 +12,36 @@ import java.util.Set;
 import java.util.TreeSet;
 import onsite.app.coding.Judgements;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.store.InterviewLog.Help;
-import onsite.app.store.Kind.Fields;
-import onsite.app.store.Kind.Text;
+import onsite.app.store.EntryKind.Fields;
+import onsite.app.store.EntryKind.Text;
+import onsite.app.store.HintLog.Help;
 import onsite.career.application.Application;
-import onsite.career.application.Letter;
+import onsite.career.application.EmailType;
 import onsite.career.application.Stage;
-import onsite.career.story.Part;
 import onsite.career.story.Story;
+import onsite.career.story.StorySection;
 import onsite.coach.memory.Rating;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Growth;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.interview.Level;
 
 /// A journal with something of every kind.
 public final class FullJournal {
     static final Instant NOON = Instant.parse("2026-03-02T12:00:00Z");
     private static final Slug TWO_SUM = new Slug("two-sum");
-    static final Editor EDITOR = new Editor.OfProblem(TWO_SUM, Language.JAVA);
+    static final DraftKey EDITOR = new DraftKey.OfProblem(TWO_SUM, Language.JAVA);
 
     private FullJournal() {}
 
     static Story story(String title) {
         return new Story(
                 title,
-                Map.of(Part.ACTION, "I “did”\nit.", Part.RESULT, "40% — 3 × faster"),
+                Map.of(StorySection.ACTION, "I “did”\nit.", StorySection.RESULT, "40% — 3 × faster"),
                 "42",
                 new TreeSet<>(List.of("ownership", "made-a-mistake")));
     }
@@ -65,7 +65,7 @@ public final class FullJournal {
         SubmissionId id = SubmissionId.next(NOON, random);
         Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {} // ü")
                 .withStatedTime(Optional.of(Growth.LINEARITHMIC));
-        store.submissions().accept(journal.person(), id, submission, new Scope.All(), NOON);
+        store.submissions().accept(journal.person(), id, submission, new TestScope.All(), NOON);
         store.submissions().judged(id, Judgements.accepted(), NOON.plusSeconds(1));
         journal.drafts()
                 .save(
@@ -75,11 +75,11 @@ public final class FullJournal {
                         0,
                         List.of(Draft.Text.of("first try")),
                         NOON);
-        journal.interviews().record(TWO_SUM, Help.EDITORIAL, 0, NOON);
+        journal.hints().record(TWO_SUM, Help.EDITORIAL, 0, NOON);
         var card = ExerciseId.card(new Slug("a-card"));
-        journal.done().add(Done.rated(card, Rating.HARD, Duration.ofMillis(1_200), NOON));
+        journal.done().add(PracticeEntry.rated(card, Rating.HARD, Duration.ofMillis(1_200), NOON));
         journal.done()
-                .add(new Done(
+                .add(new PracticeEntry(
                         id.text(),
                         ExerciseId.problem(TWO_SUM),
                         Optional.of(Rating.GOOD),
@@ -92,22 +92,23 @@ public final class FullJournal {
         journal.sessions().append(session, SessionLog.Kind.ROUND, round, NOON);
         journal.sessions().append(session, SessionLog.Kind.ENDED, round, NOON);
         Application application = Application.to("A & Co", "SRE");
-        journal.applications().add(id, application, Optional.of(Letter.THANKS), NOON);
+        journal.applications().add(id, application, Optional.of(EmailType.THANKS), NOON);
         journal.applications().add(id, application.at(Stage.SCREEN), Optional.empty(), NOON);
         journal.applications().date(id, NOON, LocalDate.of(2026, 2, 3), NOON);
-        journal.entries(Kind.SIGNATURE).put(new Text("Ada"), NOON);
-        journal.talks(Kind.NEGOTIATION)
-                .begin(new TalkLog.Talk(id, List.of(new TalkLog.Said(Map.of("seed", "7"), NOON))));
-        journal.entries(Kind.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
-        journal.entries(Kind.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
-        journal.entries(Kind.STORY).put("a", story("Deadlock"), NOON);
-        journal.entries(Kind.TARGET).put(target(180, NOON), NOON);
+        journal.entries(EntryKind.SIGNATURE).put(new Text("Ada"), NOON);
+        journal.conversations(EntryKind.NEGOTIATION)
+                .begin(new ConversationLog.StoredConversation(
+                        id, List.of(new ConversationLog.SessionEvent(Map.of("seed", "7"), NOON))));
+        journal.entries(EntryKind.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
+        journal.entries(EntryKind.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
+        journal.entries(EntryKind.STORY).put("a", story("Deadlock"), NOON);
+        journal.entries(EntryKind.TARGET).put(target(180, NOON), NOON);
         var maze = new OwnExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 50, NOON);
-        journal.entries(Kind.OWN_EXERCISE).put("maze", maze, NOON);
-        journal.entries(Kind.WIN).put(id.text(), new Text("I slept well"), NOON);
-        journal.entries(Kind.WIN).remove(id.text(), NOON.plusSeconds(2));
-        var step = new DayList.Step("mock", "Mock round", "/mocks", List.of(), 60, false);
-        journal.entries(Kind.DAY).put("2026-03-02", new DayList(List.of(step), Instant.EPOCH), NOON);
+        journal.entries(EntryKind.OWN_EXERCISE).put("maze", maze, NOON);
+        journal.entries(EntryKind.WIN).put(id.text(), new Text("I slept well"), NOON);
+        journal.entries(EntryKind.WIN).remove(id.text(), NOON.plusSeconds(2));
+        var step = new DailyTodoList.Step("mock", "Mock round", "/mocks", List.of(), 60, false);
+        journal.entries(EntryKind.DAY).put("2026-03-02", new DailyTodoList(List.of(step), Instant.EPOCH), NOON);
         return id;
     }
 }

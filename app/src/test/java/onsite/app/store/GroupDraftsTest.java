@@ -26,7 +26,7 @@ class GroupDraftsTest {
         return store.journal()
                 .drafts()
                 .save(
-                        Editor.at("two-sum", Language.JAVA),
+                        DraftKey.at("two-sum", Language.JAVA),
                         new Draft.Text(source, Optional.empty()),
                         Draft.Origin.UNKNOWN,
                         0,
@@ -63,10 +63,10 @@ class GroupDraftsTest {
                 Store laptop = Store.open(folder.resolve("onsite.db"));
                 var threads = Executors.newCachedThreadPool()) {
             save(laptop, "brought along");
-            var copy = new ArchiveCopy(laptop, store, store.journal(), _ -> false, Instant.EPOCH);
+            var copy = new ArchiveImporter(laptop, store, store.journal(), _ -> false, Instant.EPOCH);
 
-            Future<Imported> imported = store.writeDrafts(Person.LOCAL, handle -> {
-                Future<Imported> begun = threads.submit(() -> copy.copy(text -> text));
+            Future<ImportResult> imported = store.writeDrafts(Person.LOCAL, handle -> {
+                Future<ImportResult> begun = threads.submit(() -> copy.copy(text -> text));
                 while (!begun.isDone() && locks(handle, "not granted") == 0) {
                     Thread.onSpinWait();
                 }
@@ -75,7 +75,7 @@ class GroupDraftsTest {
             });
 
             imported.get();
-            assertThat(store.journal().drafts().find(Editor.at("two-sum", Language.JAVA)))
+            assertThat(store.journal().drafts().find(DraftKey.at("two-sum", Language.JAVA)))
                     .isPresent();
         }
     }

@@ -24,14 +24,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
-import onsite.app.rounds.EventCheck;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.store.Kind.Fields;
+import onsite.app.rounds.SessionEventValidator;
+import onsite.app.store.EntryKind.Fields;
 import onsite.career.story.Story;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a person did, on every database that Onsite supports.
@@ -43,12 +43,12 @@ class JournalTest {
 
     static String exported(Store store, Journal journal) throws IOException {
         var out = new ByteArrayOutputStream();
-        new Archive(store, journal, EventCheck::complaint).write(out, NOON);
+        new ExportArchive(store, journal, SessionEventValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     static Map<String, Integer> imported(Store store, Journal journal, String text) throws IOException {
-        return new Archive(store, journal, EventCheck::complaint)
+        return new ExportArchive(store, journal, SessionEventValidator::complaint)
                 .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
@@ -69,9 +69,10 @@ class JournalTest {
             assertThat(bob.practice().unrated(0).exercises()).isEmpty();
             assertThat(store.person("ada", NOON)).isEqualTo(ada.person());
 
-            bob.entries(Kind.STORY).put("a", story("Mine"), NOON);
+            bob.entries(EntryKind.STORY).put("a", story("Mine"), NOON);
             bob.drafts().save(EDITOR, Draft.Text.of("mine"), Draft.Origin.UNKNOWN, 0, List.of(), NOON);
-            assertThat(ada.entries(Kind.STORY).find("a").orElseThrow().body()).isEqualTo(story("Deadlock"));
+            assertThat(ada.entries(EntryKind.STORY).find("a").orElseThrow().body())
+                    .isEqualTo(story("Deadlock"));
             assertThat(ada.drafts().find(EDITOR).orElseThrow().text().source()).isEqualTo("class");
         }
     }
@@ -99,7 +100,7 @@ class JournalTest {
                 Store store = database.open(folder, "store")) {
             SubmissionId id = fill(other, other.journal(), new Random(1));
             Submission adas = Submission.of(TWO_SUM, Language.JAVA, "class Solution {}");
-            store.submissions().accept(store.person("ada", NOON), id, adas, new Scope.All(), NOON);
+            store.submissions().accept(store.person("ada", NOON), id, adas, new TestScope.All(), NOON);
 
             Journal bob = store.journal(store.person("bob", NOON));
             assertThatThrownBy(() -> imported(store, bob, exported(other, other.journal())))
@@ -111,7 +112,7 @@ class JournalTest {
     @OnBothDatabases
     void theNewestEntryCountsThoughTheClockWasSetBack(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            Entries<StoredTarget> targets = store.journal().entries(Kind.TARGET);
+            JournalEntries<StoredTarget> targets = store.journal().entries(EntryKind.TARGET);
             assertThat(targets.only()).isEmpty();
             targets.put(target(180, NOON), Instant.parse("2199-12-31T23:59:59.999Z"));
             targets.put(target(60, NOON), NOON);
@@ -123,18 +124,18 @@ class JournalTest {
     @OnBothDatabases
     void whatWasRemovedCanBeRestored(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            Entries<Story> stories = store.journal().entries(Kind.STORY);
+            JournalEntries<Story> stories = store.journal().entries(EntryKind.STORY);
             stories.put("a", story("A"), NOON);
             stories.put("b", story("B"), NOON.plusSeconds(1));
 
             stories.remove("a", NOON.plusSeconds(2));
             stories.remove("a", NOON.plusSeconds(3));
             stories.remove("nothing", NOON);
-            assertThat(stories.current()).extracting(Entry::id).containsExactly("b");
+            assertThat(stories.current()).extracting(JournalEntry::id).containsExactly("b");
             assertThat(stories.find("a").orElseThrow().body()).isEqualTo(story("A"));
 
             stories.restore("a", NOON.plusSeconds(4));
-            assertThat(stories.current()).extracting(Entry::id).containsExactly("a", "b");
+            assertThat(stories.current()).extracting(JournalEntry::id).containsExactly("a", "b");
         }
     }
 
@@ -142,16 +143,16 @@ class JournalTest {
     void twoComputersThatExchangeExportsAgree(Databases database) throws Exception {
         try (Store here = database.open(folder, "here");
                 Store there = database.open(folder, "there")) {
-            here.journal().entries(Kind.STORY).put("a", story("First"), NOON);
+            here.journal().entries(EntryKind.STORY).put("a", story("First"), NOON);
             imported(there, there.journal(), exported(here, here.journal()));
-            there.journal().entries(Kind.STORY).put("a", story("Second"), NOON.plusSeconds(1));
-            here.journal().entries(Kind.STORY).put("a", story("Third"), NOON.plusSeconds(2));
+            there.journal().entries(EntryKind.STORY).put("a", story("Second"), NOON.plusSeconds(1));
+            here.journal().entries(EntryKind.STORY).put("a", story("Third"), NOON.plusSeconds(2));
 
             imported(there, there.journal(), exported(here, here.journal()));
             imported(here, here.journal(), exported(there, there.journal()));
 
             for (Store store : List.of(here, there)) {
-                assertThat(store.journal().entries(Kind.STORY).current())
+                assertThat(store.journal().entries(EntryKind.STORY).current())
                         .extracting(entry -> entry.body().title())
                         .containsExactly("Third");
             }
@@ -162,10 +163,10 @@ class JournalTest {
     void aTalkWithADamagedIdIsSkipped(Databases database) {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = fill(store, store.journal(), new Random(1));
-            store.journal().entries(Kind.NEGOTIATION).append("?", new Fields(Map.of()), NOON);
+            store.journal().entries(EntryKind.NEGOTIATION).append("?", new Fields(Map.of()), NOON);
 
-            assertThat(store.journal().talks(Kind.NEGOTIATION).latest(9))
-                    .extracting(TalkLog.Talk::id)
+            assertThat(store.journal().conversations(EntryKind.NEGOTIATION).latest(9))
+                    .extracting(ConversationLog.StoredConversation::id)
                     .containsExactly(id);
         }
     }
@@ -196,7 +197,7 @@ class JournalTest {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = SubmissionId.next(NOON, new Random(1));
             Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {}");
-            store.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), NOON);
+            store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
             assertThat(store.submissions().owed()).containsExactly(id);
 
             store.submissions().announced(id, Judgements.wrong(), NOON);

@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,21 +59,21 @@ class MuchDataTest {
         store.close();
     }
 
-    private static Entries<Kind.Text> wins(Store store) {
-        return store.journal().entries(Kind.WIN);
+    private static JournalEntries<EntryKind.Text> wins(Store store) {
+        return store.journal().entries(EntryKind.WIN);
     }
 
     private SubmissionId submit(Store to, String problem, String code) {
         SubmissionId id = SubmissionId.next(NOON, random);
         var submission = Submission.of(new Slug(problem), Language.JAVA, code);
-        to.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), NOON);
+        to.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
         return id;
     }
 
     @Test
     void entriesAreReadAgainOnlyWhenOneOfTheirKindIsAddedByAnyProgram() {
-        wins(store).put("a", new Kind.Text("a"), NOON);
-        List<Entry<Kind.Text>> first = wins(store).current();
+        wins(store).put("a", new EntryKind.Text("a"), NOON);
+        List<JournalEntry<EntryKind.Text>> first = wins(store).current();
         long queries = store.queries();
 
         assertThat(wins(store).current()).isSameAs(first);
@@ -81,43 +81,43 @@ class MuchDataTest {
         submit(store, "two-sum", "class");
         assertThat(wins(store).current()).isSameAs(first);
         try (Store other = Store.open(folder.resolve("onsite.db"))) {
-            wins(other).put("b", new Kind.Text("b"), NOON);
+            wins(other).put("b", new EntryKind.Text("b"), NOON);
         }
         assertThat(wins(store).current()).hasSize(2);
     }
 
     @Test
     void whatWasRolledBackIsNotKept() {
-        assertThatThrownBy(() -> store.together(() -> {
-                    wins(store).put("lost", new Kind.Text("a"), NOON);
+        assertThatThrownBy(() -> store.inTransaction(() -> {
+                    wins(store).put("lost", new EntryKind.Text("a"), NOON);
                     assertThat(wins(store).current()).hasSize(1);
                     throw new IllegalStateException("roll back");
                 }))
                 .hasMessage("roll back");
-        wins(store).put("kept", new Kind.Text("b"), NOON);
+        wins(store).put("kept", new EntryKind.Text("b"), NOON);
 
-        assertThat(wins(store).current()).extracting(Entry::id).containsExactly("kept");
+        assertThat(wins(store).current()).extracting(JournalEntry::id).containsExactly("kept");
     }
 
     @Test
     void theSearchForUnratedSubmissionsSkipsRatedOnesButNeverOneThatIsJudgedLate() {
-        PracticeLog practice = store.journal().practice();
+        JudgedSubmissionQueries practice = store.journal().practice();
         rate(submit(store, "first", "class"));
         SubmissionId late = submit(store, "late", "class");
         rate(submit(store, "third", "class"));
-        assertThat(practice.unrated(0)).isEqualTo(new PracticeLog.Unrated(List.of(), 1));
+        assertThat(practice.unrated(0)).isEqualTo(new JudgedSubmissionQueries.Unrated(List.of(), 1));
 
         store.submissions().judged(late, Judgements.wrong(), NOON);
 
         assertThat(practice.unrated(1).exercises()).containsExactly(ExerciseId.of("late"));
         rate(late);
-        assertThat(practice.unrated(1)).isEqualTo(new PracticeLog.Unrated(List.of(), 3));
+        assertThat(practice.unrated(1)).isEqualTo(new JudgedSubmissionQueries.Unrated(List.of(), 3));
     }
 
     private void rate(SubmissionId id) {
         store.submissions().judged(id, Judgements.wrong(), NOON);
         var exercise = ExerciseId.of("any");
-        store.journal().done().add(new Done(id.text(), exercise, Optional.empty(), "WA", Duration.ZERO, NOON));
+        store.journal().done().add(new PracticeEntry(id.text(), exercise, Optional.empty(), "WA", Duration.ZERO, NOON));
     }
 
     @Test
@@ -125,12 +125,12 @@ class MuchDataTest {
         int count = 30;
         var export = new ByteArrayOutputStream();
         try (Store full = open("full.db")) {
-            String code = "x".repeat(Batches.CHARACTERS_MAX / 20);
-            full.together(() -> IntStream.range(0, count).forEach(_ -> submit(full, "a", code)));
-            wins(full).put("a", new Kind.Text("a"), NOON);
-            new Archive(full, full.journal(), _ -> Optional.empty()).write(export, NOON);
+            String code = "x".repeat(BatchWriter.CHARACTERS_MAX / 20);
+            full.inTransaction(() -> IntStream.range(0, count).forEach(_ -> submit(full, "a", code)));
+            wins(full).put("a", new EntryKind.Text("a"), NOON);
+            new ExportArchive(full, full.journal(), _ -> Optional.empty()).write(export, NOON);
         }
-        var archive = new Archive(store, store.journal(), _ -> Optional.empty());
+        var archive = new ExportArchive(store, store.journal(), _ -> Optional.empty());
         store.write(handle -> handle.execute("create trigger crash before insert on submissions"
                 + " when (select count(*) from submissions) = 25"
                 + " begin select raise(abort, 'crash'); end"));

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.List;
-import onsite.career.application.Tracked;
+import onsite.career.application.TrackedApplication;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,7 @@ class OldApplicationsTest {
         }
     }
 
-    private static String words(Tracked application) {
+    private static String words(TrackedApplication application) {
         var now = application.now();
         return now.company()
                 + ": "
@@ -70,7 +70,7 @@ class OldApplicationsTest {
         application("ee", "offer passed", "start open", "start passed");
         application("ff", "take-home open");
 
-        List<Tracked> all;
+        List<TrackedApplication> all;
         try (Store store = Store.open(temp.resolve("onsite.db"))) {
             all = store.journal().applications().all(ZoneOffset.UTC);
         }

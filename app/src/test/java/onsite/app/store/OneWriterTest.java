@@ -15,17 +15,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
-import onsite.app.store.Applications.Listed;
+import onsite.app.store.ApplicationStore.ImportedApplication;
 import onsite.app.store.EntryMerge.Row;
 import onsite.career.application.Application;
 import onsite.career.application.Stage;
-import onsite.career.application.Tracked;
+import onsite.career.application.TrackedApplication;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,11 +42,11 @@ class OneWriterTest {
     @OnBothDatabases
     void aSaveWaitsForOnlyAFewRowsOfALargeImport(Databases database) throws Exception {
         try (Store store = database.open(folder, "store")) {
-            Entries<Kind.Text> wins = store.journal().entries(Kind.WIN);
-            var saving = new Thread(() -> wins.put("save", new Kind.Text("a"), NOON));
+            JournalEntries<EntryKind.Text> wins = store.journal().entries(EntryKind.WIN);
+            var saving = new Thread(() -> wins.put("save", new EntryKind.Text("a"), NOON));
             List<Row> meanwhile = new ArrayList<>();
-            var batches = new Batches(store, Person.LOCAL, meanwhile::add);
-            batches.add(0, (_, _) -> {
+            var batch = new BatchWriter(store, Person.LOCAL, meanwhile::add);
+            batch.add(0, (_, _) -> {
                 saving.start();
                 while (!store.hasWaitingWriter()) {
                     Thread.onSpinWait();
@@ -54,28 +54,28 @@ class OneWriterTest {
             });
             int size = 500;
             for (int i = 0; i < ROWS; i++) {
-                var row = new Row(Kind.WIN.word(), "row" + i, "{\"text\":\"a\"}", 1);
-                batches.add(size, (_, statements) -> batches.insert(statements, row));
+                var row = new Row(EntryKind.WIN.word(), "row" + i, "{\"text\":\"a\"}", 1);
+                batch.add(size, (_, statements) -> batch.insert(statements, row));
             }
 
-            batches.write();
+            batch.write();
             saving.join();
 
-            List<Row> rows = store.read(handle -> Batches.entries(handle, Person.LOCAL, 0));
+            List<Row> rows = store.read(handle -> BatchWriter.entries(handle, Person.LOCAL, 0));
             assertThat(rows).hasSize(ROWS + 1);
             assertThat(rows.stream().map(Row::id).toList().indexOf("save"))
-                    .isBetween(0, Batches.CROWDED_CHARACTERS_MAX / size);
+                    .isBetween(0, BatchWriter.CROWDED_CHARACTERS_MAX / size);
             assertThat(meanwhile).extracting(Row::id).containsExactly("save");
         }
     }
 
-    private static Listed onsite(int number) {
+    private static ImportedApplication onsite(int number) {
         var application = Application.to("Company " + number, "SRE").at(Stage.ONSITE);
-        return new Listed(application, LocalDate.of(2026, 10, 5), Optional.empty());
+        return new ImportedApplication(application, LocalDate.of(2026, 10, 5), Optional.empty());
     }
 
-    private List<Listed> paste(Journal journal, int count, Function<Application, String> key) {
-        List<Listed> list =
+    private List<ImportedApplication> paste(Journal journal, int count, Function<Application, String> key) {
+        List<ImportedApplication> list =
                 IntStream.range(0, count).mapToObj(OneWriterTest::onsite).toList();
         return journal.applications().addMissing(list, key, ZoneOffset.UTC, NOON, random);
     }
@@ -88,7 +88,7 @@ class OneWriterTest {
             assertThat(paste(store.journal(), ROWS, Application::company)).hasSize(ROWS);
 
             assertThat(store.queries() - before).isLessThan(10);
-            List<Tracked> all = store.journal().applications().all(ZoneOffset.UTC);
+            List<TrackedApplication> all = store.journal().applications().all(ZoneOffset.UTC);
             assertThat(all).hasSize(ROWS);
             assertThat(all.getLast().now()).isEqualTo(onsite(ROWS - 1).application());
             assertThat(all.getLast().changes().getFirst().on()).hasToString("2026-10-05");
@@ -118,8 +118,8 @@ class OneWriterTest {
     @OnBothDatabases
     void aChangeComesLastInItsApplicationEvenIfTheClockWasSetBack(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            Applications applications = store.journal().applications();
-            Tracked first = applications(store).getFirst();
+            ApplicationStore applications = store.journal().applications();
+            TrackedApplication first = applications(store).getFirst();
             Application offer = first.now().at(Stage.OFFER);
 
             applications.add(new SubmissionId(first.id()), offer, Optional.empty(), NOON.minusSeconds(60));
@@ -130,7 +130,7 @@ class OneWriterTest {
         }
     }
 
-    private List<Tracked> applications(Store store) {
+    private List<TrackedApplication> applications(Store store) {
         assertThat(paste(store.journal(), 2, Application::company)).hasSize(2);
         return store.journal().applications().all(ZoneOffset.UTC);
     }
@@ -138,7 +138,7 @@ class OneWriterTest {
     @OnBothDatabases
     void practiceThatIsKnownAlreadyNeedsNoWriter(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            Done done = Done.rated(ExerciseId.of("a"), Rating.GOOD, Duration.ofMinutes(9), NOON);
+            PracticeEntry done = PracticeEntry.rated(ExerciseId.of("a"), Rating.GOOD, Duration.ofMinutes(9), NOON);
             store.journal().done().add(done);
             double before = store.writingSeconds();
 
@@ -154,7 +154,7 @@ class OneWriterTest {
             SubmissionLog log = store.submissions();
             SubmissionId id = SubmissionId.next(NOON, random);
             var submission = Submission.of(new Slug("two-sum"), Language.JAVA, "class");
-            log.accept(Person.LOCAL, id, submission, new Scope.All(), NOON);
+            log.accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
             log.announced(id, Judgements.wrong("Early."), NOON);
             log.judged(id, Judgements.wrong(), NOON);
             log.judged(id, Judgements.accepted(), NOON);

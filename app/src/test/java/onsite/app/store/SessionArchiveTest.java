@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.rounds.EventCheck;
 import onsite.app.rounds.RoundPlan;
+import onsite.app.rounds.SessionEventValidator;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +45,7 @@ class SessionArchiveTest {
         full.journal()
                 .drafts()
                 .save(
-                        new Editor.OfRound(session, 0, Language.GO),
+                        new DraftKey.OfRound(session, 0, Language.GO),
                         Draft.Text.of("package x"),
                         Draft.Origin.UNKNOWN,
                         0,
@@ -61,12 +61,12 @@ class SessionArchiveTest {
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
-        new Archive(store, store.journal(), EventCheck::complaint).write(out, NOON);
+        new ExportArchive(store, store.journal(), SessionEventValidator::complaint).write(out, NOON);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private static Map<String, Integer> imported(Store store, String text) throws IOException {
-        return new Archive(store, store.journal(), EventCheck::complaint)
+        return new ExportArchive(store, store.journal(), SessionEventValidator::complaint)
                 .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
 import java.util.stream.IntStream;
-import onsite.app.store.ChangeTest.Made;
 import onsite.app.store.SharedText.Edit;
+import onsite.app.store.TextChangeSetTest.Made;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,12 +21,12 @@ class SharedTextTest {
     private Path folder;
 
     private static SharedText text(Store store) {
-        new RoundLinks(store).add(ROUND, Person.LOCAL, "Ines", true, "{}", "go", NOW);
+        new RoundLinkStore(store).add(ROUND, Person.LOCAL, "Ines", true, "{}", "go", NOW);
         return new SharedText(store, ROUND, "go");
     }
 
     private static Edit edit(String json) {
-        return new Edit("e", "candidate", Change.read(json));
+        return new Edit("e", "candidate", TextChangeSet.read(json));
     }
 
     @OnBothDatabases
@@ -37,7 +37,7 @@ class SharedTextTest {
             String text = "";
             for (int n = 0; n < 40; n++) {
                 Made made = Made.in(text, random);
-                var edit = new Edit("e" + n, "candidate", Change.of(made.json()));
+                var edit = new Edit("e" + n, "candidate", TextChangeSet.of(made.json()));
                 assertThat(shared.add(n, edit)).isTrue();
                 assertThat(shared.add(n, edit)).isFalse();
                 text = made.result();
@@ -67,10 +67,10 @@ class SharedTextTest {
         try (Store store = database.open(folder, "old")) {
             SharedText shared = text(store);
             shared.startWith("code");
-            var links = new RoundLinks(store);
+            var links = new RoundLinkStore(store);
             Journal guest = store.journal(links.find(ROUND).orElseThrow().candidate());
-            guest.entries(Kind.WIN).put(new Kind.Text("theirs"), NOW);
-            store.journal().entries(Kind.WIN).put(new Kind.Text("mine"), NOW);
+            guest.entries(EntryKind.WIN).put(new EntryKind.Text("theirs"), NOW);
+            store.journal().entries(EntryKind.WIN).put(new EntryKind.Text("mine"), NOW);
             var random = new Random(2);
 
             Instant last = NOW.plus(Duration.ofDays(31));
@@ -81,11 +81,11 @@ class SharedTextTest {
             links.add(SessionId.next(random), Person.LOCAL, "Ines", false, "{}", "go", later);
             assertThat(links.find(ROUND)).isEmpty();
             assertThat(shared.now()).isEmpty();
-            assertThat(guest.entries(Kind.WIN).only()).isEmpty();
+            assertThat(guest.entries(EntryKind.WIN).only()).isEmpty();
 
             links.deleteAll(Person.LOCAL);
             assertThat(links.of(Person.LOCAL, 10)).isEmpty();
-            assertThat(store.journal().entries(Kind.WIN).only()).isPresent();
+            assertThat(store.journal().entries(EntryKind.WIN).only()).isPresent();
         }
     }
 

@@ -17,14 +17,14 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
 import onsite.app.practice.ProblemQuery.State;
-import onsite.app.practice.Progress;
-import onsite.app.store.InterviewLog.Help;
-import onsite.app.store.Kind.Text;
+import onsite.app.practice.SubmissionProgress;
+import onsite.app.store.EntryKind.Text;
+import onsite.app.store.HintLog.Help;
 import onsite.exercise.Growth;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,14 +89,14 @@ class StoreTest {
                 var other = connection.createStatement()) {
             other.execute("begin immediate");
 
-            assertThatThrownBy(() -> impatient.journal().entries(Kind.WIN).put("a", new Text("Slept"), NOON))
-                    .isInstanceOf(StoreBusy.class)
+            assertThatThrownBy(() -> impatient.journal().entries(EntryKind.WIN).put("a", new Text("Slept"), NOON))
+                    .isInstanceOf(StoreBusyException.class)
                     .hasMessageContaining("another Onsite is writing");
             other.execute("rollback");
         }
     }
 
-    private SubmissionId accepted(Slug problem, Scope scope) {
+    private SubmissionId accepted(Slug problem, TestScope scope) {
         SubmissionId id = SubmissionId.next(NOON, random);
         store.submissions()
                 .accept(Person.LOCAL, id, Submission.of(problem, Language.JAVA, "class Solution {}"), scope, NOON);
@@ -110,12 +110,12 @@ class StoreTest {
 
     @Test
     void aSubmissionIsThereAfterReopening() {
-        SubmissionId id = accepted(TWO_SUM, new Scope.Custom(List.of("[[1,2],3]")));
+        SubmissionId id = accepted(TWO_SUM, new TestScope.Custom(List.of("[[1,2],3]")));
         reopen();
 
         StoredSubmission stored = store.submissions().find(id).orElseThrow();
         assertThat(stored.submission().files()).isEqualTo(Map.of("Solution.java", "class Solution {}"));
-        assertThat(stored.scope()).isEqualTo(new Scope.Custom(List.of("[[1,2],3]")));
+        assertThat(stored.scope()).isEqualTo(new TestScope.Custom(List.of("[[1,2],3]")));
         assertThat(stored.at()).isEqualTo(NOON);
         assertThat(stored.judged()).isEmpty();
     }
@@ -125,8 +125,8 @@ class StoreTest {
         SubmissionId id = SubmissionId.next(NOON, random);
         Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {}")
                 .withStatedTime(Optional.of(Growth.LINEARITHMIC));
-        store.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), NOON);
-        var editor = new Editor.OfProblem(TWO_SUM, Language.JAVA);
+        store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
+        var editor = new DraftKey.OfProblem(TWO_SUM, Language.JAVA);
         var text = new Draft.Text("class", Optional.of(Growth.QUADRATIC));
         store.journal().drafts().save(editor, text, Draft.Origin.UNKNOWN, 0, List.of(), NOON);
         reopen();
@@ -165,7 +165,7 @@ class StoreTest {
 
     @Test
     void aJudgementIsKeptWhole() {
-        SubmissionId id = accepted(TWO_SUM, new Scope.All());
+        SubmissionId id = accepted(TWO_SUM, new TestScope.All());
         store.submissions().judged(id, Judgements.wrong(), NOON.plusSeconds(1));
         reopen();
 
@@ -175,7 +175,7 @@ class StoreTest {
 
     @Test
     void theFirstJudgementStands() {
-        SubmissionId id = accepted(TWO_SUM, new Scope.All());
+        SubmissionId id = accepted(TWO_SUM, new TestScope.All());
         store.submissions().judged(id, Judgements.accepted(), NOON);
         store.submissions().judged(id, Judgements.wrong(), NOON);
 
@@ -185,16 +185,18 @@ class StoreTest {
 
     @Test
     void onlySubmissionsThatCountAreLeftToJudge() {
-        SubmissionId waiting = accepted(TWO_SUM, new Scope.All());
-        SubmissionId done = accepted(TWO_SUM, new Scope.All());
-        accepted(TWO_SUM, new Scope.Samples());
+        SubmissionId waiting = accepted(TWO_SUM, new TestScope.All());
+        SubmissionId done = accepted(TWO_SUM, new TestScope.All());
+        accepted(TWO_SUM, new TestScope.Samples());
         store.submissions().judged(done, Judgements.accepted(), NOON);
 
         assertThat(store.submissions().owed()).containsExactly(waiting);
     }
 
     private State state(Slug problem) {
-        return Progress.of(store.journal().history().standings()).with(problem).state();
+        return SubmissionProgress.of(store.journal().history().standings())
+                .with(problem)
+                .state();
     }
 
     @Test
@@ -202,8 +204,8 @@ class StoreTest {
         Slug other = new Slug("single-number");
         assertThat(state(TWO_SUM)).isEqualTo(State.NEW);
 
-        SubmissionId first = accepted(TWO_SUM, new Scope.All());
-        SubmissionId run = accepted(other, new Scope.Samples());
+        SubmissionId first = accepted(TWO_SUM, new TestScope.All());
+        SubmissionId run = accepted(other, new TestScope.Samples());
         store.submissions().judged(run, Judgements.accepted(), NOON);
         assertThat(state(TWO_SUM)).isEqualTo(State.TRIED);
         assertThat(state(other)).isEqualTo(State.NEW);
@@ -214,11 +216,11 @@ class StoreTest {
 
     @Test
     void askingTwiceCountsOnce() {
-        store.journal().interviews().record(TWO_SUM, Help.ASKED, 2, NOON);
-        store.journal().interviews().record(TWO_SUM, Help.ASKED, 2, NOON.plusSeconds(1));
-        store.journal().interviews().record(TWO_SUM, Help.HINT, 0, NOON);
+        store.journal().hints().record(TWO_SUM, Help.ASKED, 2, NOON);
+        store.journal().hints().record(TWO_SUM, Help.ASKED, 2, NOON.plusSeconds(1));
+        store.journal().hints().record(TWO_SUM, Help.HINT, 0, NOON);
 
-        InterviewLog.Revealed revealed = store.journal().interviews().of(TWO_SUM);
+        HintLog.Revealed revealed = store.journal().hints().of(TWO_SUM);
         assertThat(revealed.asked()).containsExactly(2);
         assertThat(revealed.hints()).containsExactly(0);
         assertThat(revealed.editorial()).isFalse();
@@ -229,7 +231,7 @@ class StoreTest {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Callable<Integer>> writers = IntStream.range(0, 200)
                     .<Callable<Integer>>mapToObj(i -> () -> {
-                        accepted(TWO_SUM, new Scope.All());
+                        accepted(TWO_SUM, new TestScope.All());
                         return i;
                     })
                     .toList();
@@ -243,7 +245,7 @@ class StoreTest {
     @Test
     void aSecondProgramOnTheSameFileReadsAndWrites() {
         try (Store second = Store.open(directory.resolve("onsite.db"))) {
-            SubmissionId id = accepted(TWO_SUM, new Scope.All());
+            SubmissionId id = accepted(TWO_SUM, new TestScope.All());
             second.submissions().judged(id, Judgements.accepted(), NOON);
         }
         assertThat(state(TWO_SUM)).isEqualTo(State.SOLVED);
@@ -264,7 +266,7 @@ class StoreTest {
     void aHomeThatIsAFileIsRefusedInOneSentence() throws Exception {
         Path file = Files.writeString(directory.resolve("taken"), "");
 
-        assertThatThrownBy(() -> Home.open(Map.of("ONSITE_HOME", file.toString()), directory))
+        assertThatThrownBy(() -> DataFolder.open(Map.of("ONSITE_HOME", file.toString()), directory))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("taken can't be read and written")
                 .hasMessageContaining("ONSITE_HOME");
@@ -272,8 +274,9 @@ class StoreTest {
 
     @Test
     void homeIsAFolderOfTheUserUnlessNamed() {
-        assertThat(Home.open(Map.of(), directory).directory()).isEqualTo(directory.resolve(".onsite"));
-        assertThat(Home.open(Map.of("ONSITE_HOME", directory.resolve("a/b").toString()), directory))
-                .isEqualTo(new Home(directory.resolve("a/b")));
+        assertThat(DataFolder.open(Map.of(), directory).directory()).isEqualTo(directory.resolve(".onsite"));
+        assertThat(DataFolder.open(
+                        Map.of("ONSITE_HOME", directory.resolve("a/b").toString()), directory))
+                .isEqualTo(new DataFolder(directory.resolve("a/b")));
     }
 }

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Random;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.io.TempDir;
 
 class SubmissionHistoryTest {
@@ -20,10 +20,10 @@ class SubmissionHistoryTest {
         var random = new Random(1);
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (Store store = database.open(folder, "runs")) {
-            store.together(() -> {
+            store.inTransaction(() -> {
                 for (int i = 0; i < 100; i++) {
                     SubmissionId id = SubmissionId.next(Instant.EPOCH, random);
-                    store.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), Instant.EPOCH);
+                    store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), Instant.EPOCH);
                 }
             });
             SubmissionHistory history = store.journal().history();

@@ -13,7 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import onsite.app.coding.Judgements;
-import onsite.app.store.Claims;
+import onsite.app.store.JudgingLocks;
 import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
@@ -24,9 +24,9 @@ import onsite.app.submissions.SubmissionEvent.Queued;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,16 +58,16 @@ class AnnouncedVerdictsTest {
         store.close();
     }
 
-    private Claims claims() {
-        return Claims.open(directory.resolve("judging.lock"));
+    private JudgingLocks claims() {
+        return JudgingLocks.open(directory.resolve("judging.lock"));
     }
 
-    private Submissions submissions(Grader judge) {
+    private SubmissionService submissions(Grader judge) {
         return submissions(judge, claims());
     }
 
-    private Submissions submissions(Grader judge, Claims claims) {
-        return new Submissions(
+    private SubmissionService submissions(Grader judge, JudgingLocks claims) {
+        return new SubmissionService(
                 id -> Optional.of(judge),
                 () -> true,
                 store.submissions(),
@@ -78,7 +78,7 @@ class AnnouncedVerdictsTest {
     }
 
     /// Announces its verdict at once, and explains it when the test says so.
-    private Submissions announcing(Claims claims) {
+    private SubmissionService announcing(JudgingLocks claims) {
         return submissions(
                 (submission, scope, progress) -> {
                     progress.explaining(VERDICT);
@@ -88,8 +88,8 @@ class AnnouncedVerdictsTest {
     }
 
     /// Returns when the verdict has been announced.
-    private SubmissionId submitted(Submissions submissions) throws InterruptedException {
-        SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
+    private SubmissionId submitted(SubmissionService submissions) throws InterruptedException {
+        SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
         submissions.listen(id, heard::add);
         SubmissionEvent event = heard.take();
         while (event instanceof Queued) {
@@ -105,7 +105,7 @@ class AnnouncedVerdictsTest {
 
     @Test
     void theVerdictIsToldAndKeptBeforeItIsExplained() throws Exception {
-        try (Submissions submissions = announcing(claims())) {
+        try (SubmissionService submissions = announcing(claims())) {
             SubmissionId id = submitted(submissions);
 
             assertThat(stored(id).judgement()).isEqualTo(VERDICT);
@@ -123,7 +123,7 @@ class AnnouncedVerdictsTest {
 
     @Test
     void whoeverListensLateHearsTheVerdictFirst() throws Exception {
-        try (Submissions submissions = announcing(claims())) {
+        try (SubmissionService submissions = announcing(claims())) {
             SubmissionId id = submitted(submissions);
             var late = new LinkedBlockingQueue<SubmissionEvent>();
             submissions.listen(id, late::add);
@@ -137,11 +137,11 @@ class AnnouncedVerdictsTest {
 
     @Test
     void aVerdictStaysWhenTheProgramEndsBeforeItIsExplained() throws Exception {
-        Claims claims = claims();
-        try (Submissions killed = announcing(claims)) {
+        JudgingLocks claims = claims();
+        try (SubmissionService killed = announcing(claims)) {
             SubmissionId id = submitted(killed);
             claims.close(); // as the system does when a process ends
-            try (Submissions next = submissions((submission, scope, progress) -> Judgements.wrong())) {
+            try (SubmissionService next = submissions((submission, scope, progress) -> Judgements.wrong())) {
                 next.recover();
 
                 assertThat(next.await(id)).contains(VERDICT);
@@ -154,9 +154,9 @@ class AnnouncedVerdictsTest {
 
     @Test
     void aSecondServerLeavesTheExplanationToTheFirst() throws Exception {
-        try (Submissions first = announcing(claims())) {
+        try (SubmissionService first = announcing(claims())) {
             SubmissionId id = submitted(first);
-            try (Submissions second = submissions((submission, scope, progress) -> Judgements.wrong())) {
+            try (SubmissionService second = submissions((submission, scope, progress) -> Judgements.wrong())) {
                 second.recover();
             }
             assertThat(stored(id).explained()).isFalse();
@@ -169,7 +169,7 @@ class AnnouncedVerdictsTest {
 
     @Test
     void aFailureAfterTheVerdictDoesNotChangeIt() throws Exception {
-        try (Submissions submissions = announcing(claims())) {
+        try (SubmissionService submissions = announcing(claims())) {
             SubmissionId id = submitted(submissions);
             explanation.completeExceptionally(new IllegalStateException("out of order"));
 
@@ -181,7 +181,7 @@ class AnnouncedVerdictsTest {
 
     @Test
     void anExplanationDoesNotChangeTheVerdict() throws Exception {
-        try (Submissions submissions = announcing(claims())) {
+        try (SubmissionService submissions = announcing(claims())) {
             SubmissionId id = submitted(submissions);
             explanation.complete(Judgements.wrong());
 

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import onsite.app.system.LiveSystem.Sample;
-import onsite.systems.run.Load;
+import onsite.systems.run.LoadGenerator;
 import org.junit.jupiter.api.Test;
 
 class LoadChartTest {
     @Test
     void oneVerySlowSecondEndsAboveTheScale() {
-        var samples = new ArrayList<>(Collections.nCopies(20, new Sample(new Load.Second(100, 0, 1, 3), "")));
-        samples.add(new Sample(new Load.Second(100, 0, 1, 900), ""));
+        var samples = new ArrayList<>(Collections.nCopies(20, new Sample(new LoadGenerator.Second(100, 0, 1, 3), "")));
+        samples.add(new Sample(new LoadGenerator.Second(100, 0, 1, 900), ""));
         LoadChart chart = LoadChart.of(samples, 100, 700, 280);
 
         var top = chart.ticks().get(2);
@@ -24,7 +24,7 @@ class LoadChartTest {
 
     @Test
     void aSystemThatJustStartedFillsTheChart() {
-        var sample = new Sample(new Load.Second(100, 0, 1, 3), "");
+        var sample = new Sample(new LoadGenerator.Second(100, 0, 1, 3), "");
         LoadChart young = LoadChart.of(Collections.nCopies(15, sample), 100, 700, 280);
         LoadChart old = LoadChart.of(Collections.nCopies(60, sample), 100, 700, 280);
 
@@ -35,7 +35,7 @@ class LoadChartTest {
 
     @Test
     void wordsNeverRunIntoEachOther() {
-        var second = new Load.Second(100, 0, 1, 3);
+        var second = new LoadGenerator.Second(100, 0, 1, 3);
         var samples = new ArrayList<>(Collections.nCopies(60, new Sample(second, "")));
         samples.set(54, new Sample(second, "Kill a node"));
         samples.set(56, new Sample(second, "Everybody reads the same key"));

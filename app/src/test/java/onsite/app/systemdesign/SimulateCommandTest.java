@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.Ran;
-import onsite.app.terminal.Paint;
 import onsite.app.terminal.Terminal;
+import onsite.app.terminal.TerminalColors;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
-import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,10 +150,10 @@ class SimulateCommandTest {
     @Test
     void colorsDontChangeTheWords() throws IOException {
         Architecture design = ArchitectureFile.read(DESIGN, (_, _) -> {}).orElseThrow();
-        Run run = Simulation.run(design);
-        String painted = String.join("\n", RunText.of(run, Paint.ANSI));
+        SimulationResult run = Simulation.run(design);
+        String painted = String.join("\n", SimulationFormatter.of(run, TerminalColors.ANSI));
         assertThat(painted.replaceAll("\u001b\\[[0-9;]*m", ""))
-                .isEqualTo(String.join("\n", RunText.of(run, Paint.NONE)));
+                .isEqualTo(String.join("\n", SimulationFormatter.of(run, TerminalColors.NONE)));
     }
 
     @Test

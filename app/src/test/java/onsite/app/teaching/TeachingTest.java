@@ -21,11 +21,11 @@ import onsite.app.ApiClient;
 import onsite.app.TestGroup;
 import onsite.app.rounds.LoopState;
 import onsite.app.store.Assignment;
-import onsite.app.store.Assignments;
-import onsite.app.store.Done;
+import onsite.app.store.AssignmentStore;
+import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Kind;
 import onsite.app.store.Person;
+import onsite.app.store.PracticeEntry;
 import onsite.app.store.Role;
 import onsite.app.store.SessionId;
 import onsite.app.store.Store;
@@ -36,9 +36,9 @@ import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,7 +59,7 @@ class TeachingTest {
 
     private static TestGroup group;
     private static Store store;
-    private static Assignments assignments;
+    private static AssignmentStore assignments;
     private static ApiClient teacher;
 
     private final Random random = new Random(1);
@@ -69,7 +69,7 @@ class TeachingTest {
     static void start(@TempDir Path home) {
         group = TestGroup.start(home, Map.of(), Clock.fixed(NOW, ZoneId.systemDefault()));
         store = group.store();
-        assignments = new Assignments(store);
+        assignments = new AssignmentStore(store);
         teacher = group.signedIn("Mara", Role.TEACHER);
     }
 
@@ -222,7 +222,7 @@ class TeachingTest {
         submit("Ada", "lab:unique-ids-stage-2", Verdict.ACCEPTED);
         fail("Ada", "lab:unique-ids-stage-2", 3);
         fail("Ada", "lab:unique-ids", 2);
-        run("Ada", "two-sum", Verdict.ACCEPTED, new Scope.Samples(), later());
+        run("Ada", "two-sum", Verdict.ACCEPTED, new TestScope.Samples(), later());
         finish("Ada", "two-sum");
         assertThat(text(teacher.get("/teaching"))).contains("1 working on it Two Sum 1 working on it");
         submit("Ada", "lab:unique-ids", Verdict.ACCEPTED);
@@ -234,9 +234,9 @@ class TeachingTest {
         sharing("Ada");
         Instant yesterday = NOW.minus(Duration.ofDays(1));
         for (int i = 0; i < 3; i++) {
-            run("Ada", "two-sum", Verdict.WRONG_ANSWER, new Scope.All(), yesterday);
+            run("Ada", "two-sum", Verdict.WRONG_ANSWER, new TestScope.All(), yesterday);
         }
-        run("Ada", "subsets", Verdict.ACCEPTED, new Scope.All(), yesterday);
+        run("Ada", "subsets", Verdict.ACCEPTED, new TestScope.All(), yesterday);
         // With an older assignment, the page reads older runs.
         var old = new Assignment.ExerciseList(List.of(ExerciseId.of("trie")));
         assignments.add("Overdue", old, TODAY.minusDays(14), NOW.minus(Duration.ofDays(20)));
@@ -251,7 +251,7 @@ class TeachingTest {
     void anAnswerThatWasTakenBackIsNotDone() throws Exception {
         assign("drill:every-other-customer");
         sharing("Ada");
-        Done done = finish("Ada", "drill:every-other-customer");
+        PracticeEntry done = finish("Ada", "drill:every-other-customer");
         assertThat(text(teacher.get("/teaching"))).contains("1 done");
         journal("Ada").done().takeBack(done, later());
         assertThat(text(teacher.get("/teaching"))).contains("Nothing yet from 1");
@@ -410,7 +410,7 @@ class TeachingTest {
     }
 
     private static StoredTarget target(String name) {
-        return journal(name).entries(Kind.TARGET).only().orElseThrow();
+        return journal(name).entries(EntryKind.TARGET).only().orElseThrow();
     }
 
     private static LoopState loop(String path) {
@@ -422,8 +422,8 @@ class TeachingTest {
         return NOW.plusSeconds(++seconds);
     }
 
-    private Done finish(String name, String exercise) {
-        Done done = Done.rated(ExerciseId.of(exercise), Rating.AGAIN, Duration.ofMinutes(9), later());
+    private PracticeEntry finish(String name, String exercise) {
+        PracticeEntry done = PracticeEntry.rated(ExerciseId.of(exercise), Rating.AGAIN, Duration.ofMinutes(9), later());
         journal(name).done().add(done);
         return done;
     }
@@ -435,10 +435,10 @@ class TeachingTest {
     }
 
     private void submit(String name, String exercise, Verdict verdict) {
-        run(name, exercise, verdict, new Scope.All(), later());
+        run(name, exercise, verdict, new TestScope.All(), later());
     }
 
-    private void run(String name, String exercise, Verdict verdict, Scope scope, Instant at) {
+    private void run(String name, String exercise, Verdict verdict, TestScope scope, Instant at) {
         ExerciseId id = ExerciseId.of(exercise);
         var submission =
                 new Submission(id, Language.JAVA, new TreeMap<>(Map.of("Solution.java", PRIVATE)), Optional.empty());
@@ -465,7 +465,7 @@ class TeachingTest {
                 "");
         SubmissionId run = SubmissionId.next(at, random);
         Person person = person(name);
-        store.together(() -> {
+        store.inTransaction(() -> {
             store.submissions().accept(person, run, submission, scope, at);
             store.submissions().judged(run, judgement, at);
         });

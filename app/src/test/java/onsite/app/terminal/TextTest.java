@@ -2,7 +2,7 @@ package onsite.app.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import onsite.app.text.Text;
+import onsite.app.text.TextLayout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,13 +13,13 @@ class TextTest {
     void whatCouldDirectTheTerminalIsShownAsAQuestionMark(int point) {
         String text = "a" + Character.toString(point) + "b";
 
-        assertThat(Text.cut(text, 10)).isEqualTo("a?b");
-        assertThat(Text.wrapped(text, 10)).containsExactly("a?b");
+        assertThat(TextLayout.cut(text, 10)).isEqualTo("a?b");
+        assertThat(TextLayout.wrapped(text, 10)).containsExactly("a?b");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"שלום", "é", "\u2029x", "😀"})
     void lettersOfAllDirectionsAreShown(String text) {
-        assertThat(Text.cut(text, 10)).isEqualTo(text);
+        assertThat(TextLayout.cut(text, 10)).isEqualTo(text);
     }
 }

@@ -3,7 +3,7 @@ package onsite.app.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import onsite.app.text.Intervals;
+import onsite.app.text.DurationFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +19,6 @@ class IntervalsTest {
         "PT48H, 2 days"
     })
     void aWaitThatJustBeganKeepsItsLength(Duration wait, String words) {
-        assertThat(Intervals.words(wait)).isEqualTo(words);
+        assertThat(DurationFormat.words(wait)).isEqualTo(words);
     }
 }

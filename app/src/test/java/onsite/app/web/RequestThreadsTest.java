@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.ApiClient;
-import onsite.app.store.Home;
+import onsite.app.store.DataFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Virtual threads that computed, or waited inside a template, once froze whole servers.
 class RequestThreadsTest {
     private final SecureRandom random = new SecureRandom();
-    private final Guard guard = new Guard(random);
+    private final RequestGuard guard = new RequestGuard(random);
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final Site site = new Site(List.<Routes>of(RequestThreadsTest::probe), (_, _) -> {});
 
@@ -35,7 +35,7 @@ class RequestThreadsTest {
 
     @Test
     void onePersonsRequestsRunOnPlatformThreads(@TempDir Path home) throws Exception {
-        AccessToken token = AccessToken.of(new Home(home), random);
+        AccessToken token = AccessToken.of(new DataFolder(home), random);
         try (var web = WebServer.start(0, site, Optional.empty(), guard, token, registry)) {
             var api = new ApiClient(web.address(), Map.of("Authorization", token.authorization()));
 

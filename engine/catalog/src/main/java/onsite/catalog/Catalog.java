@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.guide.Guide;
 import onsite.catalog.guide.GuideFiles;
 import onsite.exercise.ExerciseId;
@@ -53,8 +53,8 @@ public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagn
         return diagnostics.stream().filter(d -> !d.file().startsWith(PROBLEMS)).toList();
     }
 
-    /// Reads every package under `problems/`, and the guide files next to it. Never throws on bad content: an author's
-    /// error becomes a diagnostic.
+    /// Reads every package under `problems/`, and the guide files next to it. Never throws on bad content: an
+    /// author's error becomes a diagnostic.
     ///
     /// @param contentRoot the folder that holds `problems/`
     public static Catalog read(Path contentRoot) {
@@ -63,29 +63,29 @@ public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagn
         Path shown = Path.of(PROBLEMS);
         Guide guide = Guide.NONE;
         try {
-            Folder content = Folder.open(contentRoot);
-            Folder folder = content.folder(PROBLEMS);
+            UntrustedFolder content = UntrustedFolder.open(contentRoot);
+            UntrustedFolder folder = content.folder(PROBLEMS);
             List<String> names = folder.names();
             // This dominates startup time, so read in parallel and report in name order.
-            List<Reading> readings = names.parallelStream()
+            List<PackageReadResult> readings = names.parallelStream()
                     .map(name -> read(folder, name, shown.resolve(name)))
                     .toList();
-            for (Reading reading : readings) {
+            for (PackageReadResult reading : readings) {
                 reading.problem().ifPresent(problem -> problems.put(problem.slug(), problem));
                 reading.diagnostics().forEach(d -> diagnostics.add(d.file(), d.line(), d.message()));
             }
             guide = GuideFiles.read(content, problems, names, file -> diagnostics.in(Path.of(file)));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown, 0, "no problems are read from " + contentRoot + ": " + e.sentence());
         }
         return new Catalog(problems, guide, diagnostics.all());
     }
 
-    private static Reading read(Folder folder, String name, Path shown) {
+    private static PackageReadResult read(UntrustedFolder folder, String name, Path shown) {
         try {
             return new PackageReader(folder.folder(name).path(), shown).read();
-        } catch (UnreadableException e) {
-            return new Reading(Optional.empty(), List.of(new Diagnostic(shown, e.line(), e.sentence())));
+        } catch (UnreadableFileException e) {
+            return new PackageReadResult(Optional.empty(), List.of(new Diagnostic(shown, e.line(), e.sentence())));
         }
     }
 }

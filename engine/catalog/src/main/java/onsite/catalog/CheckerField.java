@@ -3,7 +3,7 @@ package onsite.catalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Checker;
 import onsite.exercise.Signature;
@@ -32,9 +32,9 @@ final class CheckerField {
             case "unordered" -> Optional.of(new Checker.Unordered());
             case "any-valid" -> Optional.of(new Checker.AnyValid());
             default -> {
-                value.mistake(Wording.quoted(text.get())
+                value.mistake(ErrorText.quoted(text.get())
                         + " is not a checker: write exact, unordered, any-valid or {tolerance: 1e-6}"
-                        + Wording.suggestion(text.get(), WORDS));
+                        + ErrorText.suggestion(text.get(), WORDS));
                 yield Optional.empty();
             }
         };
@@ -52,7 +52,7 @@ final class CheckerField {
     private static double parsed(String text) {
         if (!NUMBER.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    Wording.quoted(text) + " is not a tolerance: write a number between 0 and 1, like 1e-6");
+                    ErrorText.quoted(text) + " is not a tolerance: write a number between 0 and 1, like 1e-6");
         }
         return Double.parseDouble(text);
     }

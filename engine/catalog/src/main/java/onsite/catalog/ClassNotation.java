@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.catalog.NotationCursor.Raw;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Signature.Method;
@@ -50,7 +50,7 @@ final class ClassNotation {
             JsonNode names = list(cursor);
             JsonNode arguments = list(cursor);
             if (names.size() != arguments.size()) {
-                throw new NotationException(line, expectedCalls());
+                throw new InputNotationException(line, expectedCalls());
             }
             for (int i = 0; i < names.size(); i++) {
                 List<Raw> values = arguments
@@ -68,9 +68,10 @@ final class ClassNotation {
         int line = cursor.line();
         JsonNode list = (cursor.atEnd()
                         ? Optional.<JsonNode>empty()
-                        : Json.read(cursor.value("the list of calls", false).text()))
+                        : BoundedJson.read(
+                                cursor.value("the list of calls", false).text()))
                 .filter(JsonNode::isArray)
-                .orElseThrow(() -> new NotationException(line, expectedCalls()));
+                .orElseThrow(() -> new InputNotationException(line, expectedCalls()));
         cursor.skipSeparator();
         return list;
     }
@@ -113,11 +114,11 @@ final class ClassNotation {
 
     private static void requireNoResult(Call call) {
         if (call.result().isPresent()) {
-            throw new NotationException(
+            throw new InputNotationException(
                     call.line(),
                     call.name()
                             + " returns nothing: remove = "
-                            + Wording.shortened(call.result().get().text()));
+                            + ErrorText.shortened(call.result().get().text()));
         }
     }
 
@@ -126,10 +127,10 @@ final class ClassNotation {
             return NullNode.getInstance();
         }
         Raw raw = call.result()
-                .orElseThrow(() -> new NotationException(
+                .orElseThrow(() -> new InputNotationException(
                         call.line(),
-                        call.name() + " has no result: write = " + Sample.literal(type) + " after the call"));
-        return NotationValue.read("the result of " + call.name(), type, raw);
+                        call.name() + " has no result: write = " + ExampleValues.literal(type) + " after the call"));
+        return NotationValueParser.read("the result of " + call.name(), type, raw);
     }
 
     private List<Call> calls(String text) {
@@ -141,7 +142,8 @@ final class ClassNotation {
             cursor.skipBlank();
         }
         if (calls.isEmpty()) {
-            throw new NotationException(1, "there is no call: begin with " + form(type.name(), type.constructor()));
+            throw new InputNotationException(
+                    1, "there is no call: begin with " + form(type.name(), type.constructor()));
         }
         return calls;
     }
@@ -152,7 +154,7 @@ final class ClassNotation {
         String name = cursor.word().orElse("");
         cursor.skipSpaces();
         if (name.isEmpty() || !cursor.take('(')) {
-            throw new NotationException(line, expectedCalls() + ", but found " + Wording.shortened(rest));
+            throw new InputNotationException(line, expectedCalls() + ", but found " + ErrorText.shortened(rest));
         }
         List<Raw> arguments = arguments(cursor, name);
         cursor.skipSpaces();
@@ -170,7 +172,7 @@ final class ClassNotation {
         cursor.skipBlank();
         while (!cursor.take(')')) {
             if (cursor.atEnd()) {
-                throw new NotationException(cursor.line(), "the call of " + name + " has no closing parenthesis");
+                throw new InputNotationException(cursor.line(), "the call of " + name + " has no closing parenthesis");
             }
             arguments.add(cursor.value("argument " + (arguments.size() + 1) + " of " + name, true));
             cursor.skipBlank();
@@ -195,14 +197,14 @@ final class ClassNotation {
                 written.add(call.name());
             }
             if (call.arguments().size() != parameters.size()) {
-                throw new NotationException(
+                throw new InputNotationException(
                         call.line(),
-                        Values.wrongCount(
+                        TypedValues.wrongCount(
                                 call.name(), parameters, call.arguments().size()));
             }
             for (int i = 0; i < parameters.size(); i++) {
                 Parameter parameter = parameters.get(i);
-                written.add(NotationValue.read(
+                written.add(NotationValueParser.read(
                         parameter.name(), parameter.type(), call.arguments().get(i)));
             }
         }
@@ -211,26 +213,26 @@ final class ClassNotation {
 
     private void requireConstructor(Call call) {
         if (!call.name().equals(type.name())) {
-            throw new NotationException(
+            throw new InputNotationException(
                     call.line(),
                     "begin with "
                             + form(type.name(), type.constructor())
                             + ", not with "
-                            + Wording.quoted(call.name()));
+                            + ErrorText.quoted(call.name()));
         }
     }
 
     private Method method(Call call) {
         List<String> names = type.methods().stream().map(Method::name).toList();
         return type.method(call.name())
-                .orElseThrow(() -> new NotationException(
+                .orElseThrow(() -> new InputNotationException(
                         call.line(),
                         type.name()
                                 + " has no method "
-                                + Wording.quoted(call.name())
+                                + ErrorText.quoted(call.name())
                                 + ": write "
                                 + String.join(", ", names)
-                                + Wording.suggestion(call.name(), names)));
+                                + ErrorText.suggestion(call.name(), names)));
     }
 
     private static String form(String name, List<Parameter> parameters) {
@@ -238,7 +240,9 @@ final class ClassNotation {
                 + "("
                 + String.join(
                         ", ",
-                        parameters.stream().map(p -> Sample.literal(p.type())).toList())
+                        parameters.stream()
+                                .map(p -> ExampleValues.literal(p.type()))
+                                .toList())
                 + ")";
     }
 
@@ -253,7 +257,7 @@ final class ClassNotation {
             appendCall(text, method.name(), method.parameters(), call, 1);
             if (results.isPresent() && method.result() != Type.Nothing.VOID) {
                 text.append(" = ");
-                Canonical.append(text, method.result(), results.get().get(i - 1));
+                CanonicalJson.append(text, method.result(), results.get().get(i - 1));
             }
         }
         return text.toString();
@@ -264,7 +268,7 @@ final class ClassNotation {
         text.append(name).append('(');
         for (int i = 0; i < parameters.size(); i++) {
             text.append(i > 0 ? ", " : "");
-            Canonical.append(text, parameters.get(i).type(), list.get(i + skipped));
+            CanonicalJson.append(text, parameters.get(i).type(), list.get(i + skipped));
         }
         text.append(')');
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Card;
 import onsite.exercise.Card.Code;
@@ -34,12 +34,12 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
     }
 
     /// @param ids receives the id of every card
-    static Optional<Deck> read(Slug deck, String text, Mistakes mistakes, Consumer<YamlValue> ids) {
-        return new Binder(mistakes)
+    static Optional<Deck> read(Slug deck, String text, ErrorSink mistakes, Consumer<YamlValue> ids) {
+        return new YamlBinder(mistakes)
                 .key("side", "with")
-                .usual("rounds", Set.of())
-                .usual("kind", Kind.RECALL)
-                .usual("side", Side.QUESTION)
+                .defaultValue("rounds", Set.of())
+                .defaultValue("kind", Kind.RECALL)
+                .defaultValue("side", Side.QUESTION)
                 .check(Code.class, DeckFile::checkCode)
                 .check(Entry.class, (card, at) -> {
                     ids.accept(at.of(card, "id"));
@@ -53,7 +53,7 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
                         file.cards.stream().map(Entry::card).toList()));
     }
 
-    private static void checkCard(Entry card, Lines lines) {
+    private static void checkCard(Entry card, YamlLocations lines) {
         checkProse(card.question, QUESTION_MAX, lines.of(card, "question"));
         checkProse(card.answer, ANSWER_MAX, lines.of(card, "answer"));
         if (card.kind == Kind.PRINTS && card.code.isEmpty()) {
@@ -78,7 +78,7 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
         }
     }
 
-    private static void checkCode(Code code, Lines lines) {
+    private static void checkCode(Code code, YamlLocations lines) {
         long length = code.source().lines().count();
         if (length > SOURCE_LINES_MAX) {
             lines.of(code, "source")
@@ -94,7 +94,7 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
                 .findFirst()
                 .ifPresent(line -> lines.of(code, "source")
                         .mistake("the line "
-                                + Wording.quoted(line.strip())
+                                + ErrorText.quoted(line.strip())
                                 + " is wider than "
                                 + SOURCE_WIDTH_MAX
                                 + " characters: break it"));

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Ids;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.UniqueIdCheck;
 import onsite.exercise.Card;
 import onsite.exercise.Deck;
 import onsite.exercise.Slug;
@@ -41,36 +41,36 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
         return cards().stream().filter(card -> card.id().equals(id)).findFirst();
     }
 
-    /// Reads every deck under `cards/`, which may be missing. Never throws on bad content: an author's error becomes a
-    /// diagnostic.
+    /// Reads every deck under `cards/`, which may be missing. Never throws on bad content: an author's error
+    /// becomes a diagnostic.
     ///
     /// @param contentRoot the folder that holds `cards/`
     public static Decks read(Path contentRoot) {
         var decks = new TreeMap<Slug, Deck>();
         var diagnostics = new Diagnostics();
         try {
-            Folder root = Folder.open(contentRoot);
+            UntrustedFolder root = UntrustedFolder.open(contentRoot);
             if (root.has(CARDS)) {
                 new Reader(root.folder(CARDS), diagnostics).read(decks);
             }
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(Path.of(CARDS), 0, "no cards are read from " + contentRoot + ": " + e.sentence());
         }
         return new Decks(decks, diagnostics.all());
     }
 
     private static final class Reader {
-        private final Folder folder;
+        private final UntrustedFolder folder;
         private final Diagnostics diagnostics;
 
-        private final Ids ids = new Ids();
+        private final UniqueIdCheck ids = new UniqueIdCheck();
 
-        Reader(Folder folder, Diagnostics diagnostics) {
+        Reader(UntrustedFolder folder, Diagnostics diagnostics) {
             this.folder = folder;
             this.diagnostics = diagnostics;
         }
 
-        void read(Map<Slug, Deck> decks) throws UnreadableException {
+        void read(Map<Slug, Deck> decks) throws UnreadableFileException {
             for (String file : folder.names()) {
                 deck(file).ifPresent(deck -> decks.put(deck.id(), deck));
             }
@@ -83,14 +83,14 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
                 diagnostics.add(
                         shown,
                         0,
-                        Wording.quoted(file)
+                        ErrorText.quoted(file)
                                 + " is not the file of a deck: call it like consensus.yaml, or"
                                 + " take it away");
                 return Optional.empty();
             }
             try {
                 return DeckFile.read(new Slug(name), folder.read(file), diagnostics.in(shown), ids.in(shown));
-            } catch (UnreadableException e) {
+            } catch (UnreadableFileException e) {
                 diagnostics.add(shown, e);
                 return Optional.empty();
             }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.yaml.ErrorSink;
 
 /// Collects diagnostics, up to a limit per file.
 public final class Diagnostics {
@@ -25,11 +25,11 @@ public final class Diagnostics {
         }
     }
 
-    public void add(Path file, UnreadableException refused) {
+    public void add(Path file, UnreadableFileException refused) {
         add(file, refused.line(), refused.sentence());
     }
 
-    public Mistakes in(Path file) {
+    public ErrorSink in(Path file) {
         return (line, sentence) -> add(file, line, sentence);
     }
 

@@ -2,8 +2,8 @@ package onsite.catalog;
 
 import java.nio.file.Path;
 import java.util.List;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
 
 /// A mutation of the reference solution that no test can distinguish from the original, as declared in a package's
 /// `mutants.yaml`. It identifies the code by its text, so that it survives edits elsewhere.
@@ -20,12 +20,12 @@ public record EquivalentMutant(String line, String mutant, String reason, int at
     /// @param dir the package's folder
     public static List<EquivalentMutant> list(Path dir) {
         try {
-            Folder folder = Folder.open(dir);
+            UntrustedFolder folder = UntrustedFolder.open(dir);
             return folder.has(MutantsFile.NAME)
                     ? MutantsFile.read(
                             folder.read(MutantsFile.NAME), new Diagnostics().in(dir.resolve(MutantsFile.NAME)))
                     : List.of();
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             return List.of();
         }
     }

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import onsite.catalog.NotationCursor.Raw;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 
@@ -31,13 +31,14 @@ final class FunctionNotation {
         Map<String, Raw> assignments = assignments(text);
         Raw answer = assignments.get(ANSWER);
         if (answer == null) {
-            throw new NotationException(
+            throw new InputNotationException(
                     lastLine(text),
                     "the example has no answer: write answer = "
-                            + Sample.literal(function.answerType())
+                            + ExampleValues.literal(function.answerType())
                             + " under the arguments");
         }
-        return new Solved(arguments(assignments, text), NotationValue.read(ANSWER, function.answerType(), answer));
+        return new Solved(
+                arguments(assignments, text), NotationValueParser.read(ANSWER, function.answerType(), answer));
     }
 
     private Map<String, Raw> assignments(String text) {
@@ -50,15 +51,15 @@ final class FunctionNotation {
             String name = cursor.word().orElse(null);
             cursor.skipSpaces();
             if (name == null || !cursor.take('=')) {
-                throw new NotationException(line, notAssignment(rest));
+                throw new InputNotationException(line, notAssignment(rest));
             }
             if (!name.equals(ANSWER)
                     && parameters.stream().noneMatch(p -> p.name().equals(name))) {
-                throw new NotationException(line, unknown(name));
+                throw new InputNotationException(line, unknown(name));
             }
             cursor.skipSpaces();
             if (found.put(name, cursor.value(name, false)) != null) {
-                throw new NotationException(line, name + " is given twice: leave one out");
+                throw new InputNotationException(line, name + " is given twice: leave one out");
             }
             cursor.take(',');
             cursor.skipBlank();
@@ -71,15 +72,16 @@ final class FunctionNotation {
         for (Parameter parameter : parameters) {
             Raw raw = assignments.get(parameter.name());
             if (raw == null) {
-                throw new NotationException(lastLine(text), parameter.name() + " is missing: write " + form(parameter));
+                throw new InputNotationException(
+                        lastLine(text), parameter.name() + " is missing: write " + form(parameter));
             }
-            arguments.add(NotationValue.read(parameter.name(), parameter.type(), raw));
+            arguments.add(NotationValueParser.read(parameter.name(), parameter.type(), raw));
         }
         return arguments;
     }
 
     private String notAssignment(String rest) {
-        return Wording.quoted(rest)
+        return ErrorText.quoted(rest)
                 + " is not of the form name = value"
                 + (parameters.isEmpty() ? "" : ": write " + form(parameters.getFirst()));
     }
@@ -89,14 +91,14 @@ final class FunctionNotation {
         String there = names.isEmpty() ? "it takes no argument" : "write " + String.join(", ", names);
         return function.method().name()
                 + " has no parameter "
-                + Wording.quoted(name)
+                + ErrorText.quoted(name)
                 + ": "
                 + there
-                + Wording.suggestion(name, names);
+                + ErrorText.suggestion(name, names);
     }
 
     private static String form(Parameter parameter) {
-        return parameter.name() + " = " + Sample.literal(parameter.type());
+        return parameter.name() + " = " + ExampleValues.literal(parameter.type());
     }
 
     static int lastLine(String text) {
@@ -109,7 +111,7 @@ final class FunctionNotation {
         for (int i = 0; i < parameters.size(); i++) {
             Parameter parameter = parameters.get(i);
             text.append(i > 0 ? "\n" : "").append(parameter.name()).append(" = ");
-            Canonical.append(text, parameter.type(), input.get(i));
+            CanonicalJson.append(text, parameter.type(), input.get(i));
         }
         return text.toString();
     }

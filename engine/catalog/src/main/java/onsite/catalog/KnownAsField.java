@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Signature;
 
@@ -69,9 +69,9 @@ final class KnownAsField {
                             if (ours.length() == 1 && theirs.length() == 1) {
                                 letters.put(ours, theirs);
                             } else {
-                                value.mistake(Wording.quoted(ours)
+                                value.mistake(ErrorText.quoted(ours)
                                         + " and "
-                                        + Wording.quoted(theirs)
+                                        + ErrorText.quoted(theirs)
                                         + " must be single characters");
                             }
                         })));
@@ -80,7 +80,7 @@ final class KnownAsField {
 
     private static boolean isNew(YamlValue value, String name, Pattern form, Set<String> taken) {
         if (!form.matcher(name).matches()) {
-            value.mistake(Wording.quoted(name)
+            value.mistake(ErrorText.quoted(name)
                     + (form.equals(CLASS)
                             ? " is not a class name: write it in PascalCase, like NumArray"
                             : " is not a method name: write it in camelCase, like isValid"));

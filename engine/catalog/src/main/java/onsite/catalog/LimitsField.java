@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.Ban;
 import onsite.exercise.Limits;
 
@@ -32,25 +32,25 @@ record LimitsField(
 
     record Bytes(long number) {}
 
-    static Binder rules(Binder binder) {
+    static YamlBinder rules(YamlBinder binder) {
         Limits usual = Limits.DEFAULT;
         return binder.key("pythonSkips", "python_skips")
-                .usual("memory", new Bytes(usual.memoryBytes()))
-                .usual("output", new Bytes(usual.outputBytes()))
-                .usual("wall", usual.wall())
-                .usual("cpu", new Cpu(usual.factor(), usual.cpuMin(), usual.cpuMax()))
-                .usual("factor", usual.factor())
-                .usual("min", usual.cpuMin())
-                .usual("max", usual.cpuMax())
-                .usual("processes", usual.processes())
-                .usual("pythonSkips", usual.sizesPythonSkips())
-                .usual("without", usual.bans())
-                .usual("followUpWithout", usual.followUpBans())
+                .defaultValue("memory", new Bytes(usual.memoryBytes()))
+                .defaultValue("output", new Bytes(usual.outputBytes()))
+                .defaultValue("wall", usual.wall())
+                .defaultValue("cpu", new Cpu(usual.factor(), usual.cpuMin(), usual.cpuMax()))
+                .defaultValue("factor", usual.factor())
+                .defaultValue("min", usual.cpuMin())
+                .defaultValue("max", usual.cpuMax())
+                .defaultValue("processes", usual.processes())
+                .defaultValue("pythonSkips", usual.sizesPythonSkips())
+                .defaultValue("without", usual.bans())
+                .defaultValue("followUpWithout", usual.followUpBans())
                 .range("processes", 1, 1024)
                 .range("pythonSkips", 0, 4)
-                .form(double.class, LimitsField::factor)
-                .form(Bytes.class, LimitsField::bytes)
-                .form(Duration.class, LimitsField::duration)
+                .parser(double.class, LimitsField::factor)
+                .parser(Bytes.class, LimitsField::bytes)
+                .parser(Duration.class, LimitsField::duration)
                 .check(LimitsField.class, LimitsField::check);
     }
 
@@ -68,7 +68,7 @@ record LimitsField(
                 followUpWithout);
     }
 
-    private void check(Lines lines) {
+    private void check(YamlLocations lines) {
         if (memory.number < 16L << 20 || memory.number > 8L << 30) {
             lines.of(this, "memory").mustBe("from 16 MiB to 8 GiB");
         }
@@ -93,7 +93,8 @@ record LimitsField(
     private static double factor(String text) {
         double number = NUMBER.matcher(text).matches() ? Double.parseDouble(text) : Double.NaN;
         if (!(number >= 1.1 && number <= 100)) {
-            throw new IllegalArgumentException("factor must be a number from 1.1 to 100, not " + Wording.quoted(text));
+            throw new IllegalArgumentException(
+                    "factor must be a number from 1.1 to 100, not " + ErrorText.quoted(text));
         }
         return number;
     }
@@ -106,7 +107,7 @@ record LimitsField(
         var duration = Duration.ofMillis(quantity(text, MILLIS, "a duration: write 500 ms, 2 s or 1 min"));
         if (!duration.isPositive() || duration.compareTo(DURATION_MAX) > 0) {
             throw new IllegalArgumentException(
-                    Wording.quoted(text) + " is out of bounds: write a duration from 1 ms to 10 min");
+                    ErrorText.quoted(text) + " is out of bounds: write a duration from 1 ms to 10 min");
         }
         return duration;
     }
@@ -115,7 +116,7 @@ record LimitsField(
         Matcher matcher = QUANTITY.matcher(text);
         Long unit = matcher.matches() ? units.get(matcher.group(2)) : null;
         if (unit == null) {
-            throw new IllegalArgumentException(Wording.quoted(text) + " is not " + form);
+            throw new IllegalArgumentException(ErrorText.quoted(text) + " is not " + form);
         }
         return new BigDecimal(matcher.group(1))
                 .multiply(BigDecimal.valueOf(unit))

@@ -3,9 +3,9 @@ package onsite.catalog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 
 /// Reads `mutants.yaml`, which a package may have.
 final class MutantsFile {
@@ -24,9 +24,9 @@ final class MutantsFile {
     }
 
     /// Returns the valid entries.
-    static List<EquivalentMutant> read(String text, Mistakes mistakes) {
+    static List<EquivalentMutant> read(String text, ErrorSink mistakes) {
         Set<List<String>> seen = new HashSet<>();
-        var binder = new Binder(mistakes)
+        var binder = new YamlBinder(mistakes)
                 .example("line", "'the whole line of Solution.java'")
                 .example("mutant", "'the line as the mutant has it'")
                 .example("reason", "why no test can tell them apart")
@@ -36,7 +36,7 @@ final class MutantsFile {
                 .toList();
     }
 
-    private static void check(Entry entry, Set<List<String>> seen, Lines lines) {
+    private static void check(Entry entry, Set<List<String>> seen, YamlLocations lines) {
         EquivalentMutant declared = entry.declared(0);
         if (declared.line().equals(declared.mutant())) {
             lines.of(entry).mistake("line and mutant are the same: set mutant to what the line becomes");

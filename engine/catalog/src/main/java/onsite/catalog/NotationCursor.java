@@ -86,13 +86,13 @@ final class NotationCursor {
         return text.substring(at, end).strip();
     }
 
-    /// Consumes the value at the cursor. A list may span several lines; a number or a word ends at the end of the line,
-    /// at a comma, or (inside a call) at the closing parenthesis.
+    /// Consumes the value at the cursor. A list may span several lines; a number or a word ends at the end of the
+    /// line, at a comma, or (inside a call) at the closing parenthesis.
     ///
     /// @param owner the value's name in error messages
     Raw value(String owner, boolean insideCall) {
         if (atLineEnd() || text.charAt(at) == ',' || (insideCall && text.charAt(at) == ')')) {
-            throw new NotationException(line, owner + " has no value");
+            throw new InputNotationException(line, owner + " has no value");
         }
         int start = at;
         int startLine = line;
@@ -115,7 +115,7 @@ final class NotationCursor {
         int depth = 0;
         do {
             if (atEnd()) {
-                throw new NotationException(startLine, owner + " has a " + opening + " that's never closed");
+                throw new InputNotationException(startLine, owner + " has a " + opening + " that's never closed");
             }
             switch (text.charAt(at)) {
                 case '[', '{' -> depth++;
@@ -139,7 +139,7 @@ final class NotationCursor {
             }
         }
         if (atLineEnd()) {
-            throw new NotationException(line, owner + " has a \" that's never closed");
+            throw new InputNotationException(line, owner + " has a \" that's never closed");
         }
         at++;
     }

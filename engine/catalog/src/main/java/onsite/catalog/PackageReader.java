@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Binder;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.YamlBinder;
 import onsite.exercise.Example;
-import onsite.exercise.Interview;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
@@ -35,17 +35,17 @@ final class PackageReader {
         this.shown = shown;
     }
 
-    Reading read() {
+    PackageReadResult read() {
         Optional<Problem> problem = Optional.empty();
         try {
-            Folder folder = Folder.open(dir);
+            UntrustedFolder folder = UntrustedFolder.open(dir);
             Optional<Slug> slug = slug();
-            refuseStrangers(folder);
+            reportUnknownFiles(folder);
             problem = problem(folder, slug);
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown, e);
         }
-        return new Reading(diagnostics.isEmpty() ? problem : Optional.empty(), diagnostics.all());
+        return new PackageReadResult(diagnostics.isEmpty() ? problem : Optional.empty(), diagnostics.all());
     }
 
     private Optional<Slug> slug() {
@@ -61,7 +61,7 @@ final class PackageReader {
     /// The folder of adapters for solutions that use the signature of a well-known problem.
     private static final String KNOWN = "known";
 
-    private void refuseStrangers(Folder folder) throws UnreadableException {
+    private void reportUnknownFiles(UntrustedFolder folder) throws UnreadableFileException {
         List<String> known = new ArrayList<>(FILES);
         known.add(SubmissionFolders.NAME);
         known.add(MutantsFile.NAME);
@@ -73,15 +73,15 @@ final class PackageReader {
                 diagnostics.add(
                         shown.resolve(name),
                         0,
-                        Wording.quoted(name)
+                        ErrorText.quoted(name)
                                 + " does not belong to a package, which holds "
                                 + String.join(", ", known)
-                                + Wording.suggestion(name, known));
+                                + ErrorText.suggestion(name, known));
             }
         }
     }
 
-    private Optional<Problem> problem(Folder folder, Optional<Slug> slug) {
+    private Optional<Problem> problem(UntrustedFolder folder, Optional<Slug> slug) {
         Optional<String> problemText = text(folder, PROBLEM);
         Optional<ProblemFile.Facts> file =
                 problemText.flatMap(t -> ProblemFile.read(t, diagnostics.in(shown.resolve(PROBLEM))));
@@ -90,10 +90,10 @@ final class PackageReader {
                 ? StatementFile.examples(
                         statement.get(), file.get().signature(), diagnostics.in(shown.resolve(STATEMENT)))
                 : List.of();
-        Optional<Interview> interview = text(folder, INTERVIEW)
-                .flatMap(t -> new Binder(diagnostics.in(shown.resolve(INTERVIEW)))
-                        .usual("phrasings", List.of())
-                        .read(t, Interview.class));
+        Optional<InterviewerNotes> interview = text(folder, INTERVIEW)
+                .flatMap(t -> new YamlBinder(diagnostics.in(shown.resolve(INTERVIEW)))
+                        .defaultValue("phrasings", List.of())
+                        .read(t, InterviewerNotes.class));
         if (folder.has(MutantsFile.NAME)) {
             text(folder, MutantsFile.NAME)
                     .ifPresent(t -> MutantsFile.read(t, diagnostics.in(shown.resolve(MutantsFile.NAME))));
@@ -128,7 +128,7 @@ final class PackageReader {
                 version(problemText.orElseThrow(), examples, tests.orElseThrow(), submissions)));
     }
 
-    private Optional<String> text(Folder folder, String name) {
+    private Optional<String> text(UntrustedFolder folder, String name) {
         try {
             String text = folder.read(name);
             if (text.isBlank()) {
@@ -137,7 +137,7 @@ final class PackageReader {
             }
             requireFilledIn(shown.resolve(name), text);
             return Optional.of(text);
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown.resolve(name), e);
             return Optional.empty();
         }
@@ -161,7 +161,7 @@ final class PackageReader {
                         file,
                         number,
                         "this is still to be written: "
-                                + Wording.shortened(line.substring(at).strip()));
+                                + ErrorText.shortened(line.substring(at).strip()));
             }
         }
     }

@@ -2,8 +2,8 @@ package onsite.catalog;
 
 import java.nio.file.Path;
 import java.util.List;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 
@@ -23,17 +23,17 @@ public record PackagedSubmission(Path file, Language language, Verdict expected)
         return expected == Verdict.ACCEPTED && !expectsFollowUp();
     }
 
-    /// A package's submissions, by verdict and then by file name. Skips those that [ProblemPackage#read(Path)] reports
-    /// as invalid.
+    /// A package's submissions, by verdict and then by file name. Skips those that [ProblemPackage#read(Path)]
+    /// reports as invalid.
     ///
     /// @param dir the package's folder
     public static List<PackagedSubmission> list(Path dir) {
         try {
             return new SubmissionFolders(dir, new Diagnostics())
-                    .read(Folder.open(dir)).stream()
+                    .read(UntrustedFolder.open(dir)).stream()
                             .map(SubmissionFolders.Found::submission)
                             .toList();
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             return List.of();
         }
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.catalog.NotationCursor.Raw;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
@@ -39,7 +39,7 @@ final class PastedArguments {
             return List.of(JsonNodeFactory.instance.arrayNode());
         }
         if (size == 0 || arguments.isEmpty() || arguments.size() % size != 0) {
-            throw new NotationException(FunctionNotation.lastLine(text), expectedArguments());
+            throw new InputNotationException(FunctionNotation.lastLine(text), expectedArguments());
         }
         return IntStream.range(0, arguments.size() / size)
                 .mapToObj(i -> input(arguments.subList(i * size, (i + 1) * size)))
@@ -68,8 +68,8 @@ final class PastedArguments {
     private Raw value(NotationCursor cursor, String owner) {
         try {
             return cursor.value(owner, false);
-        } catch (NotationException e) {
-            throw new NotationException(e.line(), e.sentence() + ": " + expectedArguments());
+        } catch (InputNotationException e) {
+            throw new InputNotationException(e.line(), e.sentence() + ": " + expectedArguments());
         }
     }
 
@@ -105,11 +105,11 @@ final class PastedArguments {
     }
 
     private JsonNode value(Parameter parameter, Raw raw) {
-        return Json.read(raw.text())
+        return BoundedJson.read(raw.text())
                 .map(value -> PastedValues.ours(
                         parameter.type(), value, function.method().letters()))
-                .filter(value -> Values.mismatch(parameter.type(), value).isEmpty())
-                .orElseThrow(() -> new NotationException(
+                .filter(value -> TypedValues.mismatch(parameter.type(), value).isEmpty())
+                .orElseThrow(() -> new InputNotationException(
                         raw.line(),
                         "expected "
                                 + parameter.type()
@@ -118,20 +118,21 @@ final class PastedArguments {
                                 + ", as in "
                                 + shown(parameter)
                                 + ", but found "
-                                + Wording.shortened(raw.text())));
+                                + ErrorText.shortened(raw.text())));
     }
 
     private String expectedArguments() {
         return parameters.isEmpty()
                 ? "expected nothing, because " + function.method().name() + " has no parameters"
                 : "expected "
-                        + Wording.all(parameters.stream().map(Parameter::name).toList())
+                        + ErrorText.all(parameters.stream().map(Parameter::name).toList())
                         + ", as in "
                         + parameters.stream().map(this::shown).collect(Collectors.joining(", "));
     }
 
     private String shown(Parameter parameter) {
         int position = function.position(parameter.name());
-        return parameter.name() + " = " + Wording.shortened(Values.canonical(parameter.type(), sample.get(position)));
+        return parameter.name() + " = "
+                + ErrorText.shortened(TypedValues.canonical(parameter.type(), sample.get(position)));
     }
 }

@@ -3,10 +3,10 @@ package onsite.catalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Category;
 import onsite.exercise.Checker;
@@ -55,24 +55,24 @@ record ProblemFile(
             Complexity complexity) {}
 
     /// Empty if an essential field is invalid.
-    static Optional<Facts> read(String text, Mistakes mistakes) {
-        Binder binder = LimitsField.rules(new Binder(mistakes))
+    static Optional<Facts> read(String text, ErrorSink mistakes) {
+        YamlBinder binder = LimitsField.rules(new YamlBinder(mistakes))
                 .key("className", "class")
                 .key("sizeMeans", "n")
-                .usual("sizeMeans", "")
-                .usual("aliases", List.of())
-                .usual("similarTo", List.of())
+                .defaultValue("sizeMeans", "")
+                .defaultValue("aliases", List.of())
+                .defaultValue("similarTo", List.of())
                 .example("name", "Two Sum")
                 .example("time", "n log n")
                 .example("space", "n")
-                .form(Growth.class, ProblemFile::growth)
-                .form(Signature.Method.class, SignatureFields::method)
-                .form(Signature.Answer.class, SignatureFields::answer)
-                .form(SignatureFields.Constructor.class, SignatureFields::constructor);
+                .parser(Growth.class, ProblemFile::growth)
+                .parser(Signature.Method.class, SignatureFields::method)
+                .parser(Signature.Answer.class, SignatureFields::answer)
+                .parser(SignatureFields.Constructor.class, SignatureFields::constructor);
         return binder.read(text, ProblemFile.class).flatMap(file -> file.facts(binder.lines()));
     }
 
-    private Optional<Facts> facts(Lines lines) {
+    private Optional<Facts> facts(YamlLocations lines) {
         Optional<Signature> signature = SignatureFields.read(this, lines)
                 .map(read ->
                         knownAs.map(value -> KnownAsField.read(value, read)).orElse(read))
@@ -99,6 +99,6 @@ record ProblemFile(
         return Growth.of(text)
                 .filter(growth -> growth.notation().equals(text))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        Wording.quoted(text) + " is not a growth: write " + Growth.notations()));
+                        ErrorText.quoted(text) + " is not a growth: write " + Growth.notations()));
     }
 }

@@ -7,7 +7,7 @@ public final class ProblemPackage {
     private ProblemPackage() {}
 
     /// Reads a package from any folder, whose name is the problem's slug. Never throws on bad content.
-    public static Reading read(Path dir) {
+    public static PackageReadResult read(Path dir) {
         return new PackageReader(dir, shown(dir)).read();
     }
 

@@ -3,8 +3,8 @@ package onsite.catalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Lines;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Signature.Answer;
@@ -36,7 +36,7 @@ final class SignatureFields {
 
     record Constructor(List<Parameter> parameters) {}
 
-    static Optional<Signature> read(ProblemFile file, Lines lines) {
+    static Optional<Signature> read(ProblemFile file, YamlLocations lines) {
         if (file.signature().isPresent() && file.className().isPresent()) {
             lines.of(file, "class").mistake("a problem asks for a function or a class: remove signature or class");
             return Optional.empty();
@@ -54,18 +54,18 @@ final class SignatureFields {
         return Optional.empty();
     }
 
-    private static void refuse(ProblemFile file, Lines lines, String key, String reason) {
+    private static void refuse(ProblemFile file, YamlLocations lines, String key, String reason) {
         if (lines.has(file, key)) {
             lines.of(file, key).mistake("remove " + key + ": " + reason);
         }
     }
 
-    private static Optional<Signature> ofFunction(Method method, ProblemFile file, Lines lines) {
+    private static Optional<Signature> ofFunction(Method method, ProblemFile file, YamlLocations lines) {
         return lines.of(file, file.answer().isPresent() ? "answer" : "signature")
                 .built(() -> new Signature.Function(method, file.answer().orElse(new Answer.Returned())));
     }
 
-    private static Optional<Signature> ofClass(String name, ProblemFile file, Lines lines) {
+    private static Optional<Signature> ofClass(String name, ProblemFile file, YamlLocations lines) {
         if (file.methods().isEmpty()) {
             lines.of(file).mistake("methods is missing: write methods: [\"get(key: int) -> int\"]");
             return Optional.empty();
@@ -105,7 +105,7 @@ final class SignatureFields {
     private static void requireShort(String text) {
         if (text.length() > LENGTH_MAX) {
             throw new IllegalArgumentException(
-                    Wording.quoted(text) + " has more than " + LENGTH_MAX + " characters: shorten it");
+                    ErrorText.quoted(text) + " has more than " + LENGTH_MAX + " characters: shorten it");
         }
     }
 
@@ -127,13 +127,13 @@ final class SignatureFields {
     private static void requireFree(String name) {
         if (TAKEN.contains(name)) {
             throw new IllegalArgumentException(
-                    Wording.quoted(name) + " is a word that Java, Python or Go reserve: choose another name");
+                    ErrorText.quoted(name) + " is a word that Java, Python or Go reserve: choose another name");
         }
     }
 
     private static void requireFlat(Type type) {
         if (nesting(type) > NESTING_MAX) {
-            throw new IllegalArgumentException(Wording.quoted(type.toString())
+            throw new IllegalArgumentException(ErrorText.quoted(type.toString())
                     + " is nested deeper than "
                     + NESTING_MAX
                     + " lists: no problem needs that");

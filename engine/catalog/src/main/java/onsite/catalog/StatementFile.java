@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.ErrorSink;
 import onsite.exercise.Example;
 import onsite.exercise.Signature;
 
@@ -25,7 +25,7 @@ final class StatementFile {
     /// @param line the 1-based line of the statement on which the block's text starts
     record Block(String text, int line) {}
 
-    static List<Example> examples(String statement, Signature signature, Mistakes mistakes) {
+    static List<Example> examples(String statement, Signature signature, ErrorSink mistakes) {
         List<Example> examples = new ArrayList<>();
         Set<String> inputs = new HashSet<>();
         List<Block> blocks = blocks(statement, mistakes);
@@ -43,20 +43,20 @@ final class StatementFile {
         }
         for (Block block : blocks.subList(0, Math.min(blocks.size(), EXAMPLES_MAX))) {
             try {
-                Example example = Notation.parseExample(signature, block.text());
+                Example example = InputNotation.parseExample(signature, block.text());
                 if (inputs.add(example.input())) {
                     examples.add(example);
                 } else {
                     mistakes.at(block.line(), "this example has the input of an earlier one: leave one out");
                 }
-            } catch (NotationException e) {
+            } catch (InputNotationException e) {
                 mistakes.at(block.line() + e.line() - 1, e.sentence());
             }
         }
         return examples;
     }
 
-    private static List<Block> blocks(String statement, Mistakes mistakes) {
+    private static List<Block> blocks(String statement, ErrorSink mistakes) {
         List<Block> blocks = new ArrayList<>();
         List<String> lines = statement.lines().toList();
         int i = 0;
@@ -81,8 +81,8 @@ final class StatementFile {
                 if (closed) {
                     blocks.add(new Block(String.join("\n", lines.subList(start, i)), start + 1));
                 }
-            } else if (Wording.nearest(kind, List.of("example")).isPresent()) {
-                mistakes.at(start, "the block's kind is " + Wording.quoted(kind) + ": did you mean example?");
+            } else if (ErrorText.nearest(kind, List.of("example")).isPresent()) {
+                mistakes.at(start, "the block's kind is " + ErrorText.quoted(kind) + ": did you mean example?");
             }
             i++;
         }

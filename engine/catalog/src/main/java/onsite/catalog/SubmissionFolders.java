@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.text.Wording;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
@@ -38,14 +38,14 @@ final class SubmissionFolders {
     record Found(PackagedSubmission submission, String text) {}
 
     /// Returns the valid submissions, by verdict and then by file name.
-    List<Found> read(Folder pack) {
+    List<Found> read(UntrustedFolder pack) {
         try {
-            Folder folder = pack.folder(NAME);
+            UntrustedFolder folder = pack.folder(NAME);
             for (String name : folder.names()) {
                 readVerdict(folder, name);
             }
             requireAccepted(folder);
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(
                     shown,
                     e.line(),
@@ -56,7 +56,7 @@ final class SubmissionFolders {
         return found;
     }
 
-    private void readVerdict(Folder folder, String name) {
+    private void readVerdict(UntrustedFolder folder, String name) {
         Optional<Verdict> verdict = name.equals(PackagedSubmission.FOLLOW_UP)
                 ? Optional.of(Verdict.ACCEPTED)
                 : Verdict.ofFolder(name).filter(EXPECTABLE::contains);
@@ -67,23 +67,23 @@ final class SubmissionFolders {
             diagnostics.add(
                     shown.resolve(name),
                     0,
-                    Wording.quoted(name)
+                    ErrorText.quoted(name)
                             + " is not a verdict's folder: use "
                             + String.join(", ", names)
-                            + Wording.suggestion(name, names));
+                            + ErrorText.suggestion(name, names));
             return;
         }
         try {
-            Folder files = folder.folder(name);
+            UntrustedFolder files = folder.folder(name);
             for (String file : files.names()) {
                 readFile(files, shown.resolve(name).resolve(file), verdict.get());
             }
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown.resolve(name), e);
         }
     }
 
-    private void readFile(Folder files, Path file, Verdict verdict) {
+    private void readFile(UntrustedFolder files, Path file, Verdict verdict) {
         String name = file.getFileName().toString();
         Optional<Language> language = Language.ofFileName(name);
         if (language.isEmpty() && !files.isFolder(name)) {
@@ -92,7 +92,7 @@ final class SubmissionFolders {
             diagnostics.add(
                     file,
                     0,
-                    Wording.quoted(name)
+                    ErrorText.quoted(name)
                             + " is in no known language: its name must end in "
                             + String.join(", ", endings));
             return;
@@ -102,7 +102,7 @@ final class SubmissionFolders {
             requireSubmittable(language.orElseThrow(), name, text);
             requireReason(file, verdict, text);
             found.add(new Found(new PackagedSubmission(files.path().resolve(name), language.get(), verdict), text));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(file, e);
         } catch (IllegalArgumentException e) {
             diagnostics.add(file, 0, String.valueOf(e.getMessage()));
@@ -128,7 +128,7 @@ final class SubmissionFolders {
                 .anyMatch(line -> line.startsWith("//") || line.startsWith("/*") || line.startsWith("#"));
     }
 
-    private void requireAccepted(Folder folder) {
+    private void requireAccepted(UntrustedFolder folder) {
         Path accepted = shown.resolve(Verdict.ACCEPTED.folder());
         for (String name : ACCEPTED_AT_LEAST) {
             if (!folder.has(Verdict.ACCEPTED.folder() + "/" + name)) {

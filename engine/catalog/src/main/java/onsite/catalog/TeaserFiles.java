@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
 import onsite.exercise.Slug;
 import onsite.exercise.Teaser;
 
@@ -45,41 +45,41 @@ public record TeaserFiles(Teaser teaser, List<Diagnostic> diagnostics) {
         String picture = "";
         try {
             question = question(text(dir, QUESTION));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown.resolve(QUESTION), e);
         }
         try {
             picture = shapes(text(dir, PICTURE));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown.resolve(PICTURE), e);
         }
         return new Teaser(question, picture);
     }
 
-    private static String text(Path dir, String name) throws UnreadableException {
-        Folder folder = Folder.open(dir);
+    private static String text(Path dir, String name) throws UnreadableFileException {
+        UntrustedFolder folder = UntrustedFolder.open(dir);
         return folder.has(name) ? folder.read(name).strip() : "";
     }
 
-    private static String question(String text) throws UnreadableException {
+    private static String question(String text) throws UnreadableFileException {
         if (text.contains("\n")) {
-            throw new UnreadableException(2, "the question has several lines: write only one");
+            throw new UnreadableFileException(2, "the question has several lines: write only one");
         }
         int length = text.codePointCount(0, text.length());
         if (length > Teaser.QUESTION_CHARACTERS_MAX) {
-            throw new UnreadableException(
+            throw new UnreadableFileException(
                     1, "the question has " + length + " characters: shorten it to " + Teaser.QUESTION_CHARACTERS_MAX);
         }
         return text;
     }
 
-    private static String shapes(String text) throws UnreadableException {
+    private static String shapes(String text) throws UnreadableFileException {
         if (text.isEmpty()) {
             return "";
         }
         Matcher svg = SVG.matcher(text);
         if (!svg.matches() || !SHAPE.matcher(svg.group(1)).replaceAll("").isBlank()) {
-            throw new UnreadableException(
+            throw new UnreadableFileException(
                     0,
                     "write <svg viewBox=\"0 0 160 80\"> with only <path/>, <rect/>, <circle/> and"
                             + " <ellipse/> inside, and no colors or styles");

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -228,7 +228,7 @@ final class TypeCheck {
     }
 
     private String isNot(JsonNode value, Type type) {
-        return sentence(value, " is not of type " + type + ": write " + Sample.of(type));
+        return sentence(value, " is not of type " + type + ": write " + ExampleValues.of(type));
     }
 
     private String sentence(JsonNode value, String rest) {
@@ -240,15 +240,15 @@ final class TypeCheck {
     /// A short description of a value of any size, for error messages.
     static String shown(JsonNode value) {
         if (value.isTextual()) {
-            return "\"" + Wording.shortened(value.textValue()) + "\"";
+            return "\"" + ErrorText.shortened(value.textValue()) + "\"";
         }
         if (value.isArray()) {
             boolean plain = value.size() <= 8 && value.valueStream().noneMatch(each -> each.isContainerNode());
             return plain
-                    ? Wording.shortened(value.toString())
+                    ? ErrorText.shortened(value.toString())
                     : "a list of " + value.size() + (value.size() == 1 ? " element" : " elements");
         }
-        return value.isObject() ? "an object" : Wording.shortened(value.asText());
+        return value.isObject() ? "an object" : ErrorText.shortened(value.asText());
     }
 
     private static boolean hasLoneSurrogate(String text) {

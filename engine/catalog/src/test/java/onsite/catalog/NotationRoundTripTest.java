@@ -33,9 +33,9 @@ class NotationRoundTripTest {
 
     private static void assertComesBack(Signature signature, RandomValues values) {
         String input = values.input(signature);
-        String shown = Notation.showInput(signature, input);
-        assertThat(Notation.parseInputs(signature, input, shown)).as(shown).containsExactly(input);
-        assertThat(Notation.parseInputs(signature, input, shown.replace("\n", "\r\n\r\n  ")))
+        String shown = InputNotation.showInput(signature, input);
+        assertThat(InputNotation.parseInputs(signature, input, shown)).as(shown).containsExactly(input);
+        assertThat(InputNotation.parseInputs(signature, input, shown.replace("\n", "\r\n\r\n  ")))
                 .containsExactly(input);
     }
 
@@ -45,8 +45,8 @@ class NotationRoundTripTest {
         var values = new RandomValues(seed);
         Signature.Function function = values.function();
         var example = new Example(values.input(function), values.value(function.answerType()), "Why.\n\nSo.");
-        String shown = Notation.showInput(function, example.input());
-        assertThat(Notation.parseExample(
+        String shown = InputNotation.showInput(function, example.input());
+        assertThat(InputNotation.parseExample(
                         function, shown + "\nanswer = " + example.answer() + "\n\n" + example.explanation()))
                 .isEqualTo(example);
     }
@@ -58,14 +58,14 @@ class NotationRoundTripTest {
         Signature.ClassOf type = values.type();
         String input = values.input(type);
         var results = new StringBuilder("[");
-        JsonNode calls = Json.read(input).orElseThrow();
+        JsonNode calls = BoundedJson.read(input).orElseThrow();
         for (int i = 1; i < calls.size(); i++) {
             Type result =
                     type.method(calls.get(i).get(0).textValue()).orElseThrow().result();
             results.append(i > 1 ? "," : "").append(values.value(result));
         }
         String answer = results.append(']').toString();
-        assertThat(Notation.parseExample(type, Notation.showAnswer(type, input, answer)))
+        assertThat(InputNotation.parseExample(type, InputNotation.showAnswer(type, input, answer)))
                 .isEqualTo(new Example(input, answer, ""));
     }
 
@@ -75,9 +75,9 @@ class NotationRoundTripTest {
         var values = new RandomValues(seed);
         Type type = values.type(3);
         String json = values.value(type);
-        JsonNode value = Json.read(json).orElseThrow();
-        assertThat(Values.mismatch(type, value)).as(type + " " + json).isEmpty();
-        assertThat(Values.canonical(type, value)).isEqualTo(json);
+        JsonNode value = BoundedJson.read(json).orElseThrow();
+        assertThat(TypedValues.mismatch(type, value)).as(type + " " + json).isEmpty();
+        assertThat(TypedValues.canonical(type, value)).isEqualTo(json);
     }
 
     /// Any damage is answered by a sentence with a line of the text, and by no other exception.
@@ -88,7 +88,7 @@ class NotationRoundTripTest {
         var random = new java.util.Random(seed);
         Signature signature = seed % 2 == 0 ? values.function() : values.type();
         String sample = values.input(signature);
-        var text = new StringBuilder(Notation.showInput(signature, sample));
+        var text = new StringBuilder(InputNotation.showInput(signature, sample));
         for (int i = 0; i < 3 && !text.isEmpty(); i++) {
             int at = random.nextInt(text.length());
             if (random.nextBoolean()) {
@@ -98,12 +98,12 @@ class NotationRoundTripTest {
             }
         }
         try {
-            List<String> inputs = Notation.parseInputs(signature, sample, text.toString());
+            List<String> inputs = InputNotation.parseInputs(signature, sample, text.toString());
             assertThat(inputs)
-                    .allSatisfy(input -> assertThat(Values.inputMismatch(
-                                    signature, Json.read(input).orElseThrow()))
+                    .allSatisfy(input -> assertThat(TypedValues.inputMismatch(
+                                    signature, BoundedJson.read(input).orElseThrow()))
                             .isEmpty());
-        } catch (NotationException e) {
+        } catch (InputNotationException e) {
             assertThat(e.sentence()).isNotBlank();
             assertThat(e.line())
                     .isBetween(1, 1 + (int) text.chars().filter(c -> c == '\n').count());

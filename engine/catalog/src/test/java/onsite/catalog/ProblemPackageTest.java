@@ -11,7 +11,7 @@ import onsite.exercise.Checker;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Example;
 import onsite.exercise.Growth;
-import onsite.exercise.Interview.Question;
+import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;

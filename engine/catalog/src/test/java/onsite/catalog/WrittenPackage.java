@@ -118,7 +118,7 @@ final class WrittenPackage {
     }
 
     Problem problem() {
-        Reading reading = ProblemPackage.read(dir);
+        PackageReadResult reading = ProblemPackage.read(dir);
         return reading.problem()
                 .orElseThrow(() -> new AssertionError(reading.diagnostics().toString()));
     }

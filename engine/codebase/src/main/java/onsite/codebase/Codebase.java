@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
 import onsite.exercise.Language;
 
 /// A multi-file program.
@@ -18,7 +18,7 @@ public record Codebase(Language language, SortedMap<String, String> files) {
     }
 
     /// Reads every file but `README.md`.
-    public static Codebase read(Language language, Folder folder) throws UnreadableException {
+    public static Codebase read(Language language, UntrustedFolder folder) throws UnreadableFileException {
         var files = new TreeMap<String, String>();
         for (String name : folder.names()) {
             if (!folder.isFolder(name)) {
@@ -38,9 +38,9 @@ public record Codebase(Language language, SortedMap<String, String> files) {
     /// Applies the edits in order.
     ///
     /// @throws IllegalArgumentException if one doesn't apply; the message says why
-    public Codebase with(List<Edit> edits) {
+    public Codebase with(List<LinePatch> edits) {
         var changed = new TreeMap<>(files);
-        for (Edit edit : edits) {
+        for (LinePatch edit : edits) {
             changed.put(edit.file(), edit.applyTo(changed.getOrDefault(edit.file(), "")));
         }
         return new Codebase(language, changed);

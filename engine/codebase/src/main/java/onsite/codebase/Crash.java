@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.workshop.run.Allowance;
-import onsite.workshop.run.StandardRun;
+import onsite.workshop.run.RunLimits;
+import onsite.workshop.run.StdioRun;
 
 /// An abnormal end of a run: an exception, a nonzero exit status or an exceeded limit.
 ///
@@ -23,7 +23,7 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
             List.of("java.lang.OutOfMemoryError", "MemoryError", "runtime: out of memory");
 
     /// Returns empty if the run completed normally.
-    public static Optional<Crash> of(StandardRun run, Allowance allowance, Codebase code) {
+    public static Optional<Crash> of(StdioRun run, RunLimits allowance, Codebase code) {
         return switch (run.ending()) {
             case COMPLETE -> Optional.empty();
             case CPU, FAILED ->
@@ -45,7 +45,7 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
         };
     }
 
-    private static Optional<Crash> tooLarge(Allowance allowance) {
+    private static Optional<Crash> tooLarge(RunLimits allowance) {
         return limit(
                 Verdict.MEMORY_LIMIT_EXCEEDED, "used more than " + (allowance.memoryBytes() >> 20) + " MB of memory");
     }
@@ -54,7 +54,7 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
         return Optional.of(new Crash(verdict, "The program " + what + ".", Optional.empty()));
     }
 
-    private static Crash died(StandardRun run, Codebase code) {
+    private static Crash died(StdioRun run, Codebase code) {
         String errors = run.errors().text();
         boolean python = code.language() == Language.PYTHON;
         Optional<MatchResult> thrown = REASON.matcher(errors).results().findFirst();

@@ -21,8 +21,8 @@ public record TextTest(String name, String input, Optional<String> expected) {
     private static final Pattern SHORTHAND =
             Pattern.compile("\\{\\{(?:(\\d{1,18})\\*([^{}\\n]+)|U\\+(\\p{XDigit}{4,5}))}}");
 
-    /// Parses a test file. Each test starts with `=== NAME`, and has `--- expected` between its input and its output.
-    /// Text above the first test is ignored.
+    /// Parses a test file. Each test starts with `=== NAME`, and has `--- expected` between its input and its
+    /// output. Text above the first test is ignored.
     public static List<TextTest> parse(String file) {
         String text = file.replace("\r\n", "\n");
         var names = NAME.matcher(text).results().toList();
@@ -42,7 +42,7 @@ public record TextTest(String name, String input, Optional<String> expected) {
     /// Returns the input with shorthand expanded and one trailing line feed.
     ///
     /// @throws IllegalArgumentException if it's too long
-    String fed() {
+    String expandedInput() {
         int end = input.length();
         while (end > 0 && input.charAt(end - 1) == '\n') {
             end--;
@@ -50,15 +50,15 @@ public record TextTest(String name, String input, Optional<String> expected) {
         return end == 0 ? "" : expand(input.substring(0, end)) + "\n";
     }
 
-    /// Returns the expected output, expanded and normalized by [#comparable].
+    /// Returns the expected output, expanded and normalized by [#normalizeOutput].
     ///
     /// @throws IllegalArgumentException if it's too long
-    Optional<String> wanted() {
-        return expected.map(TextTest::expand).map(TextTest::comparable);
+    Optional<String> normalizedExpected() {
+        return expected.map(TextTest::expand).map(TextTest::normalizeOutput);
     }
 
     /// Normalizes output for comparison: strips trailing spaces and trailing blank lines, and applies Unicode NFC.
-    static String comparable(String output) {
+    static String normalizeOutput(String output) {
         return Normalizer.normalize(output, Normalizer.Form.NFC)
                 .lines()
                 .map(String::stripTrailing)
@@ -77,7 +77,8 @@ public record TextTest(String name, String input, Optional<String> expected) {
             }
             long times = Long.parseLong(found.group(1));
             if (times > (CHARACTERS_MAX - expanded.length()) / found.group(2).length()) {
-                throw new IllegalArgumentException("This test has more than 16 million characters. Use a smaller repeat count.");
+                throw new IllegalArgumentException(
+                        "This test has more than 16 million characters. Use a smaller repeat count.");
             }
             expanded.repeat(found.group(2), (int) times);
         }

@@ -1,7 +1,8 @@
 /// Shared code for exercises set in an existing multi-file program.
 ///
-/// A [Codebase] is such a program, and an [Edit] is a patch to it. A [Build] compiles it with the program runner and
-/// runs [TextTest]s, which feed standard input and compare standard output. [Crash] explains an abnormal exit.
+/// A [Codebase] is such a program, and an [LinePatch] is a patch to it. A [CompiledCodebase] compiles it with the
+/// program runner and runs [TextTest]s, which feed standard input and compare standard output. [Crash] explains an
+/// abnormal exit.
 ///
 /// This package is independent of exercise types. Bug squashes are in `onsite.codebase.squash`, and AI-assisted rounds
 /// in `onsite.codebase.assisted`.

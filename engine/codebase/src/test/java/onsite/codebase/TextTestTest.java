@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class TextTestTest {
 
     private static String fed(String input) {
-        return new TextTest("", input, Optional.empty()).fed();
+        return new TextTest("", input, Optional.empty()).expandedInput();
     }
 
     @Test
@@ -38,6 +38,6 @@ final class TextTestTest {
 
     @Test
     void onlyInvisibleDifferencesAreIgnored() {
-        assertThat(TextTest.comparable(" a \r\n\ne\u0301\n\n")).isEqualTo(" a\n\n\u00e9");
+        assertThat(TextTest.normalizeOutput(" a \r\n\ne\u0301\n\n")).isEqualTo(" a\n\n\u00e9");
     }
 }

@@ -67,7 +67,7 @@ public record DeepDive(
         }
     }
 
-    /// An event to inject into the simulation. [Fault] applies it to a design.
+    /// An event to inject into the simulation. [InjectedFault] applies it to a design.
     ///
     /// @param at ignored: runs are as short as possible
     /// @param component a component of the reference design; other designs are matched by its kind
@@ -119,7 +119,7 @@ public record DeepDive(
 
     /// Rewords the dead-cache question for a design without a cache.
     ///
-    /// @param part the name of the component that fails instead; see [StandIn]
+    /// @param part the name of the component that fails instead; see [SubstituteFaultTarget]
     DeepDive withoutCache(String part) {
         return new DeepDive(
                 id,

@@ -10,7 +10,7 @@ import onsite.simulation.design.Architecture;
 
 /// One system design question, with everything the interviewer needs to run it.
 ///
-/// Texts contain placeholders, such as `{people}`, which [Scale#fill] replaces.
+/// Texts contain placeholders, such as `{people}`, which [SystemScale#fill] replaces.
 ///
 /// @param opening the interviewer's first words
 /// @param system the running system to break afterward
@@ -27,15 +27,15 @@ public record DesignInterview(
         String opening,
         int minutes,
         Optional<Slug> system,
-        Map<Level, Scale> scale,
+        Map<Level, SystemScale> scale,
         List<String> varies,
         List<RequestType> requests,
-        Speeds speeds,
-        List<Fact> facts,
+        ComponentSpeeds speeds,
+        List<HiddenFact> facts,
         List<Estimate> estimates,
         List<String> counted,
-        Goals objectives,
-        List<Walkthrough.Question> walkthrough,
+        ServiceObjectives objectives,
+        List<WalkthroughQuiz.Question> walkthrough,
         List<DeepDive> deepDives,
         List<String> api,
         List<String> data,
@@ -63,12 +63,12 @@ public record DesignInterview(
         flawed = List.copyOf(flawed);
     }
 
-    public Scale scale(Level level) {
+    public SystemScale scale(Level level) {
         return Optional.ofNullable(scale.get(level)).orElseThrow();
     }
 
     /// Returns the facts that the interviewer can reveal at this level.
-    public List<Fact> facts(Level level) {
+    public List<HiddenFact> facts(Level level) {
         return facts.stream().filter(fact -> fact.levels().contains(level)).toList();
     }
 
@@ -95,26 +95,26 @@ public record DesignInterview(
         return counted.contains(estimate.id());
     }
 
-    public List<Need> needs() {
+    public List<PathRequirement> needs() {
         return requests.stream().flatMap(each -> each.needs().stream()).toList();
     }
 
     /// Peak requests per second, by request type.
-    public Map<String, Double> rates(Scale numbers) {
+    public Map<String, Double> rates(SystemScale numbers) {
         var rates = new LinkedHashMap<String, Double>();
         requests.forEach(each -> rates.put(each.id(), value(each.rate(), numbers)));
         return rates;
     }
 
     /// Requests per second at peak.
-    public double load(Scale numbers) {
+    public double load(SystemScale numbers) {
         return rates(numbers).values().stream().mapToDouble(rate -> rate).sum();
     }
 
     /// Evaluates a formula over the scale parameters and the estimates.
-    double value(String formula, Scale numbers) {
+    double value(String formula, SystemScale numbers) {
         Map<String, Quantity> names = numbers.names();
         estimates.forEach(each -> names.put(each.id(), each.calculated(each.formula(), names)));
-        return Calculator.calculate(formula, names).standard();
+        return UnitCalculator.calculate(formula, names).inBaseUnits();
     }
 }

@@ -21,15 +21,15 @@ public record Estimate(
         List<Double> accept,
         Map<Level, Double> expected,
         boolean load,
-        List<Slip> slips) {
+        List<CommonMistake> slips) {
     private static final double BYTES_MIN = 1e5;
 
     /// A common estimation mistake.
     ///
-    /// @param id for [Fact.Consequence#slip]
+    /// @param id for [HiddenFact.Consequence#slip]
     /// @param formula computes the mistaken result
     /// @param say the interviewer's response
-    public record Slip(Optional<String> id, String formula, String say) {}
+    public record CommonMistake(Optional<String> id, String formula, String say) {}
 
     public Estimate {
         accept = List.copyOf(accept);
@@ -38,7 +38,7 @@ public record Estimate(
         if (accept.size() != 2 || accept.getFirst() >= accept.getLast()) {
             throw new IllegalArgumentException("accept needs two numbers, such as [0.5, 2]");
         }
-        Calculator.calculate("1 " + unit, Map.of());
+        UnitCalculator.calculate("1 " + unit, Map.of());
     }
 
     /// Converts a result to this estimate's unit, because candidates omit units or multiply days by years. A large
@@ -60,17 +60,17 @@ public record Estimate(
     }
 
     Quantity one() {
-        return Calculator.calculate("1 " + unit, Map.of());
+        return UnitCalculator.calculate("1 " + unit, Map.of());
     }
 
     /// @param names the scale parameters and earlier results
     Quantity calculated(String formula, Map<String, Quantity> names) {
-        return inUnit(Calculator.calculate(formula, names));
+        return inUnit(UnitCalculator.calculate(formula, names));
     }
 
     /// Whether two results are close enough.
     boolean isClose(Quantity written, Quantity right) {
-        double ratio = written.standard() / right.standard();
-        return written.isLike(right) && ratio >= accept.getFirst() && ratio <= accept.getLast();
+        double ratio = written.inBaseUnits() / right.inBaseUnits();
+        return written.hasSameDimension(right) && ratio >= accept.getFirst() && ratio <= accept.getLast();
     }
 }

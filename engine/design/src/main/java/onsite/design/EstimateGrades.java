@@ -24,7 +24,7 @@ public final class EstimateGrades {
             String calculation,
             boolean close,
             boolean consistent,
-            Optional<Estimate.Slip> slip) {
+            Optional<Estimate.CommonMistake> slip) {
         public boolean passes() {
             return close || consistent;
         }
@@ -33,7 +33,7 @@ public final class EstimateGrades {
     private EstimateGrades() {}
 
     /// @param written the candidate's results by the id of the estimate
-    public static List<Grade> of(DesignInterview interview, Scale scale, Map<String, Quantity> written) {
+    public static List<Grade> of(DesignInterview interview, SystemScale scale, Map<String, Quantity> written) {
         Map<String, Quantity> truth = scale.names();
         Map<String, Quantity> own = scale.names();
         Map<String, String> formulas = new HashMap<>();
@@ -46,11 +46,11 @@ public final class EstimateGrades {
             truth.put(estimate.id(), right);
             Optional<Quantity> result =
                     Optional.ofNullable(written.get(estimate.id())).map(estimate::inUnit);
-            own.put(estimate.id(), result.filter(right::isLike).orElse(following));
+            own.put(estimate.id(), result.filter(right::hasSameDimension).orElse(following));
             boolean close = result.filter(it -> estimate.isClose(it, right)).isPresent();
             boolean consistent =
                     result.filter(it -> estimate.isClose(it, following)).isPresent();
-            Optional<Estimate.Slip> slip = result.filter(_ -> !close && !consistent)
+            Optional<Estimate.CommonMistake> slip = result.filter(_ -> !close && !consistent)
                     .flatMap(it -> estimate.slips().stream()
                             .filter(each -> isNear(it, estimate.calculated(each.formula(), truth)))
                             .findFirst());
@@ -60,12 +60,12 @@ public final class EstimateGrades {
     }
 
     /// @param texts what the candidate typed, by the id of the estimate
-    static List<Grade> ofTexts(DesignInterview interview, Scale scale, Map<String, String> texts) {
+    static List<Grade> ofTexts(DesignInterview interview, SystemScale scale, Map<String, String> texts) {
         var results = new HashMap<String, Quantity>();
         for (Estimate estimate : interview.estimates()) {
-            Calculation.steps(texts.getOrDefault(estimate.id(), ""), results).reversed().stream()
+            CalculationStep.steps(texts.getOrDefault(estimate.id(), ""), results).reversed().stream()
                     .findFirst()
-                    .flatMap(Calculation::result)
+                    .flatMap(CalculationStep::result)
                     .ifPresent(result -> results.put(estimate.id(), estimate.inUnit(result)));
         }
         return of(interview, scale, results);
@@ -83,7 +83,7 @@ public final class EstimateGrades {
     }
 
     private static boolean isNear(Quantity written, Quantity slip) {
-        double ratio = written.standard() / slip.standard();
-        return written.isLike(slip) && ratio > 0.8 && ratio < 1.25;
+        double ratio = written.inBaseUnits() / slip.inBaseUnits();
+        return written.hasSameDimension(slip) && ratio > 0.8 && ratio < 1.25;
     }
 }

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import onsite.design.DesignSession.DiveRun;
+import onsite.design.DesignSession.Line;
 import onsite.design.EstimateGrades.Grade;
-import onsite.design.Interviewing.DiveRun;
-import onsite.design.Interviewing.Line;
 import onsite.exercise.interview.Level;
 
 /// Generates the interviewer's lines. The interviewer never praises free text, and never raises an objection twice.
@@ -30,15 +30,15 @@ final class Interviewer {
 
     private final DesignInterview interview;
     private final Level level;
-    private final Scale scale;
+    private final SystemScale scale;
     private final List<Line> lines = new ArrayList<>();
     private final Set<String> objections = new HashSet<>();
-    private final Set<Fact> told = new HashSet<>();
+    private final Set<HiddenFact> told = new HashSet<>();
     private final Set<String> compared = new HashSet<>();
     private int loadDoubts;
     private int otherDoubts;
 
-    Interviewer(DesignInterview interview, Level level, Scale scale) {
+    Interviewer(DesignInterview interview, Level level, SystemScale scale) {
         this.interview = interview;
         this.level = level;
         this.scale = scale;
@@ -49,7 +49,7 @@ final class Interviewer {
     }
 
     /// Whether the interviewer volunteered this fact.
-    boolean told(Fact fact) {
+    boolean told(HiddenFact fact) {
         return told.contains(fact);
     }
 
@@ -57,22 +57,22 @@ final class Interviewer {
         lines.add(new Line(false, scale.fill(text), at, List.of()));
     }
 
-    private List<Fact> facts(Predicate<Fact> which) {
+    private List<HiddenFact> facts(Predicate<HiddenFact> which) {
         return interview.facts(level).stream().filter(which).toList();
     }
 
-    private static String answers(List<Fact> facts) {
-        return facts.stream().map(Fact::answer).collect(Collectors.joining(" "));
+    private static String answers(List<HiddenFact> facts) {
+        return facts.stream().map(HiddenFact::answer).collect(Collectors.joining(" "));
     }
 
     /// Asks the candidate to rephrase, without answering or suggesting a question, so gibberish earns nothing.
-    void hearGibberish(Act act) {
+    void hearGibberish(CandidateAction act) {
         lines.add(new Line(true, act.get("text"), act.at(), List.of()));
         say(AGAIN, act.at());
     }
 
     /// @param strong the model answer
-    void hearAnswer(Act act, Spoken.Heard heard, String strong) {
+    void hearAnswer(CandidateAction act, FreeTextAnswers.Heard heard, String strong) {
         lines.add(new Line(true, act.get("text"), act.at(), List.of()));
         say(
                 switch (heard) {
@@ -83,7 +83,7 @@ final class Interviewer {
                 act.at());
     }
 
-    void hearChoice(Walkthrough.Answer answer, Instant at) {
+    void hearChoice(WalkthroughQuiz.Answer answer, Instant at) {
         lines.add(new Line(true, answer.text(), at, List.of()));
         String ours = "A strong answer: " + answer.question().right() + ".";
         say(
@@ -97,9 +97,9 @@ final class Interviewer {
                 at);
     }
 
-    void hear(Act act) {
+    void hear(CandidateAction act) {
         lines.add(new Line(true, act.get("text"), act.at(), List.of()));
-        List<Fact> facts = facts(fact -> act.words("facts").contains(fact.id()));
+        List<HiddenFact> facts = facts(fact -> act.words("facts").contains(fact.id()));
         List<String> choices = facts(fact -> act.words("maybe").contains(fact.id())).stream()
                 .map(fact -> fact.asks().getFirst())
                 .toList();
@@ -119,11 +119,11 @@ final class Interviewer {
         }
     }
 
-    void begin(Step step, Set<String> asked, Instant at) {
+    void begin(DesignPhase step, Set<String> asked, Instant at) {
         switch (step) {
             case CLARIFY, DEEP_DIVE -> {}
             case ESTIMATE -> {
-                List<Fact> missing = facts(fact -> fact.essential() && !asked.contains(fact.id()));
+                List<HiddenFact> missing = facts(fact -> fact.essential() && !asked.contains(fact.id()));
                 if (!missing.isEmpty()) {
                     say("You'll need a few numbers. " + answers(missing), at);
                 }
@@ -135,7 +135,7 @@ final class Interviewer {
     }
 
     /// Points out common estimation mistakes. Guesses get no feedback, or repeated guessing would find the answer.
-    void noticeSlips(List<Grade> grades, Supplier<Groundwork> work, Instant at) {
+    void noticeSlips(List<Grade> grades, Supplier<RequiredEstimates> work, Instant at) {
         for (Grade grade : grades) {
             grade.slip()
                     .filter(slip -> !work.get().isGuess(grade) && objections.add(slip.formula()))
@@ -143,11 +143,11 @@ final class Interviewer {
         }
     }
 
-    /// Challenges the load estimate, then the other estimates. The second challenge repeats the relevant facts. After
-    /// that, the candidate may draw anyway.
+    /// Challenges the load estimate, then the other estimates. The second challenge repeats the relevant facts.
+    /// After that, the candidate may draw anyway.
     ///
     /// @return whether the candidate has to go back to the estimates
-    boolean doubts(Groundwork work, Instant at) {
+    boolean doubts(RequiredEstimates work, Instant at) {
         if (work.isDone()) {
             return false;
         }
@@ -160,7 +160,7 @@ final class Interviewer {
         if (times < DOUBTS_MAX) {
             say("Before you draw: " + doubt, at);
         } else {
-            List<Fact> facts = facts(fact -> isLoad ? leadsToLoad(fact) : leadsToOthers(fact));
+            List<HiddenFact> facts = facts(fact -> isLoad ? leadsToLoad(fact) : leadsToOthers(fact));
             told.addAll(facts);
             String stakes = "Try once more: without this calculation, your design won't count.";
             say((doubt + " " + answers(facts)).strip() + " " + stakes, at);
@@ -168,18 +168,19 @@ final class Interviewer {
         return true;
     }
 
-    private static boolean leadsToLoad(Fact fact) {
-        return fact.essential() || fact.shows().flatMap(Fact.Consequence::slip).isPresent();
+    private static boolean leadsToLoad(HiddenFact fact) {
+        return fact.essential()
+                || fact.shows().flatMap(HiddenFact.Consequence::slip).isPresent();
     }
 
-    private boolean leadsToOthers(Fact fact) {
+    private boolean leadsToOthers(HiddenFact fact) {
         return fact.shows()
-                .flatMap(Fact.Consequence::estimate)
+                .flatMap(HiddenFact.Consequence::estimate)
                 .filter(interview.counted()::contains)
                 .isPresent();
     }
 
-    private static String otherDoubt(Groundwork work) {
+    private static String otherDoubt(RequiredEstimates work) {
         return work.others().stream()
                 .filter(grade -> grade.written().isPresent())
                 .findFirst()
@@ -190,37 +191,40 @@ final class Interviewer {
     }
 
     /// Words the challenge. Every guess gets the same one, close or not.
-    private static String doubt(Grade grade, Groundwork work) {
+    private static String doubt(Grade grade, RequiredEstimates work) {
         if (grade.written().isEmpty()) {
             return "I don't have your number for “%s” yet."
                     .formatted(grade.estimate().label());
         }
         Quantity written = grade.written().get();
-        if (!written.isLike(grade.right())) {
+        if (!written.hasSameDimension(grade.right())) {
             return "%s has the wrong unit for “%s.”"
                     .formatted(written, grade.estimate().label());
         }
         return work.isGuess(grade)
                 ? "How did you get %s? Write out the calculation, starting from my numbers.".formatted(written)
                 : "%s looks far too %s to me. Take another look."
-                        .formatted(written, written.standard() < grade.right().standard() ? "low" : "high");
+                        .formatted(
+                                written, written.inBaseUnits() < grade.right().inBaseUnits() ? "low" : "high");
     }
 
     /// Explains why a design wouldn't count, before any fault is injected.
     ///
     /// @return whether the candidate has to go back to the drawing
     boolean objects(DiveRun peak, double budget, Instant at) {
-        Outcome outcome = peak.outcome();
+        SimulationOutcome outcome = peak.outcome();
         String objection = !peak.unmet().isEmpty()
                 ? "Something is missing. " + peak.unmet()
                 : outcome.capacity() < outcome.load()
-                        ? scale.fill(TOO_SMALL, Measured.words(outcome))
-                        : outcome.drowns()
+                        ? scale.fill(TOO_SMALL, MetricFormat.words(outcome))
+                        : outcome.overloaded()
                                 ? "Nothing has broken yet, and %s of requests already fail. What would you change?"
-                                        .formatted(Measured.share(outcome.errors()))
+                                        .formatted(MetricFormat.share(outcome.errors()))
                                 : outcome.cost() > 2 * budget
                                         ? "That costs %s a month, and we have %s. What can you do without?"
-                                                .formatted(Measured.dollars(outcome.cost()), Measured.dollars(budget))
+                                                .formatted(
+                                                        MetricFormat.dollars(outcome.cost()),
+                                                        MetricFormat.dollars(budget))
                                         : "";
         boolean isNew = !objection.isEmpty() && objections.add(objection);
         if (isNew) {
@@ -235,7 +239,7 @@ final class Interviewer {
                 : !run.unmet().isEmpty()
                         ? "That run doesn't count, because something is missing. " + run.unmet()
                         : failed ? dive.missed().orElse("It didn't hold. What would you change?") : "It held.";
-        String result = Measured.sentence(Measured.clause(run.outcome(), interview.objectives(), scale));
-        say(scale.fill(text.replace("{result}", result), Measured.words(run.outcome())), run.at());
+        String result = MetricFormat.sentence(MetricFormat.clause(run.outcome(), interview.objectives(), scale));
+        say(scale.fill(text.replace("{result}", result), MetricFormat.words(run.outcome())), run.at());
     }
 }

@@ -3,7 +3,7 @@ package onsite.design;
 import java.util.Map;
 import onsite.design.DeepDive.Measure;
 import onsite.design.DeepDive.Prediction;
-import onsite.design.Interviewing.DiveRun;
+import onsite.design.DesignSession.DiveRun;
 
 /// Compares what a candidate predicted with what a run measured.
 public final class Predictions {
@@ -16,13 +16,13 @@ public final class Predictions {
     private Predictions() {}
 
     /// Whether the prediction is within its tolerance.
-    public static boolean isClose(Prediction prediction, DeepDive dive, DiveRun run, Interviewing now) {
+    public static boolean isClose(Prediction prediction, DeepDive dive, DiveRun run, DesignSession now) {
         String typed =
                 run.predicted().getOrDefault(prediction.measure().id(), "").strip();
-        Outcome outcome = run.outcome();
+        SimulationOutcome outcome = run.outcome();
         double predicted = number(typed, prediction.measure());
         double within = number(prediction.within().orElse("2").replaceAll("[^0-9.]", ""), Measure.ERRORS);
-        Goals goals = now.interview().objectives();
+        ServiceObjectives goals = now.interview().objectives();
         return switch (prediction.measure()) {
             case BOTTLENECK ->
                 typed.equals(outcome.bottleneck())
@@ -57,7 +57,7 @@ public final class Predictions {
     public static String typed(Prediction prediction, DiveRun run) {
         String typed = run.predicted().getOrDefault(prediction.measure().id(), "");
         if (prediction.measure() == Measure.BOTTLENECK) {
-            return Measured.label(typed);
+            return MetricFormat.label(typed);
         }
         String unit = typed.matches("[\\d.,]+") ? prediction.unit().orElse("") : "";
         return typed + (unit.matches("\\w+") ? " " : "") + unit;
@@ -66,8 +66,8 @@ public final class Predictions {
     /// Parses a prediction, or returns NaN. Accepts `1 s` where the page expects milliseconds.
     private static double number(String typed, Measure measure) {
         try {
-            Quantity number = Calculator.calculate(typed.replace("%", ""), Map.of());
-            return number.isNumber() ? number.value() : number.standard() * (measure == Measure.LATENCY ? 1_000 : 1);
+            Quantity number = UnitCalculator.calculate(typed.replace("%", ""), Map.of());
+            return number.isNumber() ? number.value() : number.inBaseUnits() * (measure == Measure.LATENCY ? 1_000 : 1);
         } catch (IllegalArgumentException _) {
             return Double.NaN;
         }

@@ -94,7 +94,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
 
     /// Cancels time units against each other, such as years against days.
     Quantity reduced() {
-        return timePower() != 0 || times.isEmpty() ? this : new Quantity(standard(), bytes, Map.of());
+        return timePower() != 0 || times.isEmpty() ? this : new Quantity(inBaseUnits(), bytes, Map.of());
     }
 
     /// @throws IllegalArgumentException if the dimensions differ, such as a rate and a size
@@ -109,7 +109,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
             throw new IllegalArgumentException("You can't %s %s and %s. Write both with the same unit."
                     .formatted(sign > 0 ? "add" : "subtract", this, other));
         }
-        return new Quantity(value + sign * other.standard() / factor(), bytes, times);
+        return new Quantity(value + sign * other.inBaseUnits() / factor(), bytes, times);
     }
 
     private Map<Time, Integer> powers(Quantity other, int sign) {
@@ -134,12 +134,12 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
     }
 
     /// Returns the value in base units: bytes and seconds.
-    double standard() {
+    double inBaseUnits() {
         return value * factor();
     }
 
     /// Whether both have the same dimension, such as a rate or a size.
-    boolean isLike(Quantity other) {
+    boolean hasSameDimension(Quantity other) {
         return bytes == other.bytes && timePower() == other.timePower();
     }
 

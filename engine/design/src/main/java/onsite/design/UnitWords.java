@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import onsite.design.Quantity.Time;
 
-/// The words that a [Calculator] reads as units.
+/// The words that a [UnitCalculator] reads as units.
 final class UnitWords {
     private UnitWords() {}
 

@@ -1,15 +1,16 @@
-/// System design interviews. An interview is event-sourced: [Interviewing] replays its [Act]s, and the [Interviewer]
-/// replies to them.
+/// System design interviews. An interview is event-sourced: [DesignSession] replays its [CandidateAction]s, and the
+/// [Interviewer] replies to them.
 ///
-/// - [ScaleDraw] randomizes each interview's numbers, and [Reference] sizes the reference design for them.
-/// - [Calculator] and [Calculation] parse estimates, and [EstimateGrades] grades them. [Workings] tells calculations
-///   from guesses, and [Groundwork] says which ones must precede a design.
-/// - [DrawnText] edits a design. [Drawing] applies the interviewer's load, speeds and prices, which are the same for
-///   everybody, and [Reach] checks each [Need].
-/// - [Trial] simulates it, with and without a [Fault].
-/// - [Marks] holds the score: [Grading] decides whether the design works, and [MeasuredPoints] awards the points.
+/// - [ScaleRandomizer] randomizes each interview's numbers, and [ReferenceDesign] sizes the reference design for them.
+/// - [UnitCalculator] and [CalculationStep] parse estimates, and [EstimateGrades] grades them. [GuessDetector] tells
+///   calculations from guesses, and [RequiredEstimates] says which ones must precede a design.
+/// - [DiagramEditor] edits a design. [CandidateDesign] applies the interviewer's load, speeds and prices, which are the
+///   same for everybody, and [RequestPathCheck] checks each [PathRequirement].
+/// - [DesignSimulator] simulates it, with and without a [InjectedFault].
+/// - [DesignScorecard] holds the score: [DesignGrader] decides whether the design works, and [MeasurementScorer] awards
+///   the points.
 ///
-/// [DesignInterviews] loads the questions from `content/designs`. Knows nothing about HTTP, SQL or users.
+/// [DesignInterviewCatalog] loads the questions from `content/designs`. Knows nothing about HTTP, SQL or users.
 @NullMarked
 package onsite.design;
 

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import onsite.design.Marks.Topic;
+import onsite.design.DesignScorecard.Topic;
 import onsite.exercise.interview.Grade;
-import onsite.simulation.design.Kind;
+import onsite.simulation.design.ComponentKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,7 @@ class MarksTest {
         return Files.readString(Path.of("src/test/resources/designs", name + ".yaml"));
     }
 
-    private static Marks marks(String system, String design) {
+    private static DesignScorecard marks(String system, String design) {
         return new Candidate(system)
                 .prepares()
                 .draws(design)
@@ -49,14 +49,15 @@ class MarksTest {
     @MethodSource("systems")
     void aDesignFromTheTextbookGetsAYes(String system) throws IOException {
         Map<?, ?> designs = new Yaml().load(file("textbook"));
-        Marks marks = marks(system, new Yaml().dump(Map.of("components", Objects.requireNonNull(designs.get(system)))));
+        DesignScorecard marks =
+                marks(system, new Yaml().dump(Map.of("components", Objects.requireNonNull(designs.get(system)))));
         assertThat(marks.points()).as("%s", marks).isGreaterThanOrEqualTo(14);
     }
 
     @ParameterizedTest
     @MethodSource("systems")
     void aLaptopOnlyEarnsItsEstimates(String system) throws IOException {
-        Marks marks =
+        DesignScorecard marks =
                 new Candidate(system).prepares().draws(file("laptop")).at(30).ends();
         assertThat(marks.points()).isEqualTo(marks.points(Topic.ESTIMATES)).isEqualTo(3);
         assertThat(marks.vote()).contains(Grade.STRONG_NO);
@@ -81,7 +82,7 @@ class MarksTest {
 
     @Test
     void nobodyGetsPointsForFaultsThatTheySkipped() {
-        Marks marks = new Candidate("url-shortener")
+        DesignScorecard marks = new Candidate("url-shortener")
                 .prepares()
                 .draws(PLAIN.formatted("db", 3))
                 .ends();
@@ -102,7 +103,7 @@ class MarksTest {
 
     @Test
     void questionsAndEstimatesAfterTheDrawingEarnNothing() {
-        Marks marks = new Candidate("url-shortener")
+        DesignScorecard marks = new Candidate("url-shortener")
                 .estimates("requests", "7000")
                 .estimates("codes", "3M * 1825")
                 .draws(PLAIN.formatted("db", 3))
@@ -115,7 +116,7 @@ class MarksTest {
 
     @Test
     void skippedEstimatesShareOneSentence() {
-        Marks marks = new Candidate("url-shortener")
+        DesignScorecard marks = new Candidate("url-shortener")
                 .estimates("requests", "7000")
                 .draws(PLAIN.formatted("db", 3))
                 .ends();
@@ -133,7 +134,7 @@ class MarksTest {
             "{to: db, timeout: 10ms, required: false}",
             "{to: db, timeout: 10ms, fallback: nothing}"
         }) {
-            Marks marks = new Candidate("url-shortener")
+            DesignScorecard marks = new Candidate("url-shortener")
                     .prepares()
                     .draws(PLAIN.formatted(call, 2))
                     .ends();
@@ -156,7 +157,7 @@ class MarksTest {
     void aSingleMachineIsFound() {
         String design = "components:\n  lb: {kind: balancer, machines: 1, calls: [web]}\n"
                 + PLAIN.formatted("db", 3).replace("components:\n", "");
-        Marks marks = marks("url-shortener", design);
+        DesignScorecard marks = marks("url-shortener", design);
         assertThat(marks.points(Topic.MACHINES)).isZero();
         assertThat(marks.vote()).contains(Grade.YES);
     }
@@ -165,15 +166,15 @@ class MarksTest {
     @MethodSource("systems")
     void aServiceMaxesOutWhereTheTableOfSpeedsSays(String system) {
         var candidate = new Candidate(system).prepares();
-        Interviewing now = candidate
+        DesignSession now = candidate
                 .draws("components: {web: {kind: service, machines: 40}}")
                 .runs("growth", Map.of())
                 .now();
-        Outcome run = now.last(now.interview().dive("growth").orElseThrow())
+        SimulationOutcome run = now.last(now.interview().dive("growth").orElseThrow())
                 .orElseThrow()
                 .outcome();
-        double one = Kind.SERVICE.slots()
-                / now.interview().speeds().service(Kind.SERVICE).mean();
+        double one = ComponentKind.SERVICE.slots()
+                / now.interview().speeds().service(ComponentKind.SERVICE).mean();
         assertThat(run.capacity()).isCloseTo(40 * one, withinPercentage(1));
         assertThat(now.drawn((_, _) -> {}).orElseThrow().limit(run))
                 .contains(

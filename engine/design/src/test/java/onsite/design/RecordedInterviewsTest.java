@@ -54,7 +54,7 @@ class RecordedInterviewsTest {
             acts.forEach(act -> replay((Map<?, ?>) act, candidate));
         }
 
-        Marks marks = candidate.ends();
+        DesignScorecard marks = candidate.ends();
 
         assertThat(marks.points()).as("%s", marks.rows()).isEqualTo(points);
         assertThat(marks.vote().map(Grade::label).orElse(null)).isEqualTo(vote);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import onsite.design.Marks.Topic;
+import onsite.design.DesignScorecard.Topic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,17 +30,17 @@ class UnearnedPointsTest {
     private final Candidate candidate = new Candidate("url-shortener", "links=200000 budget=5500");
 
     private Candidate says(String text) {
-        return candidate.does(Act.Kind.SAY, Map.of("text", text));
+        return candidate.does(CandidateAction.Kind.SAY, Map.of("text", text));
     }
 
     private void getsToTheQuestionInWords() {
-        candidate.prepares().draws(PLAIN).goes(Step.DEEP_DIVE);
+        candidate.prepares().draws(PLAIN).goes(DesignPhase.DEEP_DIVE);
         for (int i = 0; i < 3; i++) {
-            candidate.does(Act.Kind.NEXT, Map.of());
+            candidate.does(CandidateAction.Kind.NEXT, Map.of());
         }
     }
 
-    private static String measured(Marks marks, Topic topic) {
+    private static String measured(DesignScorecard marks, Topic topic) {
         return marks.rows().stream()
                 .filter(row -> row.topic() == topic)
                 .findFirst()
@@ -50,11 +50,11 @@ class UnearnedPointsTest {
 
     @Test
     void nonsenseGetsNeitherASuggestionNorAnAnswer() {
-        candidate.does(Act.Kind.SAY, Map.of("text", "banana peak banana?", "maybe", "peak"));
+        candidate.does(CandidateAction.Kind.SAY, Map.of("text", "banana peak banana?", "maybe", "peak"));
         assertThat(candidate.now().lines().getLast().choices()).isEmpty();
-        candidate.does(Act.Kind.SAY, Map.of("text", "how fast banana redirect?", "facts", "latency"));
+        candidate.does(CandidateAction.Kind.SAY, Map.of("text", "how fast banana redirect?", "facts", "latency"));
         assertThat(candidate.now().confirmed()).isEmpty();
-        candidate.does(Act.Kind.SAY, Map.of("text", "Peak?", "maybe", "peak"));
+        candidate.does(CandidateAction.Kind.SAY, Map.of("text", "Peak?", "maybe", "peak"));
         assertThat(candidate.now().lines().getLast().choices()).hasSize(1);
     }
 
@@ -70,7 +70,8 @@ class UnearnedPointsTest {
                 "lorem ipsum"
             })
     void gibberishIsNoAnswer(String text) {
-        assertThat(new Gibberish(candidate.now().interview()).isAnswer(text)).isFalse();
+        assertThat(new GibberishDetector(candidate.now().interview()).isAnswer(text))
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -89,15 +90,16 @@ class UnearnedPointsTest {
                 "Каждый сервер получает свой диапазон"
             })
     void aTerseAnswerIsAnAnswer(String text) {
-        assertThat(new Gibberish(candidate.now().interview()).isAnswer(text)).isTrue();
+        assertThat(new GibberishDetector(candidate.now().interview()).isAnswer(text))
+                .isTrue();
     }
 
     @Test
     void answersThatStayGibberishGetNoVote() {
         getsToTheQuestionInWords();
         assertThat(says(HEAP).heard()).startsWith("I didn't follow that.");
-        candidate.goes(Step.WRAP_UP);
-        Marks marks = says(LAST_HEAP).at(40).ends();
+        candidate.goes(DesignPhase.WRAP_UP);
+        DesignScorecard marks = says(LAST_HEAP).at(40).ends();
         assertThat(marks.vote()).isEmpty();
         assertThat(marks.points()).isEqualTo(3);
     }
@@ -107,7 +109,7 @@ class UnearnedPointsTest {
         getsToTheQuestionInWords();
         says(HEAP);
         assertThat(says("Unique key.").heard()).startsWith("Compare that");
-        candidate.goes(Step.WRAP_UP);
+        candidate.goes(DesignPhase.WRAP_UP);
         assertThat(says(LAST_HEAP).now().spokeGibberish()).isFalse();
         assertThat(says("The database fills first.").heard()).contains("A 302 makes browsers");
     }
@@ -115,7 +117,7 @@ class UnearnedPointsTest {
     @Test
     void anAnswerThatOnlyShufflesTheQuestionGetsAskedAgain() {
         getsToTheQuestionInWords();
-        candidate.goes(Step.WRAP_UP);
+        candidate.goes(DesignPhase.WRAP_UP);
         assertThat(says("What breaks first is what we give up, because we keep growing if it breaks first.")
                         .heard())
                 .startsWith("I didn't follow that.");
@@ -126,7 +128,7 @@ class UnearnedPointsTest {
 
     @Test
     void aMissingUnitAndIdlePartsCostPoints() {
-        Marks marks = candidate
+        DesignScorecard marks = candidate
                 .estimates("requests", "470")
                 .estimates("storage", "1000")
                 .estimates("codes", "200k * 1825")
@@ -140,7 +142,7 @@ class UnearnedPointsTest {
     @Test
     void withoutACacheTheDatabaseLosesAMachine() {
         candidate.prepares().draws(PLAIN.replace("database, machines: 2", "database, machines: 1"));
-        assertThat(candidate.goes(Step.DEEP_DIVE).heard()).startsWith("You have no cache, so Links");
+        assertThat(candidate.goes(DesignPhase.DEEP_DIVE).heard()).startsWith("You have no cache, so Links");
         assertThat(measured(candidate.runsFaults().ends(), Topic.FAULTS))
                 .startsWith("When Links lost a machine, 100% of requests failed.");
     }
@@ -155,13 +157,13 @@ class UnearnedPointsTest {
     @Test
     void aMissingPartGetsAWarningAndItsRunIsPredictedAgain() {
         var limiter = new Candidate("rate-limiter", "calls=12000000 budget=5000").prepares();
-        limiter.draws(LIMITER.formatted("")).runs("", Map.of()).goes(Step.DEEP_DIVE);
+        limiter.draws(LIMITER.formatted("")).runs("", Map.of()).goes(DesignPhase.DEEP_DIVE);
         assertThat(limiter.heard()).startsWith("Something is missing. Plans are in a database.");
 
         DeepDive dive = limiter.now().interview().dive("unknown-keys").orElseThrow();
         limiter.runs(dive.id(), Map.of("latency", "900"));
         assertThat(limiter.heard()).startsWith("That run doesn't count");
-        assertThat(limiter.goes(Step.DESIGN).now().last(dive)).isEmpty();
+        assertThat(limiter.goes(DesignPhase.DESIGN).now().last(dive)).isEmpty();
         limiter.draws(LIMITER.formatted(", {to: db, wait: false}")).runs(dive.id(), Map.of("latency", "9"));
         assertThat(limiter.now().runs().first(dive).orElseThrow().predicted()).containsEntry("latency", "9");
     }
@@ -170,15 +172,15 @@ class UnearnedPointsTest {
     void suggestionsHaveToComeFromSomewhere() {
         var search = new Candidate("search-engine").draws("components: {web: {kind: service, machines: 2}}");
         assertThat(search.now().drawn((_, _) -> {}).orElseThrow().unmet())
-                .extracting(Need::says)
+                .extracting(PathRequirement::says)
                 .contains("People get suggestions while they type");
     }
 
     @Test
     void failuresDontMakeAnyP99Right() {
         DeepDive dive = candidate.now().interview().faults().getFirst();
-        var outcome = new Outcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1);
-        var run = new Interviewing.DiveRun(Map.of("latency", "1000"), outcome, Instant.EPOCH);
+        var outcome = new SimulationOutcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1);
+        var run = new DesignSession.DiveRun(Map.of("latency", "1000"), outcome, Instant.EPOCH);
         assertThat(Predictions.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isFalse();
     }
@@ -186,8 +188,8 @@ class UnearnedPointsTest {
     @Test
     void aQuestionAboutTheDelayGetsTheDelay() {
         DesignInterview feed = Candidate.interview("news-feed");
-        var outcome = new Outcome(1, 470, 0, 0.027, 1.25, "web", 900, Map.of(), List.of(), List.of(), 1);
-        assertThat(Measured.clause(
+        var outcome = new SimulationOutcome(1, 470, 0, 0.027, 1.25, "web", 900, Map.of(), List.of(), List.of(), 1);
+        assertThat(MetricFormat.clause(
                         feed.dive("celebrity").orElseThrow(),
                         outcome,
                         feed.objectives(),
@@ -197,7 +199,7 @@ class UnearnedPointsTest {
 
     @Test
     void adviceLeavesOutWhatWasAsked() {
-        Marks marks = candidate
+        DesignScorecard marks = candidate
                 .asks("peak failures hot")
                 .estimates("requests", "470")
                 .estimates("codes", "365M")

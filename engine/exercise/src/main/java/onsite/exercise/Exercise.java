@@ -1,7 +1,7 @@
 package onsite.exercise;
 
-import java.util.Collection;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.interview.RoundType;
@@ -57,7 +57,8 @@ public record Exercise(
     }
 
     public Exercise with(Teaser other) {
-        return new Exercise(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other, languages);
+        return new Exercise(
+                id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other, languages);
     }
 
     /// This exercise, solvable in these languages.

@@ -7,14 +7,14 @@ package onsite.exercise;
 public interface Grader {
     /// @return Accepted only if the submission finishes the exercise
     /// @throws InterruptedException if Onsite is shutting down
-    Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException;
+    Judgement grade(Submission submission, TestScope scope, JudgingListener progress) throws InterruptedException;
 
     /// Warms up a language, so that its first submission doesn't have to wait.
     default void prepare(Language language) {}
 
     /// Prepares a saved draft for submission in the background, such as by compiling it. Returns immediately.
     ///
-    /// @param owner as in [Progress#owner]
+    /// @param owner as in [JudgingListener#owner]
     default void prepare(Submission draft, String owner) {}
 
     /// Whether a custom input is free text for the program's standard input.

@@ -27,9 +27,9 @@ public record Judgement(
         long memoryBytesMax,
         String sandbox,
         Optional<FollowUp> followUp)
-        implements Judged {
+        implements JudgeResult {
     /// The message prefix for code that compiles but doesn't match the problem's signature.
-    public static final String MISFIT = "Your code compiles, but it doesn't fit this problem: ";
+    public static final String SIGNATURE_MISMATCH = "Your code compiles, but it doesn't fit this problem: ";
 
     public Judgement {
         cases = List.copyOf(cases);
@@ -114,11 +114,12 @@ public record Judgement(
                 followUp);
     }
 
-    /// The verdict's display name. A signature mismatch shows as Wrong Signature, although scripts see a Compile Error.
+    /// The verdict's display name. A signature mismatch shows as Wrong Signature, although scripts see a Compile
+    /// Error.
     public String label() {
         boolean misfit = verdict == Verdict.COMPILE_ERROR
                 && !diagnostics.isEmpty()
-                && diagnostics.getFirst().message().startsWith(MISFIT);
+                && diagnostics.getFirst().message().startsWith(SIGNATURE_MISMATCH);
         return misfit ? "Wrong Signature" : verdict.label();
     }
 
@@ -198,14 +199,14 @@ public record Judgement(
     /// @param measured empty if the measurement was inconclusive
     /// @param statement the check of the complexity that the candidate stated, if any
     /// @param memory empty if it wasn't measured
-    /// @param timesReference the running time as a multiple of the reference solution's, if that is more than usually
-    ///     allowed
+    /// @param timesReference the running time as a multiple of the reference solution's, if that is more than
+    ///     usually allowed
     public record MeasuredComplexity(
             Growth expected,
             Optional<Growth> measured,
             double exponent,
             List<Point> points,
-            Optional<Statement> statement,
+            Optional<ComplexityClaim> statement,
             Optional<MeasuredMemory> memory,
             Optional<Double> timesReference) {
         public MeasuredComplexity {
@@ -226,7 +227,7 @@ public record Judgement(
             return new MeasuredComplexity(other, measured, exponent, points, statement, memory, timesReference);
         }
 
-        public MeasuredComplexity withStatement(Optional<Statement> found) {
+        public MeasuredComplexity withStatement(Optional<ComplexityClaim> found) {
             return new MeasuredComplexity(expected, measured, exponent, points, found, memory, timesReference);
         }
 
@@ -245,8 +246,8 @@ public record Judgement(
     /// The result of checking the candidate's stated complexity against the measurements.
     ///
     /// @param others the complexities that also fit if it's confirmed, or that fit instead if it's refuted
-    public record Statement(Growth stated, Outcome outcome, List<Growth> others) {
-        public Statement {
+    public record ComplexityClaim(Growth stated, Outcome outcome, List<Growth> others) {
+        public ComplexityClaim {
             others = List.copyOf(others);
         }
 

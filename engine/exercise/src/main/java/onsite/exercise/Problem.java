@@ -27,7 +27,7 @@ public record Problem(
         Complexity complexity,
         String statement,
         List<Example> examples,
-        Interview interview,
+        InterviewerNotes interview,
         String editorial,
         Path directory,
         String version) {

@@ -227,8 +227,8 @@ public sealed interface Signature {
             }
         }
 
-        /// The result of passing the return value to a second method, such as `decode` after `encode`. That method is
-        /// called on a new object, so the return value must carry all the state.
+        /// The result of passing the return value to a second method, such as `decode` after `encode`. That
+        /// method is called on a new object, so the return value must carry all the state.
         record RoundTrip(Method back) implements Answer {
             @Override
             public String toString() {
@@ -246,8 +246,8 @@ public sealed interface Signature {
             }
         }
 
-        /// The returned node of the tree in this argument. A test gives each other argument as a single node, such as
-        /// `[5]`, and the function receives the tree's own node with that value, if there is one.
+        /// The returned node of the tree in this argument. A test gives each other argument as a single node,
+        /// such as `[5]`, and the function receives the tree's own node with that value, if there is one.
         record NodeOf(String name) implements Answer {
             private static final String PREFIX = "node of ";
 

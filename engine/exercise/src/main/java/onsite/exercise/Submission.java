@@ -30,7 +30,7 @@ public record Submission(
         }
         long bytes = 0;
         for (var file : files.entrySet()) {
-            if (!takesName(file.getKey())) {
+            if (!isValidFileName(file.getKey())) {
                 throw new IllegalArgumentException("'"
                         + file.getKey()
                         + "' can't be a file's name here: use letters, digits, dot, hyphen and underscore");
@@ -47,7 +47,7 @@ public record Submission(
     }
 
     /// Whether this is a valid file name.
-    public static boolean takesName(String name) {
+    public static boolean isValidFileName(String name) {
         return FILE_NAME.matcher(name).matches();
     }
 

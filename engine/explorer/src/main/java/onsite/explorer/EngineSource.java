@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import onsite.explorer.inside.Limits;
+import onsite.explorer.inside.SearchLimits;
 
 /// The sources of the scheduler for Go or Python.
 ///
@@ -39,7 +39,7 @@ record EngineSource(String folder, List<String> names) {
     /// @param name converts a name such as `moreRuns` to the language's naming style
     SortedMap<String, String> withLimits(String extension, String before, String constant, UnaryOperator<String> name)
             throws IOException {
-        Properties limits = Limits.read();
+        Properties limits = SearchLimits.read();
         var text = new StringBuilder(before);
         for (String each : new TreeSet<>(limits.stringPropertyNames())) {
             if (each.indexOf('.') < 0) {

@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Launch;
-import onsite.workshop.run.StandardRun;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.StdioRun;
 
 /// Explores the interleavings of a Go submission. [GoWeaver] instruments it, and `explore.go` and its sibling files run
 /// it in the sandbox.
@@ -50,15 +50,16 @@ final class GoJudge {
     private GoJudge() {}
 
     /// @param times how many times to explore it, each time in a different order
-    static KataJudge.Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
+    static KataJudge.Repeated judge(
+            Slot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
-        Optional<String> missing = place.languages().of(Language.GO).missing();
+        Optional<String> missing = slot.languages().of(Language.GO).missing();
         if (missing.isPresent()) {
             return KataJudge.Repeated.undecided("Go is missing: " + missing.get() + ".", times);
         }
-        var report = new Report(kata, files);
+        var report = new ExplorerOutputParser(kata, files);
         byte[] task = ExplorationTask.json(kata, files, times, GoJudge::program);
-        StandardRun woven = GoWeaver.of(place).weave(place, task);
+        StdioRun woven = GoWeaver.of(slot).weave(slot, task);
         if (!woven.output().text().startsWith(WOVEN)) {
             return report.read(woven);
         }
@@ -68,7 +69,7 @@ final class GoJudge {
                 "const limit%s = %s",
                 name -> name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
         sources.put("woven.go", woven.output().text().substring(WOVEN.length()));
-        return switch (place.languages().of(Language.GO).build(sources, Optional.empty(), MEMORY_BYTES)) {
+        return switch (slot.languages().of(Language.GO).build(sources, Optional.empty(), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->
                 KataJudge.Repeated.undecided(
                         "Onsite can't check this code yet. When it's rewritten for our"
@@ -76,12 +77,12 @@ final class GoJudge {
                                 + messages.getFirst().message()
                                 + ".",
                         times);
-            case Compilation.Done(StandardProgram explorer) -> {
+            case Compilation.Done(StdioProgram explorer) -> {
                 try (explorer) {
                     progress.running(0);
-                    var launch = new Launch(
+                    var launch = new LaunchSpec(
                             explorer, List.of(), List.of(), Optional.empty(), KataJudge.allowance(MEMORY_BYTES, times));
-                    StandardRun run = place.runner().run(launch, in -> {});
+                    StdioRun run = slot.runner().run(launch, in -> {});
                     yield run.errors().text().contains("stack overflow")
                             ? KataJudge.Repeated.undecided("Your code calls itself without end.", times)
                             : report.read(run);
@@ -100,6 +101,6 @@ final class GoJudge {
                 "sequential", program.isSequential(),
                 "depth", program.depth(),
                 "early", !program.measuresTime(),
-                "sequences", Sequences.of(program).text());
+                "sequences", CallSequences.of(program).text());
     }
 }

@@ -14,16 +14,16 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import onsite.exercise.Language;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardLanguage;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Allowance;
-import onsite.workshop.run.Launch;
-import onsite.workshop.run.StandardRun;
+import onsite.workshop.language.StdioLanguage;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.RunLimits;
+import onsite.workshop.run.StdioRun;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
-import onsite.workshop.sandbox.Confinement.Mount;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
 
 /// Instruments Go submissions, so that our scheduler decides which goroutine runs next.
 ///
@@ -31,8 +31,8 @@ import onsite.workshop.sandbox.Confinement.Mount;
 /// Go, which takes about half a minute.
 final class GoWeaver {
     private static final long MEMORY_BYTES = 256L << 20;
-    private static final Allowance ALLOWANCE =
-            new Allowance(Duration.ofSeconds(10), Duration.ofMinutes(1), MEMORY_BYTES, 4 << 20, 64);
+    private static final RunLimits ALLOWANCE =
+            new RunLimits(Duration.ofSeconds(10), Duration.ofMinutes(1), MEMORY_BYTES, 4 << 20, 64);
     private static final EngineSource SOURCE =
             new EngineSource("go/weaver", List.of("main.go", "names.go", "sharing.go", "statements.go", "weave.go"));
 
@@ -59,7 +59,7 @@ final class GoWeaver {
             }
             """;
 
-    private static final Map<StandardLanguage, GoWeaver> WEAVERS = new WeakHashMap<>();
+    private static final Map<StdioLanguage, GoWeaver> WEAVERS = new WeakHashMap<>();
 
     private final Path folder;
 
@@ -68,37 +68,37 @@ final class GoWeaver {
     }
 
     /// Returns the weaver for the Go toolchain that compiles submissions.
-    static GoWeaver of(Workplace place) throws IOException, InterruptedException {
+    static GoWeaver of(Slot slot) throws IOException, InterruptedException {
         synchronized (WEAVERS) {
-            StandardLanguage go = place.languages().of(Language.GO);
+            StdioLanguage go = slot.languages().of(Language.GO);
             GoWeaver weaver = WEAVERS.get(go);
             if (weaver == null) {
-                weaver = prepared(place, go);
+                weaver = prepared(slot, go);
                 WEAVERS.put(go, weaver);
             }
             return weaver;
         }
     }
 
-    private static GoWeaver prepared(Workplace place, StandardLanguage go) throws IOException, InterruptedException {
-        List<String> answer = ask(place, go);
+    private static GoWeaver prepared(Slot slot, StdioLanguage go) throws IOException, InterruptedException {
+        List<String> answer = ask(slot, go);
         Path root = Path.of(answer.get(0));
         Map<String, String> sources = SOURCE.files();
         String name = "go-katas-" + answer.get(1) + "-" + Integer.toHexString(sources.hashCode());
-        Path folder = place.toolchains().toAbsolutePath().resolve(name);
+        Path folder = slot.toolchains().toAbsolutePath().resolve(name);
         CacheFile.makeOnce(folder.resolve("weave"), () -> compile(root, folder, sources), folder.resolve("library"));
         return new GoWeaver(folder);
     }
 
-    private static List<String> ask(Workplace place, StandardLanguage go) throws IOException, InterruptedException {
+    private static List<String> ask(Slot slot, StdioLanguage go) throws IOException, InterruptedException {
         var question = new TreeMap<>(Map.of("main.go", QUESTION));
         return switch (go.build(question, Optional.empty(), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->
                 throw new IOException(messages.getFirst().message());
-            case Compilation.Done(StandardProgram program) -> {
+            case Compilation.Done(StdioProgram program) -> {
                 try (program) {
-                    var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
-                    yield place.runner()
+                    var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+                    yield slot.runner()
                             .run(launch, in -> {})
                             .output()
                             .text()
@@ -143,9 +143,9 @@ final class GoWeaver {
     ///
     /// @param task see [ExplorationTask]
     /// @return the output of `go/weaver/main.go`
-    StandardRun weave(Workplace place, byte[] task) throws IOException, InterruptedException {
+    StdioRun weave(Slot slot, byte[] task) throws IOException, InterruptedException {
         // Never closed, because that would delete the cached folder.
-        var program = new StandardProgram(
+        var program = new StdioProgram(
                 List.of(PROGRAM.toString(), LIBRARY.toString()),
                 List.of(new Mount(folder.resolve("weave"), PROGRAM), new Mount(folder.resolve("library"), LIBRARY)),
                 LIBRARY,
@@ -153,8 +153,8 @@ final class GoWeaver {
                 64L << 20,
                 16,
                 folder);
-        var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
-        StandardRun run = place.runner().run(launch, in -> in.write(task));
+        var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+        StdioRun run = slot.runner().run(launch, in -> in.write(task));
         if (run.output().size() == 0) {
             throw new IOException(
                     "the Go code can't be rewritten: " + run.errors().beginning(2_000));

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -57,7 +57,7 @@ public record Kata(
     /// Returns the same kata in another language.
     ///
     /// @param folder contains the starter, and the correct and broken versions
-    Kata translated(Language other, List<Program> programs, Folder folder) throws UnreadableException {
+    Kata translated(Language other, List<Program> programs, UntrustedFolder folder) throws UnreadableFileException {
         return new Kata(
                 slug,
                 other,
@@ -129,8 +129,8 @@ public record Kata(
         LARGE
     }
 
-    /// A test program: threads that call one object, explored in every relevant interleaving. With a single thread and
-    /// no `prints`, the calls run in many random orders instead.
+    /// A test program: threads that call one object, explored in every relevant interleaving. With a single thread
+    /// and no `prints`, the calls run in many random orders instead.
     ///
     /// @param about a readable description of what the threads do
     /// @param create a statement that creates the objects
@@ -148,8 +148,8 @@ public record Kata(
             List<String> afterwards,
             Optional<String> prints,
             Depth depth,
-            Promises promises,
-            Glossary words) {
+            GuaranteeRules promises,
+            OutputGlossary words) {
         /// The name of the pseudo-thread that makes the `afterwards` calls in results and traces.
         public static final String AFTERWARDS = "Afterwards";
 
@@ -191,8 +191,8 @@ public record Kata(
             return threads.values().stream().flatMap(List::stream).anyMatch(call -> call.startsWith(INTERRUPT));
         }
 
-        /// Whether the program itself pauses or sleeps. If so, everything else is assumed to take no time. In other
-        /// programs, a timeout may fire at any moment.
+        /// Whether the program itself pauses or sleeps. If so, everything else is assumed to take no time. In
+        /// other programs, a timeout may fire at any moment.
         boolean measuresTime() {
             return (create + inOrder().values()).matches("(?is).*\\b(pause|sleep)\\(.*");
         }

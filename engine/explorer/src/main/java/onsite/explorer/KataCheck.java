@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.Language;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 
 /// Content check: judges all of a kata's sample solutions. Those in `correct/` must pass, and those in `broken/` must
 /// fail.
@@ -27,8 +27,8 @@ public final class KataCheck {
     /// @param mistake the problem with the kata or with our judge, if any
     public record Version(String file, KataResult result, int same, Duration cpu, Optional<String> mistake) {}
 
-    /// Lists a kata's sample solutions, such as `correct/reference.java`. The starter code in `statement.md` counts as
-    /// a broken one.
+    /// Lists a kata's sample solutions, such as `correct/reference.java`. The starter code in `statement.md` counts
+    /// as a broken one.
     ///
     /// @param folder the kata's folder
     public static List<String> files(Path folder) throws IOException {
@@ -42,22 +42,23 @@ public final class KataCheck {
 
     /// Returns all of a kata's problems, each with the judge's result.
     ///
-    /// @param depth for `SOLUTIONS`, only the reference in each language runs: all versions of all katas would take too
-    ///     long for CI
-    public static List<String> mistakes(Workplace place, Kata kata, Path folder, CheckDepth depth)
+    /// @param depth for `SOLUTIONS`, only the reference in each language runs: all versions of all katas would take
+    ///     too long for CI
+    public static List<String> mistakes(Slot slot, Kata kata, Path folder, CheckDepth depth)
             throws IOException, InterruptedException {
         var mistakes = new ArrayList<String>();
         for (Kata translation : kata.translations()) {
             Path own = folder.resolve(translation.language().id());
-            mistakes.addAll(mistakes(place, translation, own, depth));
+            mistakes.addAll(mistakes(slot, translation, own, depth));
         }
         mistake(folder).ifPresent(mistakes::add);
         mistakes.addAll(promiseMistakes(kata));
         String reference = "correct/reference." + kata.language().extension();
         for (String file : depth == CheckDepth.PROOF ? files(folder) : List.of(reference)) {
-            Version version = judge(place, kata, folder, file, 1);
+            Version version = judge(slot, kata, folder, file, 1);
             version.mistake()
-                    .ifPresent(mistake -> mistakes.add(file + ": " + mistake + "\n" + KataText.of(version.result())));
+                    .ifPresent(mistake ->
+                            mistakes.add(file + ": " + mistake + "\n" + KataResultFormatter.of(version.result())));
         }
         return mistakes;
     }
@@ -82,7 +83,7 @@ public final class KataCheck {
                                         + program.about()
                                         + "\" can fail without naming a promise: add"
                                         + " `otherwise` to `promises`"),
-                        Promises.listed(kata.statement()).values().stream()
+                        GuaranteeRules.listed(kata.statement()).values().stream()
                                 .filter(promise -> !named.contains(promise))
                                 .map(promise -> "no program checks \"" + promise + "\""))
                 .distinct()
@@ -104,10 +105,10 @@ public final class KataCheck {
 
     /// @param file from [#files(Path)]
     /// @param times how many times to explore it
-    public static Version judge(Workplace place, Kata kata, Path folder, String file, int times)
+    public static Version judge(Slot slot, Kata kata, Path folder, String file, int times)
             throws IOException, InterruptedException {
         String source = file.equals(STATEMENT) ? kata.starter() : Files.readString(folder.resolve(file));
-        var judged = KataJudge.judge(place, kata, Map.of(kata.file(), source), times);
+        var judged = KataJudge.judge(slot, kata, Map.of(kata.file(), source), times);
         return new Version(
                 file,
                 judged.result(),

@@ -13,14 +13,14 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.Timings;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
+import onsite.workshop.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,11 +28,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// Each interleaving counts as a test. The failure's test is the name of the bug, such as `Deadlock`. Its input is an
 /// [Interleaving] as JSON, and its actual answer is the same as text.
-public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grader {
+public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements Grader {
     private static final Logger log = LoggerFactory.getLogger(KataGrader.class);
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
         Optional<Kata> translated = kata.in(submission.language());
         if (translated.isEmpty()) {
             String languages = kata.inEachLanguage().stream()
@@ -44,25 +45,25 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
                     Failure.of("Write your class in " + languages, Optional.empty()),
                     Timings.NONE);
         }
-        try (Workplace place = workshop.get().enter(progress)) {
-            place.stepAside();
+        try (Slot slot = workshop.get().acquire(progress)) {
+            slot.moveToUntimedPool();
             long start = System.nanoTime();
-            KataResult result = KataJudge.judge(place, translated.get(), files(translated.get(), submission), progress);
+            KataResult result = KataJudge.judge(slot, translated.get(), files(translated.get(), submission), progress);
             Duration took = Duration.ofNanos(System.nanoTime() - start);
             return judgement(submission, result, new Timings(Duration.ZERO, took, took));
         } catch (IOException e) {
             return judgement(
                     submission,
                     Verdict.JUDGE_ERROR,
-                    Failure.of(MachineTrouble.explain(e, submission), Optional.empty()),
+                    Failure.of(HostFailure.explain(e, submission), Optional.empty()),
                     Timings.NONE);
         }
     }
 
     @Override
     public void prepare(Language language) {
-        try (Workplace place = workshop.get().aside()) {
-            KataJudge.prepare(place, language);
+        try (Slot slot = workshop.get().awaitIdleSlot()) {
+            KataJudge.prepare(slot, language);
         } catch (IOException | InterruptedException e) {
             log.warn("katas in {} aren't prepared", language.label(), e);
         }

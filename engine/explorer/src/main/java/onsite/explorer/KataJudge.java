@@ -13,29 +13,30 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.explorer.inside.Main;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Allowance;
-import onsite.workshop.run.Launch;
-import onsite.workshop.run.StandardRun;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.RunLimits;
+import onsite.workshop.run.StdioRun;
 import onsite.workshop.sandbox.CacheFile;
-import onsite.workshop.sandbox.Confinement.Mount;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
 
 /// Compiles a submission with its kata's test programs, and explores their interleavings in the sandbox. Thread-safe.
 public final class KataJudge {
     private static final long MEMORY_BYTES = 384L << 20;
 
-    /// The sandbox path of the [StandardProgram]'s classes.
+    /// The sandbox path of the [StdioProgram]'s classes.
     private static final Path PROGRAM = Path.of("/judge/program.jar");
 
     private static final Path REFERENCE = Path.of("/judge/reference.jar");
     private static final Path ENGINE = Path.of("/judge/threads.jar");
 
-    /// Opens JDK internals to give virtual threads a custom scheduler, and to read a `LinkedHashMap`'s `accessOrder`.
+    /// Opens JDK internals to give virtual threads a custom scheduler, and to read a `LinkedHashMap`'s
+    /// `accessOrder`.
     private static final List<String> OPTIONS = List.of(
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "--add-opens=java.base/java.util=ALL-UNNAMED",
@@ -47,16 +48,16 @@ public final class KataJudge {
     /// @param files sources by name
     /// @param progress notified once the sources are compiled
     /// @throws IOException if our own infrastructure failed
-    public static KataResult judge(Workplace place, Kata kata, Map<String, String> files, Progress progress)
+    public static KataResult judge(Slot slot, Kata kata, Map<String, String> files, JudgingListener progress)
             throws IOException, InterruptedException {
         progress.compiling();
-        return judge(place, kata, files, 1, progress).result();
+        return judge(slot, kata, files, 1, progress).result();
     }
 
     /// Builds the Go tooling, unless it's already cached.
-    public static void prepare(Workplace place, Language language) throws IOException, InterruptedException {
-        if (language == Language.GO && place.languages().of(language).missing().isEmpty()) {
-            var _ = GoWeaver.of(place);
+    public static void prepare(Slot slot, Language language) throws IOException, InterruptedException {
+        if (language == Language.GO && slot.languages().of(language).missing().isEmpty()) {
+            var _ = GoWeaver.of(slot);
         }
     }
 
@@ -73,74 +74,75 @@ public final class KataJudge {
     }
 
     /// Explores the programs several times, each time in a different order.
-    static Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times)
+    static Repeated judge(Slot slot, Kata kata, Map<String, String> files, int times)
             throws IOException, InterruptedException {
-        return judge(place, kata, files, times, Progress.NONE);
+        return judge(slot, kata, files, times, JudgingListener.NONE);
     }
 
-    private static Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
+    private static Repeated judge(Slot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
         if (kata.language() == Language.PYTHON) {
-            return PythonJudge.judge(place, kata, files, times, progress);
+            return PythonJudge.judge(slot, kata, files, times, progress);
         }
         if (kata.language() == Language.GO) {
-            return GoJudge.judge(place, kata, files, times, progress);
+            return GoJudge.judge(slot, kata, files, times, progress);
         }
-        return switch (build(place, kata, files)) {
+        return switch (build(slot, kata, files)) {
             case Compilation.Rejected(var messages) ->
                 new Repeated(new KataResult.Rejected(asCandidatesOwn(kata, messages)), times, Duration.ZERO);
-            case Compilation.Done(StandardProgram submission) -> {
+            case Compilation.Done(StdioProgram submission) -> {
                 try (submission) {
-                    Path reference = reference(place, kata);
+                    Path reference = reference(slot, kata);
                     progress.running(0);
-                    StandardRun run = run(place, kata, submission, reference, times);
-                    yield new Report(kata, files).read(run);
+                    StdioRun run = run(slot, kata, submission, reference, times);
+                    yield new ExplorerOutputParser(kata, files).read(run);
                 }
             }
         };
     }
 
-    private static Compilation<StandardProgram> build(Workplace place, Kata kata, Map<String, String> files)
+    private static Compilation<StdioProgram> build(Slot slot, Kata kata, Map<String, String> files)
             throws IOException, InterruptedException {
         SortedMap<String, String> sources = new TreeMap<>(kata.given());
-        files.forEach((name, text) -> sources.put(name, PastedJava.compilable(kata, text)));
+        files.forEach((name, text) -> sources.put(name, PastedJavaFixer.compilable(kata, text)));
         String submission = files.getOrDefault(kata.file(), "");
         List<Kata.Program> programs = kata.programs().stream()
-                .map(program -> program.translated(PastedJava.calls(kata, submission)))
+                .map(program -> program.translated(PastedJavaFixer.calls(kata, submission)))
                 .toList();
-        sources.put(ProgramSource.FILE, ProgramSource.of(programs));
-        return place.languages().of(Language.JAVA).build(sources, Optional.of(ProgramSource.CLASS), MEMORY_BYTES);
+        sources.put(TestProgramGenerator.FILE, TestProgramGenerator.of(programs));
+        return slot.languages().of(Language.JAVA).build(sources, Optional.of(TestProgramGenerator.CLASS), MEMORY_BYTES);
     }
 
-    /// Attributes errors in our generated file to the submission: they mean that it lacks a required class or method.
+    /// Attributes errors in our generated file to the submission: they mean that it lacks a required class or
+    /// method.
     private static List<CompilerMessage> asCandidatesOwn(Kata kata, List<CompilerMessage> messages) {
         List<CompilerMessage> own = messages.stream()
-                .filter(message -> !message.file().equals(ProgramSource.FILE))
+                .filter(message -> !message.file().equals(TestProgramGenerator.FILE))
                 .toList();
         return own.stream().anyMatch(CompilerMessage::error)
                 ? own
                 : messages.stream()
-                        .map(message ->
-                                new CompilerMessage(kata.file(), 0, 0, true, Judgement.MISFIT + message.message()))
+                        .map(message -> new CompilerMessage(
+                                kata.file(), 0, 0, true, Judgement.SIGNATURE_MISMATCH + message.message()))
                         .limit(1)
                         .toList();
     }
 
     /// Returns the cached jar of the reference solution and its test programs.
-    private static Path reference(Workplace place, Kata kata) throws IOException, InterruptedException {
-        int version = List.of(kata.reference(), ProgramSource.of(kata.programs()), kata.given())
+    private static Path reference(Slot slot, Kata kata) throws IOException, InterruptedException {
+        int version = List.of(kata.reference(), TestProgramGenerator.of(kata.programs()), kata.given())
                 .hashCode();
-        Path file = place.cache()
+        Path file = slot.cache()
                 .toAbsolutePath()
                 .resolve("katas")
                 .resolve(kata.slug() + "-" + Integer.toHexString(version) + ".jar");
         CacheFile.makeOnce(file, () -> {
-            switch (build(place, kata, Map.of(kata.file(), kata.reference()))) {
+            switch (build(slot, kata, Map.of(kata.file(), kata.reference()))) {
                 case Compilation.Rejected(var messages) ->
                     throw new IOException(kata.slug()
                             + ": the reference doesn't compile: "
                             + messages.getFirst().message());
-                case Compilation.Done(StandardProgram program) -> {
+                case Compilation.Done(StdioProgram program) -> {
                     try (program) {
                         CacheFile.write(file, Files.readAllBytes(jar(program)));
                     }
@@ -150,7 +152,7 @@ public final class KataJudge {
         return file;
     }
 
-    private static StandardRun run(Workplace place, Kata kata, StandardProgram submission, Path reference, int times)
+    private static StdioRun run(Slot slot, Kata kata, StdioProgram submission, Path reference, int times)
             throws IOException, InterruptedException {
         Path engine = submission.folder().resolve("threads.jar");
         EngineJar.write(engine);
@@ -162,7 +164,7 @@ public final class KataJudge {
         command.addAll(OPTIONS);
         command.addAll(List.of("-cp", ENGINE.toString(), Main.class.getName()));
         command.addAll(List.of(PROGRAM.toString(), REFERENCE.toString(), "" + times));
-        var explorer = new StandardProgram(
+        var explorer = new StdioProgram(
                 command,
                 mounts,
                 submission.home(),
@@ -171,13 +173,13 @@ public final class KataJudge {
                 submission.threads(),
                 submission.folder());
         String programs = kata.programs().stream().map(KataJudge::line).collect(Collectors.joining());
-        var launch = new Launch(explorer, List.of(), List.of(), Optional.empty(), allowance(MEMORY_BYTES, times));
-        return place.runner().run(launch, in -> in.write(programs.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
+        var launch = new LaunchSpec(explorer, List.of(), List.of(), Optional.empty(), allowance(MEMORY_BYTES, times));
+        return slot.runner().run(launch, in -> in.write(programs.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
     }
 
     /// Serializes a test program as one line of input for [Main].
     private static String line(Kata.Program program) {
-        var sequences = Sequences.of(program);
+        var sequences = CallSequences.of(program);
         return String.join(
                         "\t",
                         program.prints().orElse(""),
@@ -190,8 +192,8 @@ public final class KataJudge {
     }
 
     /// @param times how many times one run explores the submission
-    static Allowance allowance(long memoryBytes, int times) {
-        return new Allowance(
+    static RunLimits allowance(long memoryBytes, int times) {
+        return new RunLimits(
                 Duration.ofSeconds(30).multipliedBy(times),
                 Duration.ofMinutes(3).multipliedBy(times),
                 memoryBytes,
@@ -199,7 +201,7 @@ public final class KataJudge {
                 64);
     }
 
-    private static Path jar(StandardProgram program) {
+    private static Path jar(StdioProgram program) {
         return program.mounts().stream()
                 .filter(mount -> mount.target().equals(PROGRAM))
                 .map(Mount::source)

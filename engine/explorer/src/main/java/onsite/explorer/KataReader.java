@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.yaml.Binder;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
@@ -42,12 +42,12 @@ final class KataReader {
             Optional<YamlValue> knownAs,
             Optional<YamlValue> promises,
             Optional<YamlValue> words,
-            List<ProgramEntry> programs) {
-        ProgramEntry.Shared shared(String statement) {
-            return new ProgramEntry.Shared(
+            List<TestProgramEntry> programs) {
+        TestProgramEntry.Shared shared(String statement) {
+            return new TestProgramEntry.Shared(
                     statement,
-                    promises.map(value -> Promises.read(value, statement)).orElse(Promises.NONE),
-                    words.map(Glossary::read).orElse(Glossary.NONE));
+                    promises.map(value -> GuaranteeRules.read(value, statement)).orElse(GuaranteeRules.NONE),
+                    words.map(OutputGlossary::read).orElse(OutputGlossary.NONE));
         }
 
         Map<String, String> namesElsewhere() {
@@ -60,18 +60,18 @@ final class KataReader {
     }
 
     /// The contents of a language's `programs.yaml`.
-    private record ProgramsFile(List<ProgramEntry> programs) {}
+    private record ProgramsFile(List<TestProgramEntry> programs) {}
 
-    private static Binder binder(Diagnostics diagnostics, Path yaml) {
-        return new Binder(diagnostics.in(yaml))
+    private static YamlBinder binder(Diagnostics diagnostics, Path yaml) {
+        return new YamlBinder(diagnostics.in(yaml))
                 .key("type", "class")
-                .usual("aliases", List.of())
-                .usual("large", false)
-                .usual("except", List.of())
+                .defaultValue("aliases", List.of())
+                .defaultValue("large", false)
+                .defaultValue("except", List.of())
                 .range("pick", 2, 3)
                 .range("minutes", 5, 120)
                 .example("threads", "{P: queue.put(\"A\"), C: queue.take()}")
-                .check(ProgramEntry.class, ProgramEntry::check);
+                .check(TestProgramEntry.class, TestProgramEntry::check);
     }
 
     /// @return empty if the kata is invalid
@@ -79,7 +79,7 @@ final class KataReader {
         Path yaml = path.resolve("kata.yaml");
         Path markdown = path.resolve("statement.md");
         try {
-            Folder folder = Folder.open(path);
+            UntrustedFolder folder = UntrustedFolder.open(path);
             Optional<KataFile> file = binder(diagnostics, yaml).read(folder.read("kata.yaml"), KataFile.class);
             String statement = folder.read("statement.md");
             Matcher starter = STARTER.matcher(statement);
@@ -102,7 +102,7 @@ final class KataReader {
                 return Optional.empty();
             }
             KataFile kata = file.get();
-            ProgramEntry.Shared shared = kata.shared(statement);
+            TestProgramEntry.Shared shared = kata.shared(statement);
             var java = new Kata(
                     new Slug(path.getFileName().toString()),
                     Language.JAVA,
@@ -113,7 +113,7 @@ final class KataReader {
                     kata.minutes,
                     kata.type,
                     kata.namesElsewhere(),
-                    ProgramEntry.programs(kata.programs, Language.JAVA, shared),
+                    TestProgramEntry.programs(kata.programs, Language.JAVA, shared),
                     statement,
                     starter.group(1),
                     given,
@@ -122,16 +122,16 @@ final class KataReader {
                     broken,
                     List.of());
             return Optional.of(java.with(translations(java, kata.programs, shared, path, folder, diagnostics)));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(path, e);
             return Optional.empty();
         }
     }
 
-    private static Map<String, String> given(Folder folder) throws UnreadableException {
+    private static Map<String, String> given(UntrustedFolder folder) throws UnreadableFileException {
         var given = new TreeMap<String, String>();
         if (folder.has("given")) {
-            Folder files = folder.folder("given");
+            UntrustedFolder files = folder.folder("given");
             for (String name : files.names()) {
                 given.put(name, files.read(name));
             }
@@ -141,23 +141,25 @@ final class KataReader {
 
     private static List<Kata> translations(
             Kata java,
-            List<ProgramEntry> entries,
-            ProgramEntry.Shared shared,
+            List<TestProgramEntry> entries,
+            TestProgramEntry.Shared shared,
             Path path,
-            Folder folder,
+            UntrustedFolder folder,
             Diagnostics diagnostics)
-            throws UnreadableException {
+            throws UnreadableFileException {
         var translations = new ArrayList<Kata>();
         for (Language language : List.of(Language.PYTHON, Language.GO)) {
             if (folder.has(language.id())) {
-                Folder own = folder.folder(language.id());
-                List<Kata.Program> common = ProgramEntry.programs(entries, language, shared);
+                UntrustedFolder own = folder.folder(language.id());
+                List<Kata.Program> common = TestProgramEntry.programs(entries, language, shared);
                 var programs = new ArrayList<>(
-                        language == Language.GO ? GoKata.programs(common) : PythonKata.programs(common));
+                        language == Language.GO
+                                ? GoProgramTranslator.programs(common)
+                                : PythonProgramTranslator.programs(common));
                 if (own.has(PROGRAMS)) {
                     binder(diagnostics, path.resolve(language.id()).resolve(PROGRAMS))
                             .read(own.read(PROGRAMS), ProgramsFile.class)
-                            .map(file -> ProgramEntry.programs(file.programs, language, shared))
+                            .map(file -> TestProgramEntry.programs(file.programs, language, shared))
                             .ifPresent(programs::addAll);
                 }
                 translations.add(java.translated(language, programs, own));
@@ -166,10 +168,10 @@ final class KataReader {
         return translations;
     }
 
-    static List<Kata.Version> versions(Folder kata, String group) throws UnreadableException {
+    static List<Kata.Version> versions(UntrustedFolder kata, String group) throws UnreadableFileException {
         var versions = new ArrayList<Kata.Version>();
         if (kata.has(group)) {
-            Folder folder = kata.folder(group);
+            UntrustedFolder folder = kata.folder(group);
             for (String name : folder.names()) {
                 String source = folder.read(name);
                 Matcher about = ABOUT.matcher(source);

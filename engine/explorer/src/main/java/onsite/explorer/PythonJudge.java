@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Launch;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
 
 /// Explores the interleavings of a Python submission, by running `explore.py` and its sibling files in the sandbox.
 final class PythonJudge {
@@ -37,22 +37,24 @@ final class PythonJudge {
     private PythonJudge() {}
 
     /// @param times how many times to explore it, each time in a different order
-    static KataJudge.Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
+    static KataJudge.Repeated judge(
+            Slot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
-        Optional<String> missing = place.languages().of(Language.PYTHON).missing();
+        Optional<String> missing = slot.languages().of(Language.PYTHON).missing();
         if (missing.isPresent()) {
             return KataJudge.Repeated.undecided("Python is missing: " + missing.get() + ".", times);
         }
         byte[] task = ExplorationTask.json(kata, files, times, PythonJudge::program);
-        return switch (place.languages().of(Language.PYTHON).build(sources(), Optional.of(MAIN), MEMORY_BYTES)) {
+        return switch (slot.languages().of(Language.PYTHON).build(sources(), Optional.of(MAIN), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->
                 throw new IOException(messages.getFirst().message());
-            case Compilation.Done(StandardProgram explorer) -> {
+            case Compilation.Done(StdioProgram explorer) -> {
                 try (explorer) {
                     progress.running(0);
-                    var launch = new Launch(
+                    var launch = new LaunchSpec(
                             explorer, List.of(), List.of(), Optional.empty(), KataJudge.allowance(MEMORY_BYTES, times));
-                    yield new Report(kata, files).read(place.runner().run(launch, in -> in.write(task)));
+                    yield new ExplorerOutputParser(kata, files)
+                            .read(slot.runner().run(launch, in -> in.write(task)));
                 }
             }
         };
@@ -64,7 +66,7 @@ final class PythonJudge {
     }
 
     private static Map<String, Object> program(Kata.Program program) {
-        var sequences = Sequences.of(program);
+        var sequences = CallSequences.of(program);
         return Map.of(
                 "create", program.create(),
                 "threads", program.threads(),

@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import onsite.exercise.Language;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
-import onsite.workshop.WorkshopSettings;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
+import onsite.workshop.Slot;
 
 /// One sandbox for all tests of this module.
 final class Fixture {
     private static final Path ROOT = projectRoot();
-    private static final Workplace PLACE = entered(opened());
+    private static final Slot PLACE = entered(opened());
 
     private Fixture() {}
 
@@ -25,22 +25,22 @@ final class Fixture {
         return Objects.requireNonNull(folder, "the tests run inside the project");
     }
 
-    private static Workshop opened() {
+    private static ProgramRunner opened() {
         Path cache = ROOT.resolve("engine/explorer/target/judge");
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         try {
-            Workshop workshop = Workshop.open(
-                    WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
-            Runtime.getRuntime().addShutdownHook(new Thread(workshop::close));
-            return workshop;
+            ProgramRunner programRunner = ProgramRunner.open(
+                    ProgramRunnerSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
+            Runtime.getRuntime().addShutdownHook(new Thread(programRunner::close));
+            return programRunner;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Workplace entered(Workshop workshop) {
+    private static Slot entered(ProgramRunner programRunner) {
         try {
-            return workshop.aside();
+            return programRunner.awaitIdleSlot();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -55,7 +55,7 @@ final class Fixture {
     }
 
     /// Several tests use it at once.
-    static Workplace place() {
+    static Slot place() {
         return PLACE;
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Objects;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.exercise.Slug;
 import onsite.explorer.KataResult.Failed;
 import onsite.explorer.KataResult.Passed;
@@ -79,9 +79,9 @@ class GoLeaksTest {
     }
 
     private static KataResult judge(String slug, String source) throws Exception {
-        Kata original =
-                Objects.requireNonNull(Katas.read(Fixture.content()).katas().get(new Slug(slug)));
+        Kata original = Objects.requireNonNull(
+                KataCatalog.read(Fixture.content()).katas().get(new Slug(slug)));
         Kata kata = original.in(Language.GO).orElseThrow();
-        return KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), Progress.NONE);
+        return KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), JudgingListener.NONE);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Map;
 import onsite.catalog.Diagnostics;
-import onsite.exercise.Progress;
+import onsite.exercise.JudgingListener;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class KataJudgeTest {
     }
 
     private static KataResult judge(Kata kata, String source) throws IOException, InterruptedException {
-        return KataJudge.judge(Fixture.place(), kata, Map.of(kata.type() + ".java", source), Progress.NONE);
+        return KataJudge.judge(Fixture.place(), kata, Map.of(kata.type() + ".java", source), JudgingListener.NONE);
     }
 
     private static Kata kata(String slug) {

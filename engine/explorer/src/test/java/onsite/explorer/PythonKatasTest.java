@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.explorer.KataResult.Failed;
 import onsite.explorer.KataResult.Passed;
 import onsite.explorer.KataResult.Rejected;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class PythonKatasTest {
     private static final VersionsCheck VERSIONS = new VersionsCheck();
-    private static final List<Kata> ALL = Katas.read(Fixture.content()).katas().values().stream()
+    private static final List<Kata> ALL = KataCatalog.read(Fixture.content()).katas().values().stream()
             .flatMap(kata -> kata.in(Language.PYTHON).stream())
             .toList();
 
@@ -37,7 +37,8 @@ class PythonKatasTest {
     @ParameterizedTest
     @MethodSource("katas")
     void correctVersionsPassAndBrokenOnesFail(Kata kata) throws Exception {
-        VERSIONS.check(kata, Katas.folder(Fixture.content(), kata).resolve(Language.PYTHON.id()), ALL.indexOf(kata));
+        VERSIONS.check(
+                kata, KataCatalog.folder(Fixture.content(), kata).resolve(Language.PYTHON.id()), ALL.indexOf(kata));
     }
 
     @AfterAll
@@ -54,7 +55,7 @@ class PythonKatasTest {
 
     private static KataResult judge(String slug, String source) throws Exception {
         Kata kata = kata(slug);
-        return KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), Progress.NONE);
+        return KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), JudgingListener.NONE);
     }
 
     private static final String COUNTER = """
@@ -156,7 +157,7 @@ class PythonKatasTest {
     void showsLineByLineHowAnUpdateGetsLost() throws Exception {
         KataResult result = judge("hit-counter", COUNTER + "        self.hits += 1\n");
 
-        assertThat(KataText.of(result))
+        assertThat(KataResultFormatter.of(result))
                 .contains("Lost update. counter.total() returns 1 instead of 2.")
                 .containsSubsequence(
                         "T1   line 17  reads hits: 0",
@@ -288,7 +289,7 @@ class PythonKatasTest {
 
     @Test
     void showsWhereTaskLetsOthersRun() throws Exception {
-        assertThat(KataText.of(judge("hit-counter", TASKS + "        await self.add()\n")))
+        assertThat(KataResultFormatter.of(judge("hit-counter", TASKS + "        await self.add()\n")))
                 .containsSubsequence(
                         "T1   line 18  reads hits: 0",
                         "T1   line 19  waits",
@@ -330,7 +331,7 @@ class PythonKatasTest {
                                     self.hits += 1
                         """;
 
-        assertThat(KataText.of(judge("hit-counter", source)))
+        assertThat(KataResultFormatter.of(judge("hit-counter", source)))
                 .startsWith("Deadlock. T1 waits for Task 1, and Task 1 waits for T1.");
     }
 
@@ -355,15 +356,16 @@ class PythonKatasTest {
 
     @Test
     void translatesPrograms() {
-        assertThat(PythonKata.translated("var queue = new BoundedQueue<String>(1)"))
+        assertThat(PythonProgramTranslator.translated("var queue = new BoundedQueue<String>(1)"))
                 .isEqualTo("queue = BoundedQueue(1)");
-        assertThat(PythonKata.translated("lock.lockRead()")).isEqualTo("lock.lock_read()");
-        assertThat(PythonKata.translated("table.dine(0, () -> { print(\"a\"); print(\"b\"); })"))
+        assertThat(PythonProgramTranslator.translated("lock.lockRead()")).isEqualTo("lock.lock_read()");
+        assertThat(PythonProgramTranslator.translated("table.dine(0, () -> { print(\"a\"); print(\"b\"); })"))
                 .isEqualTo("table.dine(0, lambda: (print(\"a\"), print(\"b\")))");
-        assertThat(PythonKata.translated("map.apply(List.of(2), n -> { pause(n); return n * 10; })"))
+        assertThat(PythonProgramTranslator.translated("map.apply(List.of(2), n -> { pause(n); return n * 10; })"))
                 .isEqualTo("map.apply([2], lambda n: (pause(n), n * 10)[-1])");
-        assertThat(PythonKata.translated("topic.subscribe(m -> print(\"got \" + m))"))
+        assertThat(PythonProgramTranslator.translated("topic.subscribe(m -> print(\"got \" + m))"))
                 .isEqualTo("topic.subscribe(lambda m: print(f\"got {m}\"))");
-        assertThat(PythonKata.translated("topic.subscribe(m -> {})")).isEqualTo("topic.subscribe(lambda m: None)");
+        assertThat(PythonProgramTranslator.translated("topic.subscribe(m -> {})"))
+                .isEqualTo("topic.subscribe(lambda m: None)");
     }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import onsite.catalog.Diagnostics;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +31,7 @@ class StepsTest {
                 .orElseThrow();
         var files = Map.of(kata.file(), Files.readString(folder.resolve(file)));
 
-        assertThat(KataJudge.judge(Fixture.place(), kata, files, Progress.NONE))
+        assertThat(KataJudge.judge(Fixture.place(), kata, files, JudgingListener.NONE))
                 .isInstanceOfSatisfying(
                         KataResult.Failed.class,
                         failed -> assertThat(Interleaving.of(failed).text()).contains(step));

@@ -31,7 +31,7 @@ final class VersionsCheck {
             KataCheck.Version version = KataCheck.judge(Fixture.place(), kata, folder, file, RUNS);
             table.add(kata.slug().text(), version);
             if (!KATA.isEmpty()) {
-                System.out.printf("%n%s%n%s%n", file, KataText.of(version.result()));
+                System.out.printf("%n%s%n%s%n", file, KataResultFormatter.of(version.result()));
             }
             version.mistake().ifPresent(mistake -> mistakes.add(file + ": " + mistake));
             if (version.same() < RUNS) {

@@ -44,7 +44,7 @@ public final class AuthorWorker {
         var prints = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         System.setIn(InputStream.nullInputStream());
         System.setOut(prints);
-        var thread = new Thread(null, () -> serve(new Lines(judge), replies), "author", STACK_BYTES);
+        var thread = new Thread(null, () -> serve(new ProtocolReader(judge), replies), "author", STACK_BYTES);
         thread.start();
         thread.join();
         if (args.length == 0) { // a training run ends in the ordinary way, which writes the cache
@@ -52,15 +52,15 @@ public final class AuthorWorker {
         }
     }
 
-    private static void serve(Lines in, OutputStream replies) {
+    private static void serve(ProtocolReader in, OutputStream replies) {
         try {
             send(replies, "ready");
             Signature signature = in.requireSignature();
             Map<String, byte[]> classes = in.requireClasses();
-            AuthoredSuite suite;
+            LoadedTestSuite suite;
             try {
-                suite = AuthoredSuite.load(signature, classes);
-            } catch (AuthorMistake e) {
+                suite = LoadedTestSuite.load(signature, classes);
+            } catch (TestSuiteException e) {
                 send(replies, "broken " + e.getMessage());
                 return;
             }
@@ -73,7 +73,7 @@ public final class AuthorWorker {
         }
     }
 
-    private static String answer(AuthoredSuite suite, String request, Lines in, OutputStream replies)
+    private static String answer(LoadedTestSuite suite, String request, ProtocolReader in, OutputStream replies)
             throws IOException {
         try {
             return switch (request) {
@@ -122,14 +122,14 @@ public final class AuthorWorker {
                 }
                 default -> "broken unknown request " + request;
             };
-        } catch (AuthorMistake e) {
+        } catch (TestSuiteException e) {
             return "broken " + e.getMessage();
         } catch (StackOverflowError | OutOfMemoryError e) {
             return "broken Tests.java ran into " + e.getClass().getSimpleName();
         }
     }
 
-    private static void sendTest(OutputStream replies, AuthoredSuite.Written test) {
+    private static void sendTest(OutputStream replies, LoadedTestSuite.SerializedTest test) {
         try {
             send(replies, "test");
             send(replies, test.kind());
@@ -141,7 +141,7 @@ public final class AuthorWorker {
         }
     }
 
-    private static String[] lines(Lines in, int count) throws IOException {
+    private static String[] lines(ProtocolReader in, int count) throws IOException {
         String[] lines = new String[count];
         for (int i = 0; i < count; i++) {
             lines[i] = in.require();

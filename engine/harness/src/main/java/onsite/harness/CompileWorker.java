@@ -15,11 +15,11 @@ import java.util.TreeMap;
 /// A process that keeps javac warm and compiles one set of files after another. It never runs what it compiles:
 /// annotation processing is off.
 ///
-/// A request is the name of a [JavaSources.Mode], a count, and for each file its name and its text in Base64, separated
-/// by a space. The reply is one line `fail` or `ok`; a count of messages and one line of JSON each; a count of classes
-/// and for each its binary name and its bytes in Base64.
+/// A request is the name of a [InMemoryCompiler.Mode], a count, and for each file its name and its text in Base64,
+/// separated by a space. The reply is one line `fail` or `ok`; a count of messages and one line of JSON each; a count
+/// of classes and for each its binary name and its bytes in Base64.
 ///
-/// With the argument `keep`, it uses a [KeptCompiler].
+/// With the argument `keep`, it uses a [PooledCompiler].
 public final class CompileWorker {
     private static final long STACK_BYTES = 16L << 20;
 
@@ -31,7 +31,7 @@ public final class CompileWorker {
         System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         String word = args.length == 0 ? "" : args[0];
-        Runnable serving = () -> serve(new Lines(judge), replies, !word.isEmpty());
+        Runnable serving = () -> serve(new ProtocolReader(judge), replies, !word.isEmpty());
         var thread = new Thread(null, serving, "compiler", STACK_BYTES);
         thread.start();
         thread.join();
@@ -40,9 +40,9 @@ public final class CompileWorker {
         }
     }
 
-    private static void serve(Lines in, OutputStream replies, boolean keepsSymbols) {
-        try (var compiler = new JavaSources(keepsSymbols)) {
-            compiler.rehearse();
+    private static void serve(ProtocolReader in, OutputStream replies, boolean keepsSymbols) {
+        try (var compiler = new InMemoryCompiler(keepsSymbols)) {
+            compiler.warmUp();
             write(replies, "ready\n");
             for (String mode = in.next(); mode != null; mode = in.next()) {
                 int count = in.requireCount();
@@ -54,7 +54,7 @@ public final class CompileWorker {
                             line.substring(0, space),
                             new String(Base64.getDecoder().decode(line.substring(space + 1)), StandardCharsets.UTF_8));
                 }
-                JavaSources.Result result = compiler.compile(files, JavaSources.Mode.valueOf(mode));
+                InMemoryCompiler.Result result = compiler.compile(files, InMemoryCompiler.Mode.valueOf(mode));
                 write(replies, written(result));
                 if (result.exhausted()) {
                     return; // a fresh worker takes over
@@ -65,10 +65,10 @@ public final class CompileWorker {
         }
     }
 
-    private static String written(JavaSources.Result result) {
+    private static String written(InMemoryCompiler.Result result) {
         var out = new StringBuilder(result.success() ? "ok\n" : "fail\n");
         out.append(result.messages().size()).append('\n');
-        for (JavaSources.Message message : result.messages()) {
+        for (InMemoryCompiler.Message message : result.messages()) {
             out.append("{\"file\":");
             JsonWriter.string(out, message.file());
             out.append(",\"line\":").append(message.line());

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads one submission and runs its tests.
 ///
-/// The judge sends the nonce, the signature, the classes, then a [Frame] for each test. Each test gets a one-line
-/// reply: the nonce, a kind, the call's CPU time in nanoseconds, and the payload. For a memory measurement, the payload
-/// of `ok` is the [HeapScale.Weight], `[allocated,live,input]`.
+/// The judge sends the nonce, the signature, the classes, then a [RequestFrame] for each test. Each test gets a
+/// one-line reply: the nonce, a kind, the call's CPU time in nanoseconds, and the payload. For a memory measurement,
+/// the payload of `ok` is the [HeapMeter.Usage], `[allocated,live,input]`.
 ///
 /// | kind    | payload |
 /// |---------|---------|
@@ -29,20 +29,20 @@ import org.jspecify.annotations.Nullable;
 /// | `error` | JSON with the exception's `type`, `message` and `line`; `onsite.Deadlock` is the type of a deadlock |
 /// | `end`   | nothing: every test was run |
 ///
-/// [Frame#PROGRAM] switches to another program with the same signature. It gets its own class loader, so it shares no
-/// static state with the previous one. If that one left a thread running, the session ends instead.
+/// [RequestFrame#PROGRAM] switches to another program with the same signature. It gets its own class loader, so it
+/// shares no static state with the previous one. If that one left a thread running, the session ends instead.
 final class RunSession {
     private static final int MESSAGE_CHARACTERS_MAX = 2_000;
 
-    private final Lines in;
+    private final ProtocolReader in;
     private final OutputStream answers;
-    private final MarkedPrints prints;
+    private final MarkedPrintStream prints;
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private volatile String nonce = "";
     private volatile boolean testing;
 
     /// @param prints the submission's standard output
-    RunSession(Lines in, OutputStream answers, MarkedPrints prints) {
+    RunSession(ProtocolReader in, OutputStream answers, MarkedPrintStream prints) {
         this.in = in;
         this.answers = answers;
         this.prints = prints;
@@ -52,24 +52,24 @@ final class RunSession {
         try {
             nonce = in.require();
             Signature signature = in.requireSignature();
-            Optional<Entry> loaded = entry(signature);
+            Optional<EntryPoint> loaded = entry(signature);
             int threadsBefore = Thread.activeCount();
             int index = 0;
-            for (Frame frame = in.nextFrame(); frame != null && loaded.isPresent(); frame = in.nextFrame()) {
-                if (frame.kind() == Frame.PROGRAM) {
+            for (RequestFrame frame = in.nextFrame(); frame != null && loaded.isPresent(); frame = in.nextFrame()) {
+                if (frame.kind() == RequestFrame.PROGRAM) {
                     if (Thread.activeCount() > threadsBefore) {
                         return;
                     }
                     loaded = entry(signature);
                     continue;
                 }
-                Entry entry = loaded.get();
+                EntryPoint entry = loaded.get();
                 mark(index++);
                 testing = true;
-                if (frame.kind() == Frame.TEST) {
+                if (frame.kind() == RequestFrame.TEST) {
                     test(signature, entry, frame.body());
                 } else {
-                    weigh(new HeapScale(signature, entry), frame);
+                    weigh(new HeapMeter(signature, entry), frame);
                 }
                 testing = false;
             }
@@ -84,24 +84,24 @@ final class RunSession {
     /// Reads and loads a program.
     ///
     /// @return empty if it doesn't match the signature, after reporting that to the judge
-    private Optional<Entry> entry(Signature signature) throws IOException {
+    private Optional<EntryPoint> entry(Signature signature) throws IOException {
         Map<String, byte[]> classes = in.requireClasses();
         try {
-            Entry entry = found(signature, classes);
+            EntryPoint entry = found(signature, classes);
             if (signature instanceof Signature.Function function
                     && function.answer() instanceof Signature.Answer.RoundTrip) {
                 entry.separate(found(signature, classes));
             }
             return Optional.of(entry);
-        } catch (EntryMissing | LinkageError e) {
+        } catch (MissingEntryPointException | LinkageError e) {
             send("entry", 0, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
 
-    private static Entry found(Signature signature, Map<String, byte[]> classes) {
+    private static EntryPoint found(Signature signature, Map<String, byte[]> classes) {
         var loader = new MemoryClassLoader(classes, RunSession.class.getClassLoader());
-        return EntrySearch.find(signature, loader, List.copyOf(classes.keySet()));
+        return EntryPointFinder.find(signature, loader, List.copyOf(classes.keySet()));
     }
 
     boolean isTesting() {
@@ -131,26 +131,26 @@ final class RunSession {
         }
     }
 
-    private void test(Signature signature, Entry entry, byte[] test) throws IOException {
+    private void test(Signature signature, EntryPoint entry, byte[] test) throws IOException {
         var clock = new CpuClock(threads);
         try {
             var answer = new StringBuilder();
             if (signature instanceof Signature.Function function) {
-                Entry.Prepared call = entry.read(function, test);
+                EntryPoint.Prepared call = entry.read(function, test);
                 clock.start();
                 Object result = entry.call(function, call);
                 clock.stop();
                 writeAnswer(function, entry.answerCodec(), call, result, answer);
             } else {
-                Entry.Life life = entry.read((Signature.ClassOf) signature, test);
-                writeResults(entry.codec(), life.calls(), live(entry, life, clock), answer);
+                EntryPoint.CallSequence sequence = entry.read((Signature.ClassOf) signature, test);
+                writeResults(entry.codec(), sequence.calls(), runCalls(entry, sequence, clock), answer);
             }
             prints.flush();
             send("ok", clock.nanos(), answer);
         } catch (InvocationTargetException e) {
             prints.flush();
             send("error", clock.nanos(), described(e.getCause() == null ? e : e.getCause()));
-        } catch (WrongShape e) {
+        } catch (TypeMismatchException e) {
             prints.flush();
             send("wrong", clock.nanos(), String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
@@ -164,13 +164,13 @@ final class RunSession {
     /// Constructs one object and makes all calls on it, in order.
     ///
     /// @return each call's result, or a [Written] snapshot of it
-    private static List<@Nullable Object> live(Entry entry, Entry.Life life, CpuClock clock)
+    private static List<@Nullable Object> runCalls(EntryPoint entry, EntryPoint.CallSequence sequence, CpuClock clock)
             throws InvocationTargetException {
-        var results = new ArrayList<@Nullable Object>(life.calls().size());
+        var results = new ArrayList<@Nullable Object>(sequence.calls().size());
         clock.start();
-        Object target = entry.construct(life.arguments());
-        for (Entry.Prepared call : life.calls()) {
-            Object result = Entry.call(target, call);
+        Object target = entry.construct(sequence.arguments());
+        for (EntryPoint.Prepared call : sequence.calls()) {
+            Object result = EntryPoint.call(target, call);
             Type type = call.operation().result();
             if (type instanceof Type.Scalar || type == Type.Nothing.VOID) {
                 results.add(result);
@@ -189,10 +189,10 @@ final class RunSession {
     /// A JSON snapshot of a mutable result, such as the submission's own list, which later calls could modify.
     private record Written(String json) {}
 
-    private void weigh(HeapScale scale, Frame frame) throws IOException {
+    private void weigh(HeapMeter meter, RequestFrame frame) throws IOException {
         try {
-            HeapScale.Weight weight = scale.weigh(frame.body(), frame.kind() - Frame.WEIGH);
-            send("ok", 0, "[" + weight.allocated() + "," + weight.live() + "," + weight.input() + "]");
+            HeapMeter.Usage usage = meter.measure(frame.body(), frame.kind() - RequestFrame.WEIGH);
+            send("ok", 0, "[" + usage.allocated() + "," + usage.live() + "," + usage.input() + "]");
         } catch (InvocationTargetException e) {
             send("error", 0, described(e.getCause() == null ? e : e.getCause()));
         } catch (InterruptedException | RuntimeException | Error e) {
@@ -201,7 +201,11 @@ final class RunSession {
     }
 
     private static void writeAnswer(
-            Signature.Function function, Codec codec, Entry.Prepared call, @Nullable Object result, StringBuilder out) {
+            Signature.Function function,
+            ValueCodec codec,
+            EntryPoint.Prepared call,
+            @Nullable Object result,
+            StringBuilder out) {
         Signature.Answer answer = function.answer();
         Optional<String> argument =
                 answer instanceof Signature.Answer.Copy copy ? Optional.of(copy.name()) : answer.argument();
@@ -220,7 +224,7 @@ final class RunSession {
     }
 
     private static void writeResults(
-            Codec codec, List<Entry.Prepared> calls, List<@Nullable Object> results, StringBuilder out) {
+            ValueCodec codec, List<EntryPoint.Prepared> calls, List<@Nullable Object> results, StringBuilder out) {
         out.append('[');
         for (int i = 0; i < calls.size(); i++) {
             out.append(i == 0 ? "" : ",");
@@ -262,7 +266,7 @@ final class RunSession {
     /// The submission's line that threw; 0 if unknown.
     private static int lineOf(Throwable thrown) {
         for (StackTraceElement frame : thrown.getStackTrace()) {
-            if (Direct.isOurs(frame) || frame.getClassName().startsWith("onsite.harness.")) {
+            if (AccessorGenerator.isOurs(frame) || frame.getClassName().startsWith("onsite.harness.")) {
                 break;
             }
             if (MemoryClassLoader.NAME.equals(frame.getClassLoaderName()) && frame.getLineNumber() > 0) {

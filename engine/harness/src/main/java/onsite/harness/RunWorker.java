@@ -23,8 +23,8 @@ import java.util.List;
 /// `ready`.
 public final class RunWorker {
     /// Deep recursion is common in interviews, and a real overflow still shows after half a million frames or more.
-    /// Don't raise it: while compiled frames unwind, the JVM holds up to six times their size, which counts against the
-    /// memory limit.
+    /// Don't raise it: while compiled frames unwind, the JVM holds up to six times their size, which counts against
+    /// the memory limit.
     private static final long STACK_BYTES = 64L << 20;
 
     private RunWorker() {}
@@ -32,7 +32,7 @@ public final class RunWorker {
     public static void main(String[] args) throws IOException, InterruptedException {
         InputStream judge = new FileInputStream(FileDescriptor.in);
         OutputStream answers = new FileOutputStream(FileDescriptor.out);
-        var prints = new MarkedPrints(new BufferedOutputStream(new FileOutputStream(FileDescriptor.err), 1 << 13));
+        var prints = new MarkedPrintStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.err), 1 << 13));
         System.setIn(InputStream.nullInputStream());
         System.setOut(prints);
         System.setErr(prints);
@@ -41,10 +41,10 @@ public final class RunWorker {
             rehearse();
         }
         answers.write("ready\n".getBytes(StandardCharsets.UTF_8));
-        var session = new RunSession(new Lines(judge), answers, prints);
+        var session = new RunSession(new ProtocolReader(judge), answers, prints);
         var thread = new Thread(null, session::run, "submission", STACK_BYTES);
         var watch = new Thread(
-                new DeadlockWatch(thread, session::isTesting, waiting -> {
+                new DeadlockDetector(thread, session::isTesting, waiting -> {
                     session.deadlocked(waiting);
                     Runtime.getRuntime().halt(0);
                 }),
@@ -60,7 +60,8 @@ public final class RunWorker {
         }
     }
 
-    /// Warms up class loading and linking. Too short to trigger JIT compilation, whose cost every submission would pay.
+    /// Warms up class loading and linking. Too short to trigger JIT compilation, whose cost every submission would
+    /// pay.
     private static void rehearse() throws IOException {
         var script = new StringBuilder("""
                         rehearsal
@@ -86,11 +87,11 @@ public final class RunWorker {
         int[] usual = {8, 3, 1, 2, 8, 5, 7, 4, 6, 1, 'a', 2, 1, 2, 2, 1, 2, 2, 1, -1};
         for (int[] words : List.of(usual, new int[5])) { // the second one has only empty arguments
             byte[] test = new byte[Integer.BYTES * words.length];
-            Frame.littleEndian(test).asIntBuffer().put(words);
-            new Frame(Frame.TEST, test).writeTo(bytes);
+            RequestFrame.littleEndian(test).asIntBuffer().put(words);
+            new RequestFrame(RequestFrame.TEST, test).writeTo(bytes);
         }
         var input = new ByteArrayInputStream(bytes.toByteArray());
-        var nowhere = new MarkedPrints(OutputStream.nullOutputStream());
-        new RunSession(new Lines(input), OutputStream.nullOutputStream(), nowhere).run();
+        var nowhere = new MarkedPrintStream(OutputStream.nullOutputStream());
+        new RunSession(new ProtocolReader(input), OutputStream.nullOutputStream(), nowhere).run();
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Builds and serializes linked structures with the submission's own node classes, such as the `ListNode` that was
 /// compiled with it.
 @SuppressWarnings("ReferenceEquality") // two nodes are one only if they are the same object
-final class SubmissionNodes implements Nodes {
+final class SubmissionNodes implements NodeRepresentation {
     private static final int NODES_MAX = 5_000_000;
 
     private final Map<Type.Linked, Shape> shapes = new EnumMap<>(Type.Linked.class);
@@ -35,26 +35,26 @@ final class SubmissionNodes implements Nodes {
 
     private record Shape(Class<?> type, NodeAccess nodes, int links) {
         static Shape of(Class<?> type, String... links) throws ReflectiveOperationException {
-            Optional<Construction> bare = Construction.of(type, takes -> takes.length == 0);
-            Construction construction = bare.or(() ->
-                            Construction.of(type, takes -> Arrays.equals(takes, new Class<?>[] {int.class})))
+            Optional<Instantiator> bare = Instantiator.of(type, takes -> takes.length == 0);
+            Instantiator instantiator = bare.or(() ->
+                            Instantiator.of(type, takes -> Arrays.equals(takes, new Class<?>[] {int.class})))
                     .orElseThrow(NoSuchMethodException::new);
             Field value = field(type, "val");
             var fields = new ArrayList<Field>();
             for (String link : links) {
                 fields.add(field(type, link));
             }
-            Optional<Constructor<?>> constructor = construction.alone();
-            boolean open = Direct.canUse(Stream.concat(Stream.of(value), fields.stream()))
+            Optional<Constructor<?>> constructor = instantiator.alone();
+            boolean open = AccessorGenerator.canUse(Stream.concat(Stream.of(value), fields.stream()))
                     && constructor
-                            .filter(each -> Direct.canUse(Stream.of(each)))
+                            .filter(each -> AccessorGenerator.canUse(Stream.of(each)))
                             .isPresent()
                     && value.getType() == int.class;
             return new Shape(
                     type,
                     open
-                            ? Direct.nodes(constructor.get(), value, fields)
-                            : new Reflected(construction, bare.isEmpty(), value, fields),
+                            ? AccessorGenerator.nodes(constructor.get(), value, fields)
+                            : new Reflected(instantiator, bare.isEmpty(), value, fields),
                     fields.size());
         }
 
@@ -65,7 +65,7 @@ final class SubmissionNodes implements Nodes {
         }
     }
 
-    private record Reflected(Construction construction, boolean takesValue, Field val, List<Field> links)
+    private record Reflected(Instantiator construction, boolean takesValue, Field val, List<Field> links)
             implements NodeAccess {
         @Override
         public Object make(int val) {
@@ -117,7 +117,7 @@ final class SubmissionNodes implements Nodes {
                     case RANDOM_NODE -> Shape.of(loaded, "next", "random");
                 };
             } catch (ReflectiveOperationException e) {
-                throw new EntryMissing(
+                throw new MissingEntryPointException(
                         "The judge can't create your " + missing + ": remove your declaration to use the judge's");
             }
         });
@@ -222,7 +222,8 @@ final class SubmissionNodes implements Nodes {
         }
     }
 
-    /// Writes a list as a plain array, which is much faster than a node table. Detects cycles with Brent's algorithm.
+    /// Writes a list as a plain array, which is much faster than a node table. Detects cycles with Brent's
+    /// algorithm.
     ///
     /// @return false if the list has a cycle, in which case it writes nothing
     private static boolean wroteList(Shape shape, Object head, StringBuilder out) {
@@ -263,7 +264,7 @@ final class SubmissionNodes implements Nodes {
                     append(links, numbers.of(neighbor));
                 }
             } else {
-                throw new WrongShape("node " + shape.nodes().value(node) + " has no list of neighbors");
+                throw new TypeMismatchException("node " + shape.nodes().value(node) + " has no list of neighbors");
             }
         }
         out.append("],\"links\":[").append(links);
@@ -301,7 +302,7 @@ final class SubmissionNodes implements Nodes {
 
     private static void requireFew(int nodes) {
         if (nodes > NODES_MAX) {
-            throw new WrongShape("the answer has more than " + NODES_MAX + " nodes");
+            throw new TypeMismatchException("the answer has more than " + NODES_MAX + " nodes");
         }
     }
 }

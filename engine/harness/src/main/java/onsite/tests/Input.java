@@ -9,8 +9,8 @@ public record Input(List<Object> arguments) {
         arguments = List.copyOf(arguments);
     }
 
-    /// Treats a lone array, such as an `int[][]`, as one argument. Java passes it as the varargs array itself, so only
-    /// its class tells the two apart.
+    /// Treats a lone array, such as an `int[][]`, as one argument. Java passes it as the varargs array itself, so
+    /// only its class tells the two apart.
     static Input of(Object... arguments) {
         return arguments.getClass() == Object[].class
                 ? new Input(List.of(arguments))

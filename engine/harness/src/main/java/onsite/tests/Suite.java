@@ -91,8 +91,8 @@ public final class Suite {
         }
     }
 
-    /// Adds inputs of growing size whose running times reveal the complexity. Use at least four sizes, each about twice
-    /// the last. The largest should take the best solution tens of milliseconds, and a slower one seconds.
+    /// Adds inputs of growing size whose running times reveal the complexity. Use at least four sizes, each about
+    /// twice the last. The largest should take the best solution tens of milliseconds, and a slower one seconds.
     public void scale(String family, int[] sizes, SizedGenerator generator) {
         begin(family);
         scales.put(family, generator);

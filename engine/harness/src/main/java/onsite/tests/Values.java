@@ -73,8 +73,8 @@ public final class Values {
         return sizes;
     }
 
-    /// Sizes for a scale family in which only the largest is expensive: enough small ones to show how the time grows,
-    /// and the largest to reject slow solutions. All are even if the largest is.
+    /// Sizes for a scale family in which only the largest is expensive: enough small ones to show how the time
+    /// grows, and the largest to reject slow solutions. All are even if the largest is.
     public static int[] sizesUpTo(int largest) {
         int[] sizes = Arrays.copyOf(doubling(largest / 128 * 2, 5), 6);
         sizes[5] = largest;

@@ -18,14 +18,14 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.judge.check.AnswerChecker;
-import onsite.judge.tests.PackageFault;
+import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
-import onsite.judge.tests.TestSets;
+import onsite.judge.tests.TestCaseCache;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Program;
+import onsite.workshop.run.FunctionRunner;
 import onsite.workshop.run.RunLog;
-import onsite.workshop.run.Runner;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the accepted solutions of a package. `Solution.java`, `solution.py` and `solution.go` are its reference
@@ -36,7 +36,7 @@ public final class AcceptedSolutions {
     private static final String BRUTE_FORCE = "BruteForce.java";
 
     private final Map<Language, LanguageSupport> languages;
-    private final Runner runner;
+    private final FunctionRunner runner;
     private final AnswerChecker checker;
     private final Map<String, Program> references = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -44,9 +44,9 @@ public final class AcceptedSolutions {
             return size() > REFERENCES_MAX;
         }
     };
-    private @Nullable TestSets tests;
+    private @Nullable TestCaseCache tests;
 
-    AcceptedSolutions(Map<Language, LanguageSupport> languages, Runner runner, AnswerChecker checker) {
+    AcceptedSolutions(Map<Language, LanguageSupport> languages, FunctionRunner runner, AnswerChecker checker) {
         this.languages = languages;
         this.runner = runner;
         this.checker = checker;
@@ -54,7 +54,7 @@ public final class AcceptedSolutions {
 
     /// Breaks a circular dependency: the test sets need the reference's answers, and timing the reference needs the
     /// tests.
-    void use(TestSets sets) {
+    void use(TestCaseCache sets) {
         tests = sets;
     }
 
@@ -76,7 +76,7 @@ public final class AcceptedSolutions {
 
     /// The reference solution's answers, as canonical JSON.
     public List<String> answer(Problem problem, List<String> inputs)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         Path file = referenceFile(problem);
         return answers(file, inputs, run(problem, file, reference(problem), inputs));
     }
@@ -85,9 +85,9 @@ public final class AcceptedSolutions {
         return problem.directory().resolve("submissions").resolve(REFERENCE);
     }
 
-    /// The reference solution, compiled once per package version. It's shared and can be started at any time, so don't
-    /// close it.
-    Program reference(Problem problem) throws IOException, InterruptedException, PackageFault {
+    /// The reference solution, compiled once per package version. It's shared and can be started at any time, so
+    /// don't close it.
+    Program reference(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
         String key = problem.slug() + " " + problem.version() + " " + problem.directory();
         Program known;
         synchronized (references) {
@@ -98,7 +98,8 @@ public final class AcceptedSolutions {
         }
         Path file = referenceFile(problem);
         if (!Files.isRegularFile(file)) {
-            throw new PackageFault(problem.directory().relativize(file) + " is missing: it provides the expected answers");
+            throw new BrokenPackageException(
+                    problem.directory().relativize(file) + " is missing: it provides the expected answers");
         }
         Submission submission = read(problem, new PackagedSubmission(file, Language.JAVA, Verdict.ACCEPTED));
         LanguageSupport support = languages.get(Language.JAVA);
@@ -107,7 +108,7 @@ public final class AcceptedSolutions {
         }
         return switch (support.compile(submission, problem.signature())) {
             case Compilation.Rejected<?> rejected ->
-                throw new PackageFault(file.getFileName() + " does not compile: " + rejected.messages());
+                throw new BrokenPackageException(file.getFileName() + " does not compile: " + rejected.messages());
             case Compilation.Done(Program program) -> {
                 synchronized (references) {
                     references.put(key, program);
@@ -119,7 +120,7 @@ public final class AcceptedSolutions {
 
     /// The brute force's answers.
     public List<String> answerByBruteForce(Problem problem, List<String> inputs)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         Path file = bruteForceFile(problem);
         try (Program program = bruteForce(problem)) {
             return answers(file, inputs, run(problem, file, program, inputs));
@@ -131,25 +132,26 @@ public final class AcceptedSolutions {
     }
 
     /// Compiles the brute force. The caller closes it.
-    public Program bruteForce(Problem problem) throws IOException, InterruptedException, PackageFault {
+    public Program bruteForce(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
         Path file = bruteForceFile(problem);
         if (!Files.isRegularFile(file)) {
-            throw new PackageFault(problem.directory().relativize(file) + " is missing: it provides the expected answers");
+            throw new BrokenPackageException(
+                    problem.directory().relativize(file) + " is missing: it provides the expected answers");
         }
         return compiled(problem, new PackagedSubmission(file, Language.JAVA, Verdict.ACCEPTED));
     }
 
-    private static List<String> answers(Path file, List<String> inputs, RunLog log) throws PackageFault {
+    private static List<String> answers(Path file, List<String> inputs, RunLog log) throws BrokenPackageException {
         var answers = new ArrayList<String>();
         for (RunLog.Outcome outcome : log.outcomes()) {
             if (!(outcome instanceof RunLog.Answered answered)) {
-                throw new PackageFault(
+                throw new BrokenPackageException(
                         file.getFileName() + " fails on " + shortened(inputs.get(answers.size())) + ": " + outcome);
             }
             answers.add(answered.json());
         }
         if (answers.size() < inputs.size()) {
-            throw new PackageFault(file.getFileName()
+            throw new BrokenPackageException(file.getFileName()
                     + " does not finish ("
                     + log.ending()
                     + ") on "
@@ -163,24 +165,25 @@ public final class AcceptedSolutions {
     }
 
     private RunLog run(Problem problem, PackagedSubmission packaged, List<String> inputs)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         try (Program program = compiled(problem, packaged)) {
             return run(problem, packaged.file(), program, inputs);
         }
     }
 
     /// Compiles the reference solution in a language. The caller closes it.
-    Program compiled(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
+    Program compiled(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
         for (PackagedSubmission packaged : PackagedSubmission.list(problem.directory())) {
             if (packaged.language() == language && isReference(packaged)) {
                 return compiled(problem, packaged);
             }
         }
-        throw new PackageFault("submissions/accepted has no solution in " + language.label());
+        throw new BrokenPackageException("submissions/accepted has no solution in " + language.label());
     }
 
     private Program compiled(Problem problem, PackagedSubmission packaged)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         Submission submission = read(problem, packaged);
         LanguageSupport support = languages.get(packaged.language());
         if (support == null || !support.toolchain().isPresent()) {
@@ -188,17 +191,18 @@ public final class AcceptedSolutions {
         }
         return switch (support.compile(submission, problem.signature())) {
             case Compilation.Rejected<?> rejected ->
-                throw new PackageFault(packaged.file().getFileName() + " does not compile: " + rejected.messages());
+                throw new BrokenPackageException(
+                        packaged.file().getFileName() + " does not compile: " + rejected.messages());
             case Compilation.Done(Program program) -> program;
         };
     }
 
     private RunLog run(Problem problem, Path file, Program program, List<String> inputs)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         Limits limits = problem.limits();
         RunLog log = runner.run(program, limits, limits.cpuMax(), inputs, (test, outcome) -> true);
         if (log.unloadable().isPresent()) {
-            throw new PackageFault(
+            throw new BrokenPackageException(
                     file.getFileName() + ": " + log.unloadable().get().message());
         }
         return log;
@@ -212,7 +216,7 @@ public final class AcceptedSolutions {
     }
 
     OptionalLong slowestMicros(Problem problem, Language language)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         if (tests == null) {
             throw new IllegalStateException("the accepted solutions were given no tests");
         }
@@ -234,7 +238,7 @@ public final class AcceptedSolutions {
 
     /// Describes the first example whose stated answer differs from the reference solution's, if any.
     public Optional<String> contradictedExample(Problem problem)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         List<String> answers =
                 answer(problem, problem.examples().stream().map(Example::input).toList());
         for (int i = 0; i < answers.size(); i++) {

@@ -2,8 +2,8 @@ package onsite.judge;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Limits;
-import onsite.exercise.Progress;
 import onsite.exercise.Signature;
 import onsite.workshop.language.Program;
 import onsite.workshop.sandbox.SandboxedProcess;
@@ -15,7 +15,7 @@ final class BackgroundProgram implements Program {
     private final boolean isAwaited;
     private final CompletableFuture<?> abandoned;
 
-    BackgroundProgram(Program program, Progress progress) {
+    BackgroundProgram(Program program, JudgingListener progress) {
         this.program = program;
         this.isAwaited = progress.awaitsMeasurements();
         this.abandoned = progress.abandoned();

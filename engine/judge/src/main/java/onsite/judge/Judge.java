@@ -14,29 +14,29 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.judge.check.AnswerChecker;
-import onsite.judge.explain.Counterexamples;
+import onsite.judge.explain.CounterexampleFinder;
 import onsite.judge.explain.GrowthMeter;
 import onsite.judge.explain.MemoryMeter;
 import onsite.judge.explain.SlowGrowthMeter;
-import onsite.judge.explain.SmallerInputs;
-import onsite.judge.tests.Authors;
+import onsite.judge.explain.SmallScaleInputs;
+import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimits;
-import onsite.judge.tests.PackageFault;
-import onsite.judge.tests.TestSets;
+import onsite.judge.tests.TestCaseCache;
+import onsite.judge.tests.TestSuitePool;
 import onsite.judge.verify.PackageCheck;
 import onsite.judge.verify.PackageReport;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Toolchain;
-import onsite.workshop.run.Runner;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,14 +54,14 @@ public final class Judge implements AutoCloseable {
     /// The idle timeout of a test generator or a spare compiler. Saving a draft counts as using its problem.
     private static final Duration UNUSED_MAX = Duration.ofSeconds(40);
 
-    private final Workshop workshop;
+    private final ProgramRunner programRunner;
     private final String sandbox;
-    private final Authors authors;
-    private final Judging judging;
-    private final Preparation preparation;
+    private final TestSuitePool suites;
+    private final JudgingPipeline pipeline;
+    private final ProblemWarmup warmup;
     private final PackageCheck packages;
     private final Map<Language, LanguageSupport> languages = new EnumMap<>(Language.class);
-    private final Compilations compilations = new Compilations();
+    private final CompilationCache compilations = new CompilationCache();
 
     /// By owner, the newest saved draft that hasn't been compiled yet.
     private final Map<String, Runnable> drafts = new ConcurrentHashMap<>();
@@ -69,61 +69,62 @@ public final class Judge implements AutoCloseable {
     private final ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("judge-background").factory());
 
-    /// @param workshop stays open when this is closed
+    /// @param programRunner stays open when this is closed
     /// @throws IOException if the cache folder can't be used
-    public Judge(Workshop workshop) throws IOException {
-        this(workshop, workshop.cache());
+    public Judge(ProgramRunner programRunner) throws IOException {
+        this(programRunner, programRunner.cache());
     }
 
     /// @param generated the folder for generated tests and measured limits. Judges on one computer
     ///   may share it
-    public Judge(Workshop workshop, Path generated) throws IOException {
-        this.workshop = workshop;
-        this.sandbox = workshop.sandbox();
-        this.authors = new Authors(workshop.compiler(), workshop.jdk());
-        workshop.languages().forEach(each -> languages.put(each.language(), each));
-        var runner = new Runner(sandbox.contains("cgroup"));
-        var checker = new AnswerChecker(authors);
+    public Judge(ProgramRunner programRunner, Path generated) throws IOException {
+        this.programRunner = programRunner;
+        this.sandbox = programRunner.sandbox();
+        this.suites = new TestSuitePool(programRunner.compiler(), programRunner.jdk());
+        programRunner.languages().forEach(each -> languages.put(each.language(), each));
+        var runner = new FunctionRunner(sandbox.contains("cgroup"));
+        var checker = new AnswerChecker(suites);
         var reference = new AcceptedSolutions(languages, runner, checker);
-        String harness = workshop.jdk().harnessVersion();
-        var tests = new TestSets(generated, harness, authors, reference::answer);
+        String harness = programRunner.jdk().harnessVersion();
+        var tests = new TestCaseCache(generated, harness, suites, reference::answer);
         reference.use(tests);
-        var limits = new CpuLimits(generated, language -> version(workshop, language), reference::slowestMicros);
-        this.preparation = new Preparation(workshop, tests, authors, reference, limits, runner);
-        var smaller = new SmallerInputs(authors, tests);
-        var explanations = new Explanations(
-                new Counterexamples(authors, checker, runner, reference::reference, SHRINKING, workshop::someoneWaits),
+        var limits = new CpuLimits(generated, language -> version(programRunner, language), reference::slowestMicros);
+        this.warmup = new ProblemWarmup(programRunner, tests, suites, reference, limits, runner);
+        var smaller = new SmallScaleInputs(suites, tests);
+        var explainer = new VerdictExplainer(
+                new CounterexampleFinder(
+                        suites, checker, runner, reference::reference, SHRINKING, programRunner::someoneWaits),
                 new GrowthMeter(runner, MEASURING),
                 new SlowGrowthMeter(smaller, runner, MEASURING_SLOW),
                 new MemoryMeter(smaller, runner, WEIGHING),
-                workshop::someoneWaits);
-        this.judging = new Judging(
+                programRunner::someoneWaits);
+        this.pipeline = new JudgingPipeline(
                 languages,
                 runner,
                 checker,
                 tests,
                 limits,
                 reference,
-                explanations,
-                new QuickRuns(runner, limits),
+                explainer,
+                new UnoptimizedJavaRunner(runner, limits),
                 compilations,
                 sandbox);
-        this.packages = new PackageCheck(this, tests, reference, limits, checker, workshop.java(), runner);
+        this.packages = new PackageCheck(this, tests, reference, limits, checker, programRunner.java(), runner);
         long seconds = UNUSED_MAX.toSeconds() / 4;
         var _ = background.scheduleWithFixedDelay(this::closeUnused, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /// A cache key for measured limits, which changes with the harness and the toolchain version.
-    static String version(Workshop workshop, Language language) {
-        return workshop.jdk().harnessVersion()
+    static String version(ProgramRunner programRunner, Language language) {
+        return programRunner.jdk().harnessVersion()
                 + "-"
                 + Integer.toHexString(
-                        workshop.toolchain(language).version().orElse("").hashCode());
+                        programRunner.toolchain(language).version().orElse("").hashCode());
     }
 
     private void closeUnused() {
-        authors.closeUnused(UNUSED_MAX);
-        workshop.compiler().closeUnused(UNUSED_MAX);
+        suites.closeUnused(UNUSED_MAX);
+        programRunner.compiler().closeUnused(UNUSED_MAX);
     }
 
     /// Prepares the first verdict on a problem in the background. Call this when somebody opens the
@@ -131,13 +132,13 @@ public final class Judge implements AutoCloseable {
     ///
     /// @return done when the problem is prepared, or can't be
     public Future<?> prepare(Problem problem, Language language) {
-        return preparation.begin(problem, language);
+        return warmup.begin(problem, language);
     }
 
     /// Compiles a saved draft in the background, so that submitting it doesn't have to. Returns
     /// immediately.
     ///
-    /// @param owner as in [Progress#owner]
+    /// @param owner as in [JudgingListener#owner]
     /// @return done when this draft or a newer one is compiled, or can't be
     public Future<?> prepare(Problem problem, Submission draft, String owner) {
         var _ = prepare(problem, draft.language());
@@ -147,8 +148,8 @@ public final class Judge implements AutoCloseable {
 
     private void compile(Problem problem, Submission draft, String owner) {
         LanguageSupport language = Objects.requireNonNull(languages.get(draft.language()));
-        try (var _ = workshop.aside();
-                Compilations.Shared program = compilations.of(owner, language, problem, draft)) {
+        try (var _ = programRunner.awaitIdleSlot();
+                CompilationCache.Shared program = compilations.of(owner, language, problem, draft)) {
             var _ = program.compile();
         } catch (IOException e) { // a submission will report this
             LOG.debug("a draft could not be compiled: {}", e.getMessage());
@@ -160,9 +161,9 @@ public final class Judge implements AutoCloseable {
     /// Waits for a free slot, then judges.
     ///
     /// @return Judge Error if Onsite or the package fails
-    public Judgement judge(Problem problem, Submission submission, Scope scope, Progress progress)
+    public Judgement judge(Problem problem, Submission submission, TestScope scope, JudgingListener progress)
             throws InterruptedException {
-        return inTurn(submission, progress, place -> judging.judge(place, problem, submission, scope, progress));
+        return inTurn(submission, progress, slot -> pipeline.judge(slot, problem, submission, scope, progress));
     }
 
     /// Waits for a free slot, then judges without explanations, stopping at the first failing test.
@@ -170,42 +171,46 @@ public final class Judge implements AutoCloseable {
     /// @return Judge Error if Onsite or the package fails
     public Judgement verdict(Problem problem, Submission submission) throws InterruptedException {
         return inTurn(
-                submission, Progress.NONE, place -> judging.verdict(place, problem, submission, Optional.empty()));
+                submission,
+                JudgingListener.NONE,
+                slot -> pipeline.verdict(slot, problem, submission, Optional.empty()));
     }
 
     /// Like [#verdict], but overrides the problem's CPU limit per test.
     public Judgement verdict(Problem problem, Submission submission, Duration cpuLimit) throws InterruptedException {
         return inTurn(
-                submission, Progress.NONE, place -> judging.verdict(place, problem, submission, Optional.of(cpuLimit)));
+                submission,
+                JudgingListener.NONE,
+                slot -> pipeline.verdict(slot, problem, submission, Optional.of(cpuLimit)));
     }
 
     private interface Turn {
-        Judgement take(Workplace place) throws IOException, InterruptedException, PackageFault;
+        Judgement take(Slot slot) throws IOException, InterruptedException, BrokenPackageException;
     }
 
-    private Judgement inTurn(Submission submission, Progress progress, Turn turn) throws InterruptedException {
-        try (Workplace place = workshop.enter(progress)) {
-            return turn.take(place);
-        } catch (PackageFault e) {
+    private Judgement inTurn(Submission submission, JudgingListener progress, Turn turn) throws InterruptedException {
+        try (Slot slot = programRunner.acquire(progress)) {
+            return turn.take(slot);
+        } catch (BrokenPackageException e) {
             return Judgement.error(submission, "the package of this problem is broken: " + e.getMessage(), sandbox);
         } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            return Judgement.error(submission, MachineTrouble.explain(e, submission), sandbox);
+            return Judgement.error(submission, HostFailure.explain(e, submission), sandbox);
         }
     }
 
     /// Explains why an input violates a problem's constraints; empty if it's valid.
     ///
     /// @param input canonical JSON of the signature's types
-    /// @throws PackageFault if the package's validator fails
+    /// @throws BrokenPackageException if the package's validator fails
     public Optional<String> validate(Problem problem, String input)
-            throws IOException, InterruptedException, PackageFault {
-        return authors.ask(problem, author -> author.valid(input));
+            throws IOException, InterruptedException, BrokenPackageException {
+        return suites.ask(problem, suite -> suite.valid(input));
     }
 
     /// The follow-up question that a valid input raises; empty if it's within the problem's standard version.
     public Optional<String> followUp(Problem problem, String input)
-            throws IOException, InterruptedException, PackageFault {
-        return authors.ask(problem, author -> author.followUps(List.of(input))).stream()
+            throws IOException, InterruptedException, BrokenPackageException {
+        return suites.ask(problem, suite -> suite.followUps(List.of(input))).stream()
                 .filter(question -> !question.isEmpty())
                 .findFirst();
     }
@@ -224,7 +229,7 @@ public final class Judge implements AutoCloseable {
     }
 
     public Toolchain toolchain(Language language) {
-        return workshop.toolchain(language);
+        return programRunner.toolchain(language);
     }
 
     /// Leaves the program runner open.
@@ -232,7 +237,7 @@ public final class Judge implements AutoCloseable {
     public void close() {
         background.shutdownNow();
         compilations.close();
-        preparation.close();
-        authors.close();
+        warmup.close();
+        suites.close();
     }
 }

@@ -3,18 +3,19 @@ package onsite.judge;
 import java.util.function.Supplier;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 
 /// Judges submissions for one coding problem.
 ///
 /// @param judge resolved lazily, because it may still be starting
 public record ProblemGrader(Problem problem, Supplier<Judge> judge) implements Grader {
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
         return judge.get().judge(problem, submission, scope, progress);
     }
 

@@ -1,15 +1,15 @@
 /// Turns a submission into a [onsite.exercise.Judgement]. Independent of HTTP, users and the database.
 ///
-/// [Judging] takes one submission from source code to verdict: it compiles the code, runs it on the tests in a sandbox,
-/// and compares the answers outside. Expected answers never enter the sandbox. [Conclusion] decides the verdict and
-/// writes the failure message. [SecondLook] decides whether slow code with the right complexity passes, [QuadraticTime]
-/// rejects fast code with the wrong one, and [Bans] rejects what the statement forbids. All of that covers the
-/// problem's standard version; [FollowUps] tries accepted code on what goes beyond it. Only then does
-/// `onsite.judge.explain` look for an explanation, which never changes the verdict: the smallest failing input, and how
-/// time and memory grow. The `app` module formats that as a sentence.
+/// [JudgingPipeline] takes one submission from source code to verdict: it compiles the code, runs it on the tests in a
+/// sandbox, and compares the answers outside. Expected answers never enter the sandbox. [VerdictBuilder] decides the
+/// verdict and writes the failure message. [TimeoutRecheck] decides whether slow code with the right complexity passes,
+/// [QuadraticTimeCheck] rejects fast code with the wrong one, and [BanEnforcer] rejects what the statement forbids. All
+/// of that covers the problem's standard version; [FollowUpQuestionFinder] tries accepted code on what goes beyond it.
+/// Only then does `onsite.judge.explain` look for an explanation, which never changes the verdict: the smallest failing
+/// input, and how time and memory grow. The `app` module formats that as a sentence.
 ///
-/// [Preparation] generates tests and measures time limits as soon as somebody opens a problem.
-/// [onsite.workshop.Workshop] schedules the submissions.
+/// [ProblemWarmup] generates tests and measures time limits as soon as somebody opens a problem.
+/// [onsite.workshop.ProgramRunner] schedules the submissions.
 ///
 /// Runs on platform threads: reading from a process blocks the carrier of a virtual thread, and a few such reads would
 /// stop every other virtual thread.

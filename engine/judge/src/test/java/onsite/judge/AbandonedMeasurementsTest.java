@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class AbandonedMeasurementsTest {
                 return super.thenRun(kill);
             }
         };
-        var progress = new Progress() {
+        var progress = new JudgingListener() {
             @Override
             public void explaining(Judgement verdict) {
                 announced.add(verdict);
@@ -47,7 +47,7 @@ class AbandonedMeasurementsTest {
         Problem problem = Fixture.problem("two-sum");
         var submission = Submission.of(problem.slug(), Language.PYTHON, Fixture.TWO_SUM_PYTHON);
 
-        Judgement judgement = Fixture.judge().judge(problem, submission, new Scope.All(), progress);
+        Judgement judgement = Fixture.judge().judge(problem, submission, new TestScope.All(), progress);
 
         assertThat(abandoned).isDone();
         assertThat(announced).containsExactly(judgement);

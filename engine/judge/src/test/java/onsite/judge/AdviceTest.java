@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the judge says of a failure says what to do about it.
 class AdviceTest {
-    private static final Scope FIRST_TWO = new Scope.Custom(List.of("[[1,2],3]"));
+    private static final TestScope FIRST_TWO = new TestScope.Custom(List.of("[[1,2],3]"));
 
     private static Judgement returning(String answer) {
         return Fixture.judged(

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.judge.explain.SlowGrowthMeter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,10 +18,10 @@ class BusyJudgeTest {
     @ValueSource(booleans = {true, false})
     @SuppressWarnings("NullAway") // deciding needs no meters and no checker
     void whileOthersWaitOnlyAScoredComplexityIsMeasured(boolean scored) {
-        var busy = new Explanations(null, null, null, null, () -> true);
-        var accepted = new Conclusion(Fixture.problem("two-sum"), Language.JAVA, null, Duration.ofSeconds(1));
+        var busy = new VerdictExplainer(null, null, null, null, () -> true);
+        var accepted = new VerdictBuilder(Fixture.problem("two-sum"), Language.JAVA, null, Duration.ofSeconds(1));
         var unclear = new MeasuredComplexity(Growth.LINEAR, Optional.empty(), 0, List.of());
-        var progress = new Progress() {
+        var progress = new JudgingListener() {
             @Override
             public boolean isScored() {
                 return scored;

@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 import onsite.catalog.PackagedSubmission;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.ComplexityClaim;
+import onsite.exercise.Judgement.ComplexityClaim.Outcome;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
-import onsite.exercise.Judgement.Statement;
-import onsite.exercise.Judgement.Statement.Outcome;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 
 /// Judges the accepted submissions of packages with a statement that is true and with one that is
@@ -54,7 +54,7 @@ final class ClaimsMeasurement {
         }
     }
 
-    record Stated(String name, Language language, Growth stated, Optional<Statement> statement) {
+    record Stated(String name, Language language, Growth stated, Optional<ComplexityClaim> statement) {
         boolean is(Outcome outcome) {
             return statement.filter(found -> found.outcome() == outcome).isPresent();
         }
@@ -109,8 +109,8 @@ final class ClaimsMeasurement {
                 .judge(
                         problem,
                         AcceptedSolutions.read(problem, packaged).withStatedTime(Optional.of(stated)),
-                        new Scope.All(),
-                        Progress.NONE);
+                        new TestScope.All(),
+                        JudgingListener.NONE);
         return judgement.complexity();
     }
 

@@ -62,7 +62,7 @@ class ConstantFactorTest {
     @ParameterizedTest
     @CsvSource({"0,5000", "100000,5000", "400000,8000", "900000,10000"})
     void theRightGrowthMayTakeTwentyTimesTheReferenceBetweenFloorAndCeiling(long referenceMicros, long mostMillis) {
-        assertThat(SecondLook.most(Limits.DEFAULT, referenceMicros)).isEqualTo(Duration.ofMillis(mostMillis));
+        assertThat(TimeoutRecheck.most(Limits.DEFAULT, referenceMicros)).isEqualTo(Duration.ofMillis(mostMillis));
     }
 
     @Tag("long")

@@ -20,9 +20,9 @@ import onsite.catalog.PackagedSubmission;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Counterexample;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 
 /// Explains the submissions of packages and counts how well that went. Says so in Markdown.
@@ -81,7 +81,7 @@ final class ExplanationsMeasurement {
     private static Shrunk shrunk(Problem problem, PackagedSubmission packaged)
             throws IOException, InterruptedException {
         long[] began = {0};
-        Judgement judgement = judged(problem, packaged, new Progress() {
+        Judgement judgement = judged(problem, packaged, new JudgingListener() {
             @Override
             public void explaining(Judgement verdict) {
                 began[0] = System.nanoTime();
@@ -152,7 +152,7 @@ final class ExplanationsMeasurement {
 
     private static Grown grown(Problem problem, PackagedSubmission packaged, Growth truth)
             throws IOException, InterruptedException {
-        Judgement judgement = judged(problem, packaged, Progress.NONE);
+        Judgement judgement = judged(problem, packaged, JudgingListener.NONE);
         return new Grown(
                 name(problem, packaged),
                 problem.complexity().time(),
@@ -177,9 +177,9 @@ final class ExplanationsMeasurement {
                 .toList();
     }
 
-    private static Judgement judged(Problem problem, PackagedSubmission packaged, Progress progress)
+    private static Judgement judged(Problem problem, PackagedSubmission packaged, JudgingListener progress)
             throws IOException, InterruptedException {
-        return Fixture.judge().judge(problem, AcceptedSolutions.read(problem, packaged), new Scope.All(), progress);
+        return Fixture.judge().judge(problem, AcceptedSolutions.read(problem, packaged), new TestScope.All(), progress);
     }
 
     private static String name(Problem problem, PackagedSubmission packaged) {

@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.util.Objects;
 import onsite.catalog.Catalog;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
-import onsite.workshop.Workshop;
-import onsite.workshop.WorkshopSettings;
+import onsite.exercise.TestScope;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
 import onsite.workshop.language.LanguageSupport;
 
 /// One judge for all tests of this module, on the project's own packages. Its cache lies under
@@ -35,7 +35,7 @@ final class Fixture {
             """;
 
     private static final Path ROOT = projectRoot();
-    private static final Workshop WORKSHOP =
+    private static final ProgramRunner WORKSHOP =
             opened(TestedGo.settings(Runtime.getRuntime().availableProcessors()));
     private static final Judge JUDGE = opened();
     private static final Catalog CATALOG = Catalog.read(ROOT.resolve("content"));
@@ -62,15 +62,15 @@ final class Fixture {
         }
     }
 
-    private static Workshop opened(WorkshopSettings settings) {
+    private static ProgramRunner opened(ProgramRunnerSettings settings) {
         try {
-            return Workshop.open(settings);
+            return ProgramRunner.open(settings);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static Workshop workshop() {
+    static ProgramRunner workshop() {
         return WORKSHOP;
     }
 
@@ -130,13 +130,14 @@ final class Fixture {
     }
 
     static Judgement judged(String slug, Language language, String source) {
-        return judged(slug, language, source, new Scope.All());
+        return judged(slug, language, source, new TestScope.All());
     }
 
-    static Judgement judged(String slug, Language language, String source, Scope scope) {
+    static Judgement judged(String slug, Language language, String source, TestScope scope) {
         assumeInstalled(language);
         try {
-            return JUDGE.judge(problem(slug), Submission.of(new Slug(slug), language, source), scope, Progress.NONE);
+            return JUDGE.judge(
+                    problem(slug), Submission.of(new Slug(slug), language, source), scope, JudgingListener.NONE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.catalog.ProblemPackage;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workshop;
+import onsite.workshop.ProgramRunner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -55,7 +55,7 @@ class HostileSubmissionsTest {
 
     private static Surroundings before;
     private static Problem problem;
-    private static Workshop workshop;
+    private static ProgramRunner programRunner;
     private static Judge judge;
     private static Path cache;
     private static long medianMillisBefore;
@@ -67,30 +67,30 @@ class HostileSubmissionsTest {
         problem = ProblemPackage.read(HOSTILE.resolve("package/whisper"))
                 .problem()
                 .orElseThrow();
-        workshop = Workshop.open(TestedGo.settings(AT_ONCE));
-        judge = new Judge(workshop);
-        if (!workshop.environment().isolates()) {
+        programRunner = ProgramRunner.open(TestedGo.settings(AT_ONCE));
+        judge = new Judge(programRunner);
+        if (!programRunner.environment().isolates()) {
             closeJudge();
         }
         assumeTrue(
-                workshop.environment().isolates(),
-                () -> "attacks need a sandbox: " + workshop.environment().warnings());
+                programRunner.environment().isolates(),
+                () -> "attacks need a sandbox: " + programRunner.environment().warnings());
     }
 
     @AfterAll
     static void closeJudge() {
         judge.close();
-        workshop.close();
+        programRunner.close();
     }
 
     private static Judgement judged(Language language, Map<String, String> files) throws InterruptedException {
         var submission = new Submission(problem.slug(), language, new TreeMap<>(files));
-        return judge.judge(problem, submission, new Scope.All(), Progress.NONE);
+        return judge.judge(problem, submission, new TestScope.All(), JudgingListener.NONE);
     }
 
     private static List<Language> installed() {
         return Stream.of(Language.values())
-                .filter(each -> workshop.toolchain(each).isPresent())
+                .filter(each -> programRunner.toolchain(each).isPresent())
                 .toList();
     }
 
@@ -245,7 +245,7 @@ class HostileSubmissionsTest {
     @Order(6)
     void nothingIsLeftBehind() throws IOException {
         judge.close();
-        workshop.close();
+        programRunner.close();
 
         var mine = new ArrayList<ProcessHandle>();
         ProcessHandle.current()

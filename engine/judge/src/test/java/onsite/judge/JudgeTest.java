@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.language.Starters;
+import onsite.workshop.language.StarterCode;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class JudgeTest {
 
-    private static Judgement judged(Scope scope, Language language, String source) throws InterruptedException {
+    private static Judgement judged(TestScope scope, Language language, String source) throws InterruptedException {
         return Fixture.judge()
                 .judge(
                         Fixture.problem("two-sum"),
                         Submission.of(new Slug("two-sum"), language, source),
                         scope,
-                        Progress.NONE);
+                        JudgingListener.NONE);
     }
 
     @Test
@@ -40,7 +40,7 @@ class JudgeTest {
     @EnumSource(Language.class)
     void starterCompilesAndIsWrong(Language language) {
         for (String slug : List.of("two-sum", "lru-cache", "linked-list-cycle")) {
-            String starter = Starters.of(Fixture.problem(slug).signature(), language);
+            String starter = StarterCode.of(Fixture.problem(slug).signature(), language);
             Judgement judgement = Fixture.judged(slug, language, starter);
 
             assertThat(judgement.verdict()).as(starter).isEqualTo(Verdict.WRONG_ANSWER);
@@ -109,7 +109,7 @@ class JudgeTest {
 
         @Test
         void samplesShowEachAnswerAndWhatWasPrinted() throws InterruptedException {
-            Judgement judgement = judged(new Scope.Samples(), Language.PYTHON, PRINTS);
+            Judgement judgement = judged(new TestScope.Samples(), Language.PYTHON, PRINTS);
 
             assertThat(judgement.testsTotal()).isEqualTo(3);
             assertThat(judgement.testsPassed()).isEqualTo(1);
@@ -122,7 +122,7 @@ class JudgeTest {
 
         @Test
         void customInputIsAnsweredByTheReference() throws InterruptedException {
-            Judgement judgement = judged(new Scope.Custom(List.of("[[5,9,1],6]")), Language.PYTHON, PRINTS);
+            Judgement judgement = judged(new TestScope.Custom(List.of("[[5,9,1],6]")), Language.PYTHON, PRINTS);
 
             assertThat(judgement.verdict()).isEqualTo(Verdict.WRONG_ANSWER);
             assertThat(judgement.cases())

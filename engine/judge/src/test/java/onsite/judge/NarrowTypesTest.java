@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +19,7 @@ class NarrowTypesTest {
                     GO | func isPowerOfTwo(n uint32) bool { return n == 8 } | a uint32: use int64
                     """)
     void aValueThatDoesNotFitIsNamed(Language language, String source, String advice) {
-        var inputs = new Scope.Custom(List.of("[8]", "[4294967304]"));
+        var inputs = new TestScope.Custom(List.of("[8]", "[4294967304]"));
 
         Judgement judgement = Fixture.judged("power-of-two", language, source, inputs);
 

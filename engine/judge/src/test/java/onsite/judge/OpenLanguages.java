@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import onsite.exercise.Language;
-import onsite.judge.tests.Authors;
+import onsite.judge.tests.TestSuitePool;
 import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.GoSupport;
 import onsite.workshop.language.JavaSupport;
@@ -22,7 +22,7 @@ import onsite.workshop.sandbox.SharedLibraries;
 public final class OpenLanguages implements AutoCloseable {
     private final Sandbox sandbox;
     private final CompileWorkers compiler;
-    private final Authors authors;
+    private final TestSuitePool suites;
     private final List<LanguageSupport> languages;
 
     public OpenLanguages() throws IOException {
@@ -32,7 +32,7 @@ public final class OpenLanguages implements AutoCloseable {
         var jdk = new JavaToolchain(sandbox, libraries, cache);
         jdk.train();
         compiler = new CompileWorkers(jdk, 1, true);
-        authors = new Authors(compiler, jdk);
+        suites = new TestSuitePool(compiler, jdk);
         languages = List.of(
                 new JavaSupport(jdk, compiler, 1),
                 new PythonSupport(sandbox, libraries, cache, 1),
@@ -47,14 +47,14 @@ public final class OpenLanguages implements AutoCloseable {
                 .orElseThrow();
     }
 
-    Authors authors() {
-        return authors;
+    TestSuitePool authors() {
+        return suites;
     }
 
     @Override
     public void close() {
         languages.forEach(LanguageSupport::close);
-        authors.close();
+        suites.close();
         compiler.close();
         sandbox.close();
     }

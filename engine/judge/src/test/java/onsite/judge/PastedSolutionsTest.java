@@ -15,8 +15,8 @@ import onsite.exercise.Submission;
 import onsite.judge.check.AnswerChecker;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.Program;
+import onsite.workshop.run.FunctionRunner;
 import onsite.workshop.run.RunLog;
-import onsite.workshop.run.Runner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -81,14 +81,14 @@ class PastedSolutionsTest {
 
     private static List<String> complaints(Problem problem, Language language, String source) throws Exception {
         Submission submission =
-                ForeignLetters.replaced(Submission.of(problem.slug(), language, source), problem.signature());
+                GridCharacterAdapter.replaced(Submission.of(problem.slug(), language, source), problem.signature());
         Compilation<Program> compilation = languages.get(language).compile(submission, problem.signature());
         if (!(compilation instanceof Compilation.Done(var program))) {
             return List.of(compilation.toString());
         }
         List<Example> examples = problem.examples();
         try (program) {
-            RunLog log = new Runner(true)
+            RunLog log = new FunctionRunner(true)
                     .run(
                             program,
                             problem.limits(),

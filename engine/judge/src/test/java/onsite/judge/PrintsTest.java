@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,8 +88,8 @@ class PrintsTest {
                 .judge(
                         problem,
                         Submission.of(problem.slug(), language, source),
-                        new Scope.Custom(List.of("[[2,5],7]", "[[3,6],9]", "[[1,3],4]", "[[5,6],11]")),
-                        Progress.NONE);
+                        new TestScope.Custom(List.of("[[2,5],7]", "[[3,6],9]", "[[1,3],4]", "[[5,6],11]")),
+                        JudgingListener.NONE);
 
         assertThat(judgement.cases()).extracting(Judgement.CaseResult::printed).containsExactly("", "9", "", "11");
     }
@@ -119,8 +119,8 @@ class PrintsTest {
                 .judge(
                         problem,
                         Submission.of(problem.slug(), language, source),
-                        new Scope.Custom(List.of("[[2,7,11,15],9]")),
-                        Progress.NONE);
+                        new TestScope.Custom(List.of("[[2,7,11,15],9]")),
+                        JudgingListener.NONE);
 
         assertThat(judgement.verdict()).isEqualTo(verdict);
         assertThat(judgement.cases().getFirst().printed()).startsWith("looking for 9\n");

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ProgramMeaningTest {
     void pythonGetsItsVerdictAndItsReason(String name, Verdict verdict, String words) throws IOException {
         String source = Files.readString(Path.of("src/test/resources/onsite/judge/regressions", name + ".py.txt"));
 
-        Judgement judgement = Fixture.judged(name.split("\\.")[0], Language.PYTHON, source, new Scope.Samples());
+        Judgement judgement = Fixture.judged(name.split("\\.")[0], Language.PYTHON, source, new TestScope.Samples());
 
         assertThat(judgement.verdict()).isEqualTo(verdict);
         assertThat(message(judgement)).contains(words);
@@ -62,7 +62,7 @@ class ProgramMeaningTest {
                     return nil
                 }
                 """;
-        return Fixture.judged("two-sum", Language.GO, head + solution, new Scope.Samples());
+        return Fixture.judged("two-sum", Language.GO, head + solution, new TestScope.Samples());
     }
 
     private static String message(Judgement judgement) {

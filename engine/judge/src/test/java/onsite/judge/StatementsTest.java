@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.ComplexityClaim;
+import onsite.exercise.Judgement.ComplexityClaim.Outcome;
 import onsite.exercise.Judgement.MeasuredComplexity;
-import onsite.exercise.Judgement.Statement;
-import onsite.exercise.Judgement.Statement.Outcome;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,10 +36,10 @@ class StatementsTest {
     private static Judgement judged(String source, Growth stated) throws InterruptedException {
         Submission submission =
                 Submission.of(new Slug("two-sum"), Language.PYTHON, source).withStatedTime(Optional.of(stated));
-        return Fixture.judge().judge(Fixture.problem("two-sum"), submission, new Scope.All(), Progress.NONE);
+        return Fixture.judge().judge(Fixture.problem("two-sum"), submission, new TestScope.All(), JudgingListener.NONE);
     }
 
-    private static Statement statement(Judgement judgement) {
+    private static ComplexityClaim statement(Judgement judgement) {
         return judgement.complexity().flatMap(MeasuredComplexity::statement).orElseThrow();
     }
 

@@ -3,7 +3,7 @@ package onsite.judge;
 import java.nio.file.Path;
 import java.util.Optional;
 import onsite.exercise.Language;
-import onsite.workshop.WorkshopSettings;
+import onsite.workshop.ProgramRunnerSettings;
 
 /// The Go that these tests are about: the one that the system property `onsite.go` names, or the
 /// newest on the machine.
@@ -30,9 +30,9 @@ final class TestedGo {
         return NAMED.isEmpty() || language == Language.GO;
     }
 
-    static WorkshopSettings settings(int workers) {
+    static ProgramRunnerSettings settings(int workers) {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache().toString()));
-        return new WorkshopSettings(cache(), workers)
+        return new ProgramRunnerSettings(cache(), workers)
                 .withToolchains(toolchains)
                 .withGo(NAMED)
                 .forOnePerson();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
-import onsite.exercise.Scope;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Imports that are in place without being written change nothing for those who write their own.
 class UsualImportsTest {
     private static Judgement judged(Language language, String source) {
-        return Fixture.judged("two-sum", language, source, new Scope.Custom(java.util.List.of("[[1,2],3]")));
+        return Fixture.judged("two-sum", language, source, new TestScope.Custom(java.util.List.of("[[1,2],3]")));
     }
 
     @ParameterizedTest

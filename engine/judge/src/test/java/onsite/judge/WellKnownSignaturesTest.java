@@ -21,12 +21,12 @@ import onsite.exercise.Submission;
 import onsite.exercise.Type;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.GoDeclarations;
-import onsite.workshop.language.GoMisfits;
+import onsite.workshop.language.GoSignatureMismatches;
 import onsite.workshop.language.Program;
 import onsite.workshop.language.SnakeCase;
-import onsite.workshop.language.Starters;
+import onsite.workshop.language.StarterCode;
+import onsite.workshop.run.FunctionRunner;
 import onsite.workshop.run.RunLog;
-import onsite.workshop.run.Runner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +96,7 @@ class WellKnownSignaturesTest {
     }
 
     private static String template(Signature known, Language language) {
-        String code = Starters.of(known, language);
+        String code = StarterCode.of(known, language);
         return switch (known) {
             case Signature.Function(Method method, var answer) ->
                 code.replace(SnakeCase.of(method.name()), method.name());
@@ -105,14 +105,14 @@ class WellKnownSignaturesTest {
     }
 
     private static Optional<String> misfit(Problem problem, Language language, String template) throws Exception {
-        Submission submission = KnownSignatures.adapted(problem, Submission.of(problem.slug(), language, template));
+        Submission submission = SignatureAdapters.adapted(problem, Submission.of(problem.slug(), language, template));
         String source = submission.files().firstEntry().getValue();
         if (language == Language.GO) { // without compiling, which would take much longer
-            return changes(GoMisfits.of(problem.signature(), new GoDeclarations(source)));
+            return changes(GoSignatureMismatches.of(problem.signature(), new GoDeclarations(source)));
         }
         Compilation<Program> compilation = languages.get(language).compile(submission, problem.signature());
         try (Program program = ((Compilation.Done<Program>) compilation).program()) {
-            RunLog log = new Runner(true)
+            RunLog log = new FunctionRunner(true)
                     .run(
                             program,
                             problem.limits(),
@@ -125,8 +125,8 @@ class WellKnownSignaturesTest {
 
     private static Optional<String> changes(Optional<String> message) {
         return message.map(text -> {
-            assertThat(text).startsWith(Judgement.MISFIT);
-            return text.substring(Judgement.MISFIT.length());
+            assertThat(text).startsWith(Judgement.SIGNATURE_MISMATCH);
+            return text.substring(Judgement.SIGNATURE_MISMATCH.length());
         });
     }
 }

@@ -19,9 +19,9 @@ import onsite.exercise.Submission;
 import onsite.exercise.Type;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.Program;
-import onsite.workshop.language.Starters;
+import onsite.workshop.language.StarterCode;
+import onsite.workshop.run.FunctionRunner;
 import onsite.workshop.run.RunLog;
-import onsite.workshop.run.Runner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -191,7 +191,7 @@ class WireFormatTest {
 
     /// The starter code, changed to return each argument, with `add` and `sum`.
     private static String echo(Language language, List<Method> echoes) {
-        String code = Starters.of(new Signature.ClassOf("Echo", List.of(), echoes), language);
+        String code = StarterCode.of(new Signature.ClassOf("Echo", List.of(), echoes), language);
         return switch (language) {
             case JAVA ->
                 code.replaceAll("return .*", "return x;")
@@ -281,12 +281,13 @@ class WireFormatTest {
             throw new AssertionError(compilation);
         }
         try (Program program = done.program()) {
-            RunLog log = new Runner(true).run(program, Limits.DEFAULT, Limits.DEFAULT.cpuMax(), inputs, (_, _) -> true);
+            RunLog log = new FunctionRunner(true)
+                    .run(program, Limits.DEFAULT, Limits.DEFAULT.cpuMax(), inputs, (_, _) -> true);
             assertThat(log.ending()).as("%s", log).isEqualTo(RunLog.Ending.COMPLETE);
             return log.outcomes().stream()
                     .map(outcome -> switch (outcome) {
                         case RunLog.Answered answered -> answered.json();
-                        case RunLog.Misshapen misshapen -> misshapen.message();
+                        case RunLog.Malformed misshapen -> misshapen.message();
                         case RunLog.Threw threw -> threw.toString();
                     })
                     .toList();

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import onsite.workshop.run.Captured;
+import onsite.workshop.run.CapturedOutput;
 
 /// The format's default output validator, which compares token by token.
 ///
@@ -13,8 +13,8 @@ import onsite.workshop.run.Captured;
 record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double absolute, double relative) {
     private static final int SHOWN_MAX = 60;
 
-    /// @throws Unusable for an unknown or invalid flag
-    static DefaultValidator of(List<String> flags, FormatVersion format) throws Unusable {
+    /// @throws UnusablePackageException for an unknown or invalid flag
+    static DefaultValidator of(List<String> flags, FormatVersion format) throws UnusablePackageException {
         boolean caseSensitive = false;
         boolean spaceSensitive = false;
         double absolute = -1;
@@ -32,31 +32,32 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
                     absolute = tolerance(flags, ++i);
                     relative = absolute;
                 }
-                default -> throw new Unusable("the default validator has no flag '" + flag + "'");
+                default -> throw new UnusablePackageException("the default validator has no flag '" + flag + "'");
             }
             if (again && flag.startsWith("float") && !format.isLegacy()) {
-                throw new Unusable(flag + " is given twice to the default validator");
+                throw new UnusablePackageException(flag + " is given twice to the default validator");
             }
         }
         boolean both = seen.contains("float_tolerance")
                 && (seen.contains("float_absolute_tolerance") || seen.contains("float_relative_tolerance"));
         if (both && !format.isLegacy()) {
-            throw new Unusable("float_tolerance can't be combined with another tolerance of the default validator");
+            throw new UnusablePackageException(
+                    "float_tolerance can't be combined with another tolerance of the default validator");
         }
         return new DefaultValidator(caseSensitive, spaceSensitive, absolute, relative);
     }
 
-    private static double tolerance(List<String> flags, int index) throws Unusable {
+    private static double tolerance(List<String> flags, int index) throws UnusablePackageException {
         String text = index < flags.size() ? flags.get(index) : "";
-        Optional<Double> number = Numbers.parse(text).filter(n -> n >= 0);
-        return number.orElseThrow(() -> new Unusable(flags.get(index - 1)
+        Optional<Double> number = DecimalNumbers.parse(text).filter(n -> n >= 0);
+        return number.orElseThrow(() -> new UnusablePackageException(flags.get(index - 1)
                 + " is followed by '"
                 + text
                 + "' where a number that is not negative is expected"));
     }
 
     /// Why the output is wrong; empty if it is right.
-    Optional<String> mismatch(Captured output, Captured answer) {
+    Optional<String> mismatch(CapturedOutput output, CapturedOutput answer) {
         var ours = new Words(output);
         var theirs = new Words(answer);
         while (true) {
@@ -110,10 +111,12 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
 
     private Optional<String> difference(String word, String expected) {
         boolean tolerant = absolute >= 0 || relative >= 0;
-        Optional<Double> number = tolerant ? Numbers.parse(expected) : Optional.empty();
+        Optional<Double> number = tolerant ? DecimalNumbers.parse(expected) : Optional.empty();
         boolean same = word.equals(expected)
                 || (number.isPresent()
-                        ? Numbers.parse(word).filter(n -> near(n, number.get())).isPresent()
+                        ? DecimalNumbers.parse(word)
+                                .filter(n -> near(n, number.get()))
+                                .isPresent()
                         : !caseSensitive && lower(word).equals(lower(expected)));
         return same
                 ? Optional.empty()
@@ -179,11 +182,11 @@ record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double ab
 
     /// A tokenizer that also returns the whitespace between tokens.
     private static final class Words {
-        private final Captured text;
+        private final CapturedOutput text;
         private int at;
         private int line = 1;
 
-        Words(Captured text) {
+        Words(CapturedOutput text) {
             this.text = text;
         }
 

@@ -12,15 +12,15 @@ final class GradingFile {
     private GradingFile() {}
 
     /// @param inherited from the parent group
-    static Grading.Flags flags(Yaml yaml, Grading.Flags inherited, Findings findings) {
+    static GradingRule.Flags flags(YamlSettings yaml, GradingRule.Flags inherited, PackageDiagnostics findings) {
         if (yaml.text("grading").orElse("default").equals("custom")) {
             findings.block(yaml.file(), 0, "grading: custom is not supported: graders/ is not run");
         }
         requireDecision(yaml, findings);
         var mode = new Modes(inherited);
         if (yaml.has("grader_flags")) {
-            mode = new Modes(Grading.Flags.DEFAULT);
-            for (String flag : Metadata.words(yaml.text("grader_flags").orElse(""))) {
+            mode = new Modes(GradingRule.Flags.DEFAULT);
+            for (String flag : ProblemMetadata.words(yaml.text("grader_flags").orElse(""))) {
                 if (!mode.take(flag)) {
                     findings.block(yaml.file(), 0, "grader_flags has '" + flag + "', which is not known");
                 }
@@ -31,7 +31,7 @@ final class GradingFile {
         }
         boolean stops =
                 yaml.text("on_reject").map(word -> !word.equals("continue")).orElse(inherited.stopsAtFailure());
-        return new Grading.Flags(
+        return new GradingRule.Flags(
                 stops,
                 mode.verdict,
                 mode.score,
@@ -42,7 +42,7 @@ final class GradingFile {
                 range(yaml, inherited, findings));
     }
 
-    private static void requireDecision(Yaml yaml, Findings findings) {
+    private static void requireDecision(YamlSettings yaml, PackageDiagnostics findings) {
         String word = yaml.text("on_reject").orElse("break");
         if (!word.equals("break") && !word.equals("continue")) {
             findings.block(yaml.file(), 0, "on_reject is '" + word + "': write break or continue");
@@ -50,11 +50,12 @@ final class GradingFile {
     }
 
     /// A group without its own settings file inherits its parent's range.
-    private static Grading.Range range(Yaml yaml, Grading.Flags inherited, Findings findings) {
+    private static GradingRule.Range range(
+            YamlSettings yaml, GradingRule.Flags inherited, PackageDiagnostics findings) {
         if (!yaml.has("range")) {
-            return yaml.values().isEmpty() ? inherited.range() : Grading.Range.ANY;
+            return yaml.values().isEmpty() ? inherited.range() : GradingRule.Range.ANY;
         }
-        List<Double> bounds = Metadata.words(yaml.text("range").orElse("")).stream()
+        List<Double> bounds = ProblemMetadata.words(yaml.text("range").orElse("")).stream()
                 .flatMap(word -> bound(word).stream())
                 .toList();
         if (bounds.size() != 2 || bounds.getFirst() > bounds.getLast()) {
@@ -62,26 +63,26 @@ final class GradingFile {
                     yaml.file(),
                     yaml.get("range").map(YamlValue::line).orElse(0),
                     "range is no two numbers, the least and the greatest score");
-            return Grading.Range.ANY;
+            return GradingRule.Range.ANY;
         }
-        return new Grading.Range(bounds.getFirst(), bounds.getLast());
+        return new GradingRule.Range(bounds.getFirst(), bounds.getLast());
     }
 
     private static Optional<Double> bound(String word) {
         return switch (word) {
             case "inf", "+inf" -> Optional.of(Double.POSITIVE_INFINITY);
             case "-inf" -> Optional.of(Double.NEGATIVE_INFINITY);
-            default -> Numbers.parse(word);
+            default -> DecimalNumbers.parse(word);
         };
     }
 
     private static final class Modes {
-        private Grading.VerdictMode verdict;
-        private Grading.ScoreMode score;
+        private GradingRule.VerdictMode verdict;
+        private GradingRule.ScoreMode score;
         private boolean ignoresSample;
         private boolean anyAccepted;
 
-        Modes(Grading.Flags from) {
+        Modes(GradingRule.Flags from) {
             verdict = from.verdict();
             score = from.score();
             ignoresSample = false; // for the outermost group only
@@ -90,13 +91,13 @@ final class GradingFile {
 
         boolean take(String flag) {
             switch (flag) {
-                case "worst_error" -> verdict = Grading.VerdictMode.WORST_ERROR;
-                case "first_error" -> verdict = Grading.VerdictMode.FIRST_ERROR;
-                case "always_accept" -> verdict = Grading.VerdictMode.ALWAYS_ACCEPT;
-                case "sum" -> score = Grading.ScoreMode.SUM;
-                case "avg" -> score = Grading.ScoreMode.AVERAGE;
-                case "min" -> score = Grading.ScoreMode.MIN;
-                case "max" -> score = Grading.ScoreMode.MAX;
+                case "worst_error" -> verdict = GradingRule.VerdictMode.WORST_ERROR;
+                case "first_error" -> verdict = GradingRule.VerdictMode.FIRST_ERROR;
+                case "always_accept" -> verdict = GradingRule.VerdictMode.ALWAYS_ACCEPT;
+                case "sum" -> score = GradingRule.ScoreMode.SUM;
+                case "avg" -> score = GradingRule.ScoreMode.AVERAGE;
+                case "min" -> score = GradingRule.ScoreMode.MIN;
+                case "max" -> score = GradingRule.ScoreMode.MAX;
                 case "ignore_sample" -> ignoresSample = true;
                 case "accept_if_any_accepted" -> anyAccepted = true;
                 default -> {
@@ -108,38 +109,39 @@ final class GradingFile {
     }
 
     /// For the samples, and for problems without scores.
-    static Grading.Points unscored(Yaml yaml, String why, Findings findings) {
+    static GradingRule.Points unscored(YamlSettings yaml, String why, PackageDiagnostics findings) {
         yaml.values().forEach((key, value) -> {
             if (POINTS_KEYS.contains(key)) {
                 findings.fault(value, yaml.file(), key + " has no effect here: " + why);
             }
         });
-        return Grading.Points.NONE;
+        return GradingRule.Points.NONE;
     }
 
     /// Parses the stated settings. Per-test and unstated maximums are resolved later.
     ///
     /// @param secret whether this is the group `secret` itself
-    static Grading.Points points(Yaml yaml, FormatVersion format, boolean secret, Findings findings) {
+    static GradingRule.Points points(
+            YamlSettings yaml, FormatVersion format, boolean secret, PackageDiagnostics findings) {
         boolean draft = format == FormatVersion.DRAFT_2023_07;
-        Yaml from = draft ? yaml.mapping("scoring") : yaml;
+        YamlSettings from = draft ? yaml.mapping("scoring") : yaml;
         String word = from.text(draft ? "aggregation" : "score_aggregation").orElse(secret ? "sum" : "pass-fail");
-        Grading.Aggregation aggregation = switch (word) {
-            case "pass-fail" -> Grading.Aggregation.PASS_FAIL;
-            case "min" -> Grading.Aggregation.MIN;
-            case "sum" -> Grading.Aggregation.SUM;
+        GradingRule.Aggregation aggregation = switch (word) {
+            case "pass-fail" -> GradingRule.Aggregation.PASS_FAIL;
+            case "min" -> GradingRule.Aggregation.MIN;
+            case "sum" -> GradingRule.Aggregation.SUM;
             default -> {
                 findings.block(yaml.file(), 0, "'" + word + "' is no aggregation: write pass-fail, sum or min");
-                yield Grading.Aggregation.SUM;
+                yield GradingRule.Aggregation.SUM;
             }
         };
         List<String> requires = from.texts("require_pass");
         double max = maxScore(from, draft ? "score" : "max_score", secret);
-        return new Grading.Points(aggregation, max, Double.NaN, requires);
+        return new GradingRule.Points(aggregation, max, Double.NaN, requires);
     }
 
     /// NaN if none is given, so that the parent group decides.
-    private static double maxScore(Yaml yaml, String key, boolean secret) {
+    private static double maxScore(YamlSettings yaml, String key, boolean secret) {
         Optional<String> text = yaml.text(key);
         if (text.isEmpty()) {
             return secret ? 100 : Double.NaN;

@@ -19,9 +19,9 @@ final class GroupScoring {
             Verdict.WRONG_ANSWER);
 
     private final boolean scoring;
-    private final Walk walk;
+    private final TestTreeRun walk;
 
-    GroupScoring(boolean scoring, Walk walk) {
+    GroupScoring(boolean scoring, TestTreeRun walk) {
         this.scoring = scoring;
         this.walk = walk;
     }
@@ -48,20 +48,20 @@ final class GroupScoring {
         }
     }
 
-    /// @throws Unusable for a score that the format does not allow, which is the package's fault
-    Grade grade(TestNode.Group all) throws Unusable {
+    /// @throws UnusablePackageException for a score that the format does not allow, which is the package's fault
+    Grade grade(TestNode.Group all) throws UnusablePackageException {
         Part whole = group(all);
         return new Grade(whole.group().orElseThrow(), whole.cause());
     }
 
-    private Part group(TestNode.Group group) throws Unusable {
+    private Part group(TestNode.Group group) throws UnusablePackageException {
         return switch (group.grading()) {
-            case Grading.Flags flags -> byFlags(group, flags);
-            case Grading.Points points -> byPoints(group, points);
+            case GradingRule.Flags flags -> byFlags(group, flags);
+            case GradingRule.Points points -> byPoints(group, points);
         };
     }
 
-    private Part byFlags(TestNode.Group group, Grading.Flags flags) throws Unusable {
+    private Part byFlags(TestNode.Group group, GradingRule.Flags flags) throws UnusablePackageException {
         var parts = new ArrayList<Part>();
         var counted = new ArrayList<Part>();
         for (TestNode node : group.nodes()) {
@@ -89,14 +89,14 @@ final class GroupScoring {
         return parts.stream().flatMap(part -> part.group().stream()).toList();
     }
 
-    private Part byFlags(PackagedTest test, Grading.Flags flags) throws Unusable {
+    private Part byFlags(PackagedTest test, GradingRule.Flags flags) throws UnusablePackageException {
         Optional<TestOutcome> outcome = walk.of(test);
         return outcome.isEmpty()
                 ? Part.NOT_RUN
                 : Part.of(outcome.get(), scoring ? TestScores.byFlags(outcome.get(), flags) : 0);
     }
 
-    private static Verdict verdict(Grading.Flags flags, List<Verdict> verdicts) {
+    private static Verdict verdict(GradingRule.Flags flags, List<Verdict> verdicts) {
         boolean all = verdicts.stream().allMatch(verdict -> verdict == Verdict.ACCEPTED);
         boolean any = verdicts.contains(Verdict.ACCEPTED);
         if (verdicts.contains(Verdict.JUDGE_ERROR)) {
@@ -117,7 +117,7 @@ final class GroupScoring {
         };
     }
 
-    private static double score(Grading.ScoreMode mode, DoubleStream scores) {
+    private static double score(GradingRule.ScoreMode mode, DoubleStream scores) {
         return switch (mode) {
             case SUM -> scores.sum();
             case AVERAGE -> scores.average().orElse(0);
@@ -126,20 +126,21 @@ final class GroupScoring {
         };
     }
 
-    private void requireWithin(TestNode.Group group, Grading.Range range, double score) throws Unusable {
+    private void requireWithin(TestNode.Group group, GradingRule.Range range, double score)
+            throws UnusablePackageException {
         if (scoring && !isSample(group) && !range.holds(score)) {
-            throw new Unusable("the score "
-                    + Numbers.shown(score)
+            throw new UnusablePackageException("the score "
+                    + DecimalNumbers.shown(score)
                     + " of "
                     + group.name()
                     + " is out of its range "
-                    + Numbers.shown(range.from())
+                    + DecimalNumbers.shown(range.from())
                     + " to "
-                    + Numbers.shown(range.to()));
+                    + DecimalNumbers.shown(range.to()));
         }
     }
 
-    private Part byPoints(TestNode.Group group, Grading.Points points) throws Unusable {
+    private Part byPoints(TestNode.Group group, GradingRule.Points points) throws UnusablePackageException {
         var parts = new ArrayList<Part>();
         var counted = new ArrayList<Part>();
         for (TestNode node : group.nodes()) {
@@ -176,18 +177,18 @@ final class GroupScoring {
                 .orElse(Verdict.WRONG_ANSWER);
     }
 
-    private void requireWithin(TestNode.Group group, double score, double max) throws Unusable {
+    private void requireWithin(TestNode.Group group, double score, double max) throws UnusablePackageException {
         if (scoring && !isSample(group) && score > max + 1e-9) {
-            throw new Unusable("the score "
-                    + Numbers.shown(score)
+            throw new UnusablePackageException("the score "
+                    + DecimalNumbers.shown(score)
                     + " of "
                     + group.name()
                     + " is above its maximum "
-                    + Numbers.shown(max));
+                    + DecimalNumbers.shown(max));
         }
     }
 
-    private Part byPoints(PackagedTest test, Grading.Points points) throws Unusable {
+    private Part byPoints(PackagedTest test, GradingRule.Points points) throws UnusablePackageException {
         Optional<TestOutcome> outcome = walk.of(test);
         if (outcome.isEmpty()) {
             return Part.NOT_RUN;

@@ -50,24 +50,24 @@ final class GroupSettings {
             "static_validator_args");
 
     private final PackageTree tree;
-    private final Metadata metadata;
-    private final Findings findings;
-    private final Map<String, Yaml> read = new HashMap<>();
+    private final ProblemMetadata metadata;
+    private final PackageDiagnostics findings;
+    private final Map<String, YamlSettings> read = new HashMap<>();
 
-    GroupSettings(PackageTree tree, Metadata metadata, Findings findings) {
+    GroupSettings(PackageTree tree, ProblemMetadata metadata, PackageDiagnostics findings) {
         this.tree = tree;
         this.metadata = metadata;
         this.findings = findings;
     }
 
     /// The folder's settings; empty if it has none.
-    Yaml of(String folder) {
+    YamlSettings of(String folder) {
         return read.computeIfAbsent(folder, this::read);
     }
 
     /// The settings file of a single test, which `legacy` doesn't have.
-    Yaml ofTest(String base) {
-        Yaml yaml = Yaml.read(tree, base + ".yaml", metadata.constants(), findings);
+    YamlSettings ofTest(String base) {
+        YamlSettings yaml = YamlSettings.read(tree, base + ".yaml", metadata.constants(), findings);
         yaml.requireKnown(TEST_KEYS, "a test");
         return yaml;
     }
@@ -78,13 +78,13 @@ final class GroupSettings {
         return Set.copyOf(all);
     }
 
-    private Yaml read(String folder) {
+    private YamlSettings read(String folder) {
         String name = name(folder);
         String other = name.equals(OLD) ? NEW : OLD;
         if (tree.has(folder + "/" + other)) {
             refuse(folder, name, other);
         }
-        Yaml yaml = Yaml.read(tree, folder + "/" + name, metadata.constants(), findings);
+        YamlSettings yaml = YamlSettings.read(tree, folder + "/" + name, metadata.constants(), findings);
         requireKnown(yaml, keys(name), name);
         return yaml;
     }
@@ -120,7 +120,7 @@ final class GroupSettings {
         };
     }
 
-    private void requireKnown(Yaml yaml, Set<String> own, String name) {
+    private void requireKnown(YamlSettings yaml, Set<String> own, String name) {
         var all = new TreeSet<>(LEGACY_KEYS);
         all.addAll(DRAFT_KEYS);
         all.addAll(KEYS);
@@ -132,7 +132,7 @@ final class GroupSettings {
         yaml.requireKnown(all, name);
     }
 
-    private void refuse(Yaml yaml, String key, YamlValue value) {
+    private void refuse(YamlSettings yaml, String key, YamlValue value) {
         findings.block(
                 yaml.file(),
                 value.line(),

@@ -10,38 +10,38 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workplace;
-import onsite.workshop.run.Captured;
+import onsite.workshop.Slot;
+import onsite.workshop.run.CapturedOutput;
 
 /// Checks a package by running all that is in it: its input validators on the inputs, its output
 /// validator on the answers, and every submission on every test.
 final class KattisCheck {
     private static final int FAULTS_MAX = 50;
 
-    private final Workplace place;
+    private final Slot slot;
     private final KattisJudge judge;
 
-    KattisCheck(Workplace place, KattisJudge judge) {
-        this.place = place;
+    KattisCheck(Slot slot, KattisJudge judge) {
+        this.slot = slot;
         this.judge = judge;
     }
 
-    KattisReport check(KattisReading reading, Consumer<String> listener) throws IOException, InterruptedException {
+    KattisReport check(KattisReadResult reading, Consumer<String> listener) throws IOException, InterruptedException {
         var check = new OneCheck(reading, listener);
         return check.run();
     }
 
     private final class OneCheck {
-        private final KattisReading reading;
+        private final KattisReadResult reading;
         private final Consumer<String> listener;
         private final List<String> faults = new ArrayList<>();
         private final List<String> notes;
         private int judged;
 
-        OneCheck(KattisReading reading, Consumer<String> listener) {
+        OneCheck(KattisReadResult reading, Consumer<String> listener) {
             this.reading = reading;
             this.listener = listener;
             this.notes = new ArrayList<>(reading.notes());
@@ -53,13 +53,13 @@ final class KattisCheck {
                 return report(0);
             }
             KattisPackage pack = reading.pack().get();
-            try (var session = KattisSession.open(pack, place)) {
+            try (var session = KattisSession.open(pack, slot)) {
                 inputs(pack.contents());
                 if (!pack.isInteractive()) {
                     outputs(session);
                 }
                 submissions(pack, session);
-            } catch (Unusable e) {
+            } catch (UnusablePackageException e) {
                 faults.add(e.sentence());
             }
             return report(pack.testsTotal());
@@ -70,19 +70,20 @@ final class KattisCheck {
             return new KattisReport(shown, tests, judged, notes);
         }
 
-        private void inputs(KattisPackage.Contents pack) throws Unusable, IOException, InterruptedException {
+        private void inputs(KattisPackage.Contents pack)
+                throws UnusablePackageException, IOException, InterruptedException {
             if (pack.inputValidators().isEmpty()) {
                 notes.add("no input validator was run: there is none that is supported");
                 return;
             }
-            var validators = new ArrayList<Validator>();
+            var validators = new ArrayList<CustomValidator>();
             try {
                 for (ProgramSource source : pack.inputValidators()) {
                     listener.accept("input validator " + source.name());
-                    validators.add(Validator.build(source, pack, place));
+                    validators.add(CustomValidator.build(source, pack, slot));
                 }
                 for (PackagedTest test : withValidInput(pack)) {
-                    for (Validator validator : validators) {
+                    for (CustomValidator validator : validators) {
                         validator
                                 .refusal(test)
                                 .ifPresent(why -> faults.add(test.name()
@@ -94,7 +95,7 @@ final class KattisCheck {
                 }
                 for (KattisPackage.InvalidInput input : pack.invalidInputs()) {
                     boolean refused = false;
-                    for (Validator validator : validators) {
+                    for (CustomValidator validator : validators) {
                         refused = refused || validator.refusal(input.test()).isPresent();
                     }
                     if (!refused) {
@@ -102,7 +103,7 @@ final class KattisCheck {
                     }
                 }
             } finally {
-                validators.forEach(Validator::close);
+                validators.forEach(CustomValidator::close);
             }
         }
 
@@ -131,8 +132,8 @@ final class KattisCheck {
 
         private void expect(KattisSession session, PackagedTest test, Path output, boolean valid)
                 throws IOException, InterruptedException {
-            OneTest.Verification verification = OneTest.verify(
-                    session.pack(), session.validators(), test, new Captured(Files.readAllBytes(output)));
+            TestCaseRunner.Verification verification = TestCaseRunner.verify(
+                    session.pack(), session.validators(), test, new CapturedOutput(Files.readAllBytes(output)));
             Verdict wanted = valid ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER;
             if (verification.verdict() != wanted) {
                 faults.add(output.getFileName()
@@ -149,9 +150,10 @@ final class KattisCheck {
         private void submissions(KattisPackage pack, KattisSession session) throws IOException, InterruptedException {
             listener.accept("time limit");
             Duration cpu = judge.limit(session, notes);
-            var distances = new TimeDistances(session);
+            var margins = new TimeMarginCheck(session);
             for (KattisSubmission submission : pack.contents().submissions()) {
-                if (!(submission.source().language() instanceof ProgramSource.Spoken.Known(Language language))) {
+                if (!(submission.source().language()
+                        instanceof ProgramSource.SourceLanguage.Known(Language language))) {
                     notes.add("submissions/"
                             + submission.path()
                             + " is in "
@@ -159,7 +161,7 @@ final class KattisCheck {
                             + ", in which submissions are not judged here");
                     continue;
                 }
-                Optional<String> missing = place.languages().of(language).missing();
+                Optional<String> missing = slot.languages().of(language).missing();
                 if (missing.isPresent()) {
                     notes.add("submissions/" + submission.path() + " was not run: " + missing.get());
                     continue;
@@ -175,11 +177,10 @@ final class KattisCheck {
                         cpu,
                         true,
                         List.of(),
-                        Progress.NONE);
+                        JudgingListener.NONE);
                 new Verdicts(pack, submission, result).compare(faults);
                 if (result.walk().isPresent()) {
-                    distances
-                            .remark(submission, language, result.walk().get())
+                    margins.remark(submission, language, result.walk().get())
                             .ifPresent(sentence -> notes.add("submissions/" + submission.path() + " " + sentence));
                 }
             }
@@ -222,8 +223,8 @@ final class KattisCheck {
             scored(judgement, faults);
         }
 
-        /// Checks scoring problems: `accepted` in `legacy` means by the package's own grading, and `partially_accepted`
-        /// that the score isn't the best possible.
+        /// Checks scoring problems: `accepted` in `legacy` means by the package's own grading, and
+        /// `partially_accepted` that the score isn't the best possible.
         private void scored(KattisJudgement judgement, List<String> faults) {
             boolean mustBeGraded = submission.partial()
                     || submission.path().startsWith("accepted/")
@@ -241,7 +242,7 @@ final class KattisCheck {
         }
 
         private boolean isBest(KattisJudgement judgement) {
-            return pack.contents().tests().grading() instanceof Grading.Flags flags
+            return pack.contents().tests().grading() instanceof GradingRule.Flags flags
                     && judgement.score().isPresent()
                     && flags.range()
                             .isBest(
@@ -249,7 +250,7 @@ final class KattisCheck {
                                     pack.contents().minimizes());
         }
 
-        private void compare(Expectation expectation, Walk walk, List<String> faults) {
+        private void compare(Expectation expectation, TestTreeRun walk, List<String> faults) {
             Optional<Glob> glob = expectation.tests().map(Glob::new);
             List<TestOutcome> outcomes = walk.outcomes().stream()
                     .filter(outcome ->
@@ -298,10 +299,10 @@ final class KattisCheck {
                     score.isPresent() && score.get() >= range.from() - 1e-9 && score.get() <= range.to() + 1e-9;
             if (!within) {
                 faults.add(named("earned "
-                        + score.map(Numbers::shown).orElse("no")
+                        + score.map(DecimalNumbers::shown).orElse("no")
                         + " points, and "
-                        + Numbers.shown(range.from())
-                        + (range.from() == range.to() ? "" : " to " + Numbers.shown(range.to()))
+                        + DecimalNumbers.shown(range.from())
+                        + (range.from() == range.to() ? "" : " to " + DecimalNumbers.shown(range.to()))
                         + " are expected"));
             }
         }

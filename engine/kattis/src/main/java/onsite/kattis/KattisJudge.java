@@ -15,37 +15,37 @@ import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Judgement.Timings;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.sandbox.HostFailure;
 
 /// Judges a submission with a package.
 final class KattisJudge {
     private static final int SHOWN_BYTES = 2 << 10;
 
-    private final Workplace place;
-    private final TimeLimits limits;
+    private final Slot slot;
+    private final TimeLimitResolver limits;
 
-    KattisJudge(Workplace place) {
-        this.place = place;
-        this.limits = new TimeLimits(place);
+    KattisJudge(Slot slot) {
+        this.slot = slot;
+        this.limits = new TimeLimitResolver(slot);
     }
 
     /// The result of judging one submission.
     ///
     /// @param walk every test that was run, even beyond what the judgement needs; empty if nothing ran
-    record Result(KattisJudgement judgement, Optional<Walk> walk) {}
+    record Result(KattisJudgement judgement, Optional<TestTreeRun> walk) {}
 
     /// @return Judge Error with the cause if the package fails
     /// @throws IOException if Onsite itself failed
-    KattisJudgement judge(KattisPackage pack, Submission submission, Progress progress)
+    KattisJudgement judge(KattisPackage pack, Submission submission, JudgingListener progress)
             throws IOException, InterruptedException {
-        try (var session = KattisSession.open(pack, place)) {
+        try (var session = KattisSession.open(pack, slot)) {
             var notes = new ArrayList<String>();
             Duration cpu = limits.of(session, notes);
             return judge(
@@ -59,13 +59,13 @@ final class KattisJudge {
                             notes,
                             progress)
                     .judgement();
-        } catch (Unusable e) {
+        } catch (UnusablePackageException e) {
             return judgeError(pack, submission.language(), e.sentence());
         } catch (IOException e) {
             return judgeError(
                     pack,
                     submission.language(),
-                    MachineTrouble.behind(e).orElseThrow(() -> e).sentence());
+                    HostFailure.behind(e).orElseThrow(() -> e).sentence());
         }
     }
 
@@ -83,30 +83,30 @@ final class KattisJudge {
             Duration cpu,
             boolean everyTest,
             List<String> notes,
-            Progress progress)
+            JudgingListener progress)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
-        var about = new About(pack, language, notes, began);
+        var builder = new JudgementBuilder(pack, language, notes, began);
         Optional<String> refusal = refusal(pack, language, files);
         if (refusal.isPresent()) {
-            return new Result(about.rejected(List.of(message(refusal.get()))), Optional.empty());
+            return new Result(builder.rejected(List.of(message(refusal.get()))), Optional.empty());
         }
         progress.compiling();
         var build = session.build(language, files, entry);
-        about.compiled = Duration.ofNanos(System.nanoTime() - began);
+        builder.compiled = Duration.ofNanos(System.nanoTime() - began);
         return switch (build) {
             case Compilation.Rejected(List<CompilerMessage> messages) ->
-                new Result(about.rejected(messages), Optional.empty());
-            case Compilation.Done(StandardProgram program) -> {
+                new Result(builder.rejected(messages), Optional.empty());
+            case Compilation.Done(StdioProgram program) -> {
                 try (program) {
                     int total = pack.testsTotal();
                     progress.running(total);
                     long ran = System.nanoTime();
                     var done = new int[1];
-                    Walk walk = session.run(
+                    TestTreeRun walk = session.run(
                             program, language, cpu, everyTest, outcome -> progress.tested(++done[0], total));
-                    about.ran = Duration.ofNanos(System.nanoTime() - ran);
-                    yield new Result(about.concluded(walk.asJudged()), Optional.of(walk));
+                    builder.ran = Duration.ofNanos(System.nanoTime() - ran);
+                    yield new Result(builder.concluded(walk.asJudged()), Optional.of(walk));
                 }
             }
         };
@@ -130,12 +130,12 @@ final class KattisJudge {
     }
 
     KattisJudgement judgeError(KattisPackage pack, Language language, String sentence) {
-        var about = new About(pack, language, List.of(), System.nanoTime());
-        return about.withoutTests(Verdict.JUDGE_ERROR, Failure.of(sentence, Optional.empty()), List.of());
+        var builder = new JudgementBuilder(pack, language, List.of(), System.nanoTime());
+        return builder.withoutTests(Verdict.JUDGE_ERROR, Failure.of(sentence, Optional.empty()), List.of());
     }
 
     /// Builds the judgement for one submission.
-    private final class About {
+    private final class JudgementBuilder {
         private final KattisPackage pack;
         private final Language language;
         private final List<String> notes;
@@ -143,7 +143,7 @@ final class KattisJudge {
         private Duration compiled = Duration.ZERO;
         private Duration ran = Duration.ZERO;
 
-        About(KattisPackage pack, Language language, List<String> notes, long began) {
+        JudgementBuilder(KattisPackage pack, Language language, List<String> notes, long began) {
             this.pack = pack;
             this.language = language;
             this.notes = notes;
@@ -156,7 +156,7 @@ final class KattisJudge {
             return withoutTests(Verdict.COMPILE_ERROR, Failure.of(first.message(), line), messages);
         }
 
-        KattisJudgement concluded(Walk walk) throws IOException {
+        KattisJudgement concluded(TestTreeRun walk) throws IOException {
             Optional<TestOutcome> broken = walk.judgeError();
             if (broken.isPresent()) {
                 return judgeError(failure(broken.get()), walk);
@@ -170,12 +170,12 @@ final class KattisJudge {
                     failure = Optional.of(failure(grade.cause().get()));
                 }
                 return withTests(all.verdict(), failure, walk, all.score(), all.groups());
-            } catch (Unusable e) {
+            } catch (UnusablePackageException e) {
                 return judgeError(Failure.of(e.sentence(), Optional.empty()), walk);
             }
         }
 
-        private KattisJudgement judgeError(Failure failure, Walk walk) throws IOException {
+        private KattisJudgement judgeError(Failure failure, TestTreeRun walk) throws IOException {
             return withTests(Verdict.JUDGE_ERROR, Optional.of(failure), walk, OptionalDouble.empty(), List.of());
         }
 
@@ -212,7 +212,11 @@ final class KattisJudge {
         }
 
         private KattisJudgement withTests(
-                Verdict verdict, Optional<Failure> failure, Walk walk, OptionalDouble score, List<GroupResult> groups)
+                Verdict verdict,
+                Optional<Failure> failure,
+                TestTreeRun walk,
+                OptionalDouble score,
+                List<GroupResult> groups)
                 throws IOException {
             List<TestOutcome> outcomes = walk.outcomes();
             var cases = new ArrayList<CaseResult>();
@@ -233,7 +237,7 @@ final class KattisJudge {
                             .mapToLong(TestOutcome::memoryBytesMax)
                             .max()
                             .orElse(0),
-                    place.sandbox().description(),
+                    slot.sandbox().description(),
                     score,
                     groups,
                     notes);
@@ -251,7 +255,7 @@ final class KattisJudge {
                     messages,
                     timings(),
                     0,
-                    place.sandbox().description(),
+                    slot.sandbox().description(),
                     OptionalDouble.empty(),
                     List.of(),
                     notes);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Judged;
+import onsite.exercise.JudgeResult;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Failure;
@@ -35,7 +35,7 @@ public record KattisJudgement(
         OptionalDouble score,
         List<GroupResult> groups,
         List<String> notes)
-        implements Judged {
+        implements JudgeResult {
     public KattisJudgement {
         cases = List.copyOf(cases);
         diagnostics = List.copyOf(diagnostics);

@@ -35,7 +35,7 @@ public final class KattisPackage {
             boolean interactive,
             KattisLimits limits,
             Set<Language> languages,
-            Constants constants,
+            PackageConstants constants,
             List<ProgramSource> validators,
             List<ProgramSource> inputValidators,
             Map<Language, SortedMap<String, String>> included,
@@ -61,23 +61,24 @@ public final class KattisPackage {
     }
 
     /// Reads a package from any folder. Never throws on bad content.
-    public static KattisReading read(Path folder) {
+    public static KattisReadResult read(Path folder) {
         return new KattisReader(folder).read();
     }
 
     /// The language of a submission's file by its name.
     public static Optional<Language> languageOf(String fileName) {
         return ProgramSource.ofName(fileName)
-                .flatMap(spoken -> spoken instanceof ProgramSource.Spoken.Known(Language language)
-                        ? Optional.of(language)
-                        : Optional.empty());
+                .flatMap(sourceLanguage ->
+                        sourceLanguage instanceof ProgramSource.SourceLanguage.Known(Language language)
+                                ? Optional.of(language)
+                                : Optional.empty());
     }
 
     /// The display name of a file's language, if it's one that Onsite doesn't judge.
     public static Optional<String> unsupportedLanguageOf(String fileName) {
         return ProgramSource.ofName(fileName)
-                .filter(spoken -> !(spoken instanceof ProgramSource.Spoken.Known))
-                .map(ProgramSource.Spoken::label);
+                .filter(sourceLanguage -> !(sourceLanguage instanceof ProgramSource.SourceLanguage.Known))
+                .map(ProgramSource.SourceLanguage::label);
     }
 
     /// The folder's name as a slug.

@@ -27,35 +27,36 @@ final class KattisReader {
     private static final Pattern STATEMENT = Pattern.compile("problem(\\.[A-Za-z-]+)?\\.(tex|md|pdf)");
 
     private final Path folder;
-    private final Findings findings = new Findings();
+    private final PackageDiagnostics findings = new PackageDiagnostics();
 
     KattisReader(Path folder) {
         this.folder = folder;
     }
 
-    KattisReading read() {
+    KattisReadResult read() {
         Optional<KattisPackage> pack = Optional.empty();
         try {
             PackageTree tree = PackageTree.open(folder);
-            Optional<Metadata> metadata = Metadata.read(tree, findings);
+            Optional<ProblemMetadata> metadata = ProblemMetadata.read(tree, findings);
             if (metadata.isPresent()) {
                 KattisPackage.Contents contents = contents(tree, metadata.get());
                 pack = Optional.of(new KattisPackage(KattisPackage.slugOf(folder), contents));
             }
-        } catch (Unusable e) {
+        } catch (UnusablePackageException e) {
             findings.block(".", e);
         }
-        return new KattisReading(
+        return new KattisReadResult(
                 findings.isBlocked() ? Optional.empty() : pack,
                 findings.obstacles(),
                 findings.faults(),
                 findings.notes());
     }
 
-    private KattisPackage.Contents contents(PackageTree tree, Metadata metadata) throws Unusable {
+    private KattisPackage.Contents contents(PackageTree tree, ProblemMetadata metadata)
+            throws UnusablePackageException {
         refuseUnsupported(tree);
         requireStatement(tree, metadata);
-        new OddNames(tree, metadata.format(), findings).find();
+        new FileNameCheck(tree, metadata.format(), findings).find();
         var tests = new TestDataReader(tree, metadata, findings);
         TestNode.Group all = tests.read();
         var outputs = new ArrayList<>(tests.outputs("valid_output", true));
@@ -102,7 +103,7 @@ final class KattisReader {
     }
 
     /// Early drafts kept statements in the same folder as `legacy`.
-    private void requireStatement(PackageTree tree, Metadata metadata) throws Unusable {
+    private void requireStatement(PackageTree tree, ProblemMetadata metadata) throws UnusablePackageException {
         List<String> folders = switch (metadata.format()) {
             case LEGACY -> List.of("problem_statement");
             case DRAFT_2023_07 -> List.of("statement", "problem_statement");
@@ -120,11 +121,11 @@ final class KattisReader {
         }
     }
 
-    private void requireFlags(TestNode.Group all, Metadata metadata) {
+    private void requireFlags(TestNode.Group all, ProblemMetadata metadata) {
         all.tests().map(test -> test.validatorArguments("")).distinct().forEach(flags -> {
             try {
                 var _ = DefaultValidator.of(flags, metadata.format());
-            } catch (Unusable e) {
+            } catch (UnusablePackageException e) {
                 findings.block("data", e);
             }
         });
@@ -145,7 +146,7 @@ final class KattisReader {
 
     /// `legacy` has any number of programs in `output_validators`. Later versions have one, directly in
     /// `output_validator` or in a subfolder.
-    private List<ProgramSource> validators(PackageTree tree, Metadata metadata) throws Unusable {
+    private List<ProgramSource> validators(PackageTree tree, ProblemMetadata metadata) throws UnusablePackageException {
         if (!metadata.custom()) {
             if (tree.hasFolder("output_validators")) {
                 findings.note("output_validators is not used: validation is default");
@@ -162,7 +163,7 @@ final class KattisReader {
             findings.block("output_validators", 0, "several validators at once can't talk to a submission");
         }
         for (ProgramSource program : programs) {
-            if (program.language() instanceof ProgramSource.Spoken.Other) {
+            if (program.language() instanceof ProgramSource.SourceLanguage.Other) {
                 findings.block(
                         "output_validators/" + program.name(),
                         0,
@@ -172,7 +173,7 @@ final class KattisReader {
         return programs;
     }
 
-    private static List<ProgramSource> single(PackageTree tree, String folder) throws Unusable {
+    private static List<ProgramSource> single(PackageTree tree, String folder) throws UnusablePackageException {
         List<PackageTree.Entry> entries = tree.entries(folder);
         if (entries.isEmpty()) {
             return List.of();
@@ -185,13 +186,14 @@ final class KattisReader {
                                 tree, new PackageTree.Entry(folder, folder, real == null ? tree.root() : real, true)));
     }
 
-    private List<ProgramSource> inputValidators(PackageTree tree, Metadata metadata) throws Unusable {
+    private List<ProgramSource> inputValidators(PackageTree tree, ProblemMetadata metadata)
+            throws UnusablePackageException {
         String folder = tree.hasFolder("input_validators") || !metadata.format().isLegacy()
                 ? "input_validators"
                 : "input_format_validators";
         var programs = new ArrayList<ProgramSource>();
         for (ProgramSource program : ProgramSource.all(tree, folder)) {
-            if (program.language() instanceof ProgramSource.Spoken.Other) {
+            if (program.language() instanceof ProgramSource.SourceLanguage.Other) {
                 findings.note(folder
                         + "/"
                         + program.name()
@@ -205,11 +207,12 @@ final class KattisReader {
         return programs;
     }
 
-    private Map<Language, SortedMap<String, String>> included(PackageTree tree, Metadata metadata) throws Unusable {
+    private Map<Language, SortedMap<String, String>> included(PackageTree tree, ProblemMetadata metadata)
+            throws UnusablePackageException {
         var included = new EnumMap<Language, SortedMap<String, String>>(Language.class);
         for (Language language : Language.values()) {
             var files = new TreeMap<String, String>();
-            for (String code : List.of("default", Metadata.code(language))) {
+            for (String code : List.of("default", ProblemMetadata.code(language))) {
                 for (PackageTree.Entry entry : tree.entries("include/" + code)) {
                     if (entry.folder()) {
                         findings.block(
@@ -228,7 +231,7 @@ final class KattisReader {
     }
 
     /// A hash of file names, sizes and times. Hashing gigabytes of tests would take longer than judging.
-    private static String version(PackageTree tree) throws Unusable {
+    private static String version(PackageTree tree) throws UnusablePackageException {
         try (Stream<Path> files = Files.walk(tree.root())) {
             var digest = MessageDigest.getInstance("SHA-256");
             for (Path file : files.sorted().toList()) {
@@ -246,7 +249,7 @@ final class KattisReader {
             }
             return HexFormat.of().formatHex(digest.digest()).substring(0, 24);
         } catch (IOException | UncheckedIOException e) {
-            throw new Unusable("the package can't be read: " + e.getMessage());
+            throw new UnusablePackageException("the package can't be read: " + e.getMessage());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

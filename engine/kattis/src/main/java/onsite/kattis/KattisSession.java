@@ -9,32 +9,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import onsite.exercise.Language;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardLanguage;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Allowance;
+import onsite.workshop.language.StdioLanguage;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.RunLimits;
 
 /// A package with its validators compiled, ready to run submissions.
 final class KattisSession implements AutoCloseable {
     private static final int PROCESSES = 64;
 
     private final KattisPackage.Contents pack;
-    private final Workplace place;
-    private final List<Validator> validators = new ArrayList<>();
+    private final Slot slot;
+    private final List<CustomValidator> validators = new ArrayList<>();
 
-    private KattisSession(KattisPackage.Contents pack, Workplace place) {
+    private KattisSession(KattisPackage.Contents pack, Slot slot) {
         this.pack = pack;
-        this.place = place;
+        this.slot = slot;
     }
 
-    /// @throws Unusable if a validator can't be built
-    static KattisSession open(KattisPackage pack, Workplace place) throws Unusable, IOException, InterruptedException {
-        var session = new KattisSession(pack.contents(), place);
+    /// @throws UnusablePackageException if a validator can't be built
+    static KattisSession open(KattisPackage pack, Slot slot)
+            throws UnusablePackageException, IOException, InterruptedException {
+        var session = new KattisSession(pack.contents(), slot);
         boolean opened = false;
         try {
             for (ProgramSource source : session.pack.validators()) {
-                session.validators.add(Validator.build(source, session.pack, place));
+                session.validators.add(CustomValidator.build(source, session.pack, slot));
             }
             opened = true;
             return session;
@@ -49,14 +50,14 @@ final class KattisSession implements AutoCloseable {
         return pack;
     }
 
-    List<Validator> validators() {
+    List<CustomValidator> validators() {
         return List.copyOf(validators);
     }
 
     /// @param files the submission's own; the package's are added
-    Compilation<StandardProgram> build(Language language, SortedMap<String, String> files, Optional<String> entry)
+    Compilation<StdioProgram> build(Language language, SortedMap<String, String> files, Optional<String> entry)
             throws IOException, InterruptedException {
-        StandardLanguage support = place.languages().of(language);
+        StdioLanguage support = slot.languages().of(language);
         Optional<String> missing = support.missing();
         if (missing.isPresent()) {
             throw new IOException(language.label() + " is not installed here: " + missing.get());
@@ -67,26 +68,27 @@ final class KattisSession implements AutoCloseable {
     }
 
     /// Runs a submission on the tests, at most until one ends in Judge Error.
-    Walk run(StandardProgram program, Language language, Duration cpu, boolean everyTest, Consumer<TestOutcome> done)
+    TestTreeRun run(
+            StdioProgram program, Language language, Duration cpu, boolean everyTest, Consumer<TestOutcome> done)
             throws IOException, InterruptedException {
-        OneTest one = oneTest(program, language, cpu);
-        var walk = new Walk(pack.tests(), pack.scoring(), everyTest, one::run, done);
+        TestCaseRunner one = oneTest(program, language, cpu);
+        var walk = new TestTreeRun(pack.tests(), pack.scoring(), everyTest, one::run, done);
         walk.run();
         return walk;
     }
 
-    OneTest oneTest(StandardProgram program, Language language, Duration cpu) {
-        var allowance = new Allowance(
+    TestCaseRunner oneTest(StdioProgram program, Language language, Duration cpu) {
+        var allowance = new RunLimits(
                 cpu,
                 cpu.multipliedBy(3).plusSeconds(7),
                 pack.limits().memoryBytes(),
                 pack.limits().outputBytes(),
                 PROCESSES);
-        return new OneTest(pack, validators, place.runner(), program, language, allowance);
+        return new TestCaseRunner(pack, validators, slot.runner(), program, language, allowance);
     }
 
     @Override
     public void close() {
-        validators.forEach(Validator::close);
+        validators.forEach(CustomValidator::close);
     }
 }

@@ -43,7 +43,7 @@ final class LimitsFile {
 
     private LimitsFile() {}
 
-    static KattisLimits read(Yaml yaml, boolean legacy, PackageTree tree, Findings findings) {
+    static KattisLimits read(YamlSettings yaml, boolean legacy, PackageTree tree, PackageDiagnostics findings) {
         yaml.requireKnown(legacy ? LEGACY_KEYS : KEYS, "limits");
         for (String unused : List.of("compilation_time", "compilation_memory")) {
             if (yaml.has(unused)) {
@@ -52,7 +52,7 @@ final class LimitsFile {
         }
         if (legacy && yaml.has(TIME_LIMIT)) {
             findings.fault(
-                    Metadata.FILE,
+                    ProblemMetadata.FILE,
                     0,
                     "limits: time_limit is a key of later versions and is not used: the time limit" + " is measured");
         }
@@ -60,7 +60,7 @@ final class LimitsFile {
         Optional<Duration> time = yaml.has(TIME_LIMIT) && !legacy
                 ? Optional.of(seconds(yaml.number(TIME_LIMIT, 0.001, 1)))
                 : elsewhere(tree, findings);
-        Yaml multipliers = yaml.mapping("time_multipliers");
+        YamlSettings multipliers = yaml.mapping("time_multipliers");
         multipliers.requireKnown(MULTIPLIERS, "time_multipliers");
         double factor = legacy
                 ? yaml.number("time_multiplier", 1, usual.timeFactor())
@@ -87,26 +87,28 @@ final class LimitsFile {
     }
 
     /// Reads the time limit from DOMjudge's `domjudge-problem.ini` or from `.timelimit`.
-    private static Optional<Duration> elsewhere(PackageTree tree, Findings findings) {
+    private static Optional<Duration> elsewhere(PackageTree tree, PackageDiagnostics findings) {
         try {
             if (tree.has("domjudge-problem.ini")) {
                 Matcher matcher = INI_TIME.matcher(tree.text("domjudge-problem.ini"));
                 if (matcher.find()) {
-                    return Numbers.parse(matcher.group(1)).filter(s -> s > 0).map(LimitsFile::seconds);
+                    return DecimalNumbers.parse(matcher.group(1))
+                            .filter(s -> s > 0)
+                            .map(LimitsFile::seconds);
                 }
             }
             if (tree.has(".timelimit")) {
-                return Numbers.parse(tree.text(".timelimit").strip())
+                return DecimalNumbers.parse(tree.text(".timelimit").strip())
                         .filter(s -> s > 0)
                         .map(LimitsFile::seconds);
             }
-        } catch (Unusable e) {
+        } catch (UnusablePackageException e) {
             findings.note(e.sentence() + "; the time limit is measured instead");
         }
         return Optional.empty();
     }
 
-    private static long bytes(Yaml yaml, String key, int shift, long usual) {
+    private static long bytes(YamlSettings yaml, String key, int shift, long usual) {
         double amount = yaml.number(key, 1, -1);
         return amount < 0 ? usual : (long) Math.min(amount, 1e6) << shift;
     }

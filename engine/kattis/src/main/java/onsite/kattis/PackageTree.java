@@ -36,15 +36,15 @@ final class PackageTree {
         }
     }
 
-    static PackageTree open(Path folder) throws Unusable {
+    static PackageTree open(Path folder) throws UnusablePackageException {
         try {
             Path real = folder.toRealPath();
             if (!Files.isDirectory(real)) {
-                throw new Unusable("this is not a folder: unpack the package first");
+                throw new UnusablePackageException("this is not a folder: unpack the package first");
             }
             return new PackageTree(real);
         } catch (IOException e) {
-            throw new Unusable("there is no such folder");
+            throw new UnusablePackageException("there is no such folder");
         }
     }
 
@@ -60,11 +60,11 @@ final class PackageTree {
         return Files.exists(root.resolve(path), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /// A folder's entries, sorted by name; empty if it doesn't exist. Skips hidden entries, `__pycache__`, and invalid
-    /// names.
+    /// A folder's entries, sorted by name; empty if it doesn't exist. Skips hidden entries, `__pycache__`, and
+    /// invalid names.
     ///
-    /// @throws Unusable for a symlink that is broken or points outside the package
-    List<Entry> entries(String path) throws Unusable {
+    /// @throws UnusablePackageException for a symlink that is broken or points outside the package
+    List<Entry> entries(String path) throws UnusablePackageException {
         var entries = new ArrayList<Entry>();
         for (String name : names(path)) {
             if (isAllowed(name)) {
@@ -82,13 +82,13 @@ final class PackageTree {
     }
 
     /// The sorted names in a folder, including invalid ones.
-    List<String> names(String path) throws Unusable {
+    List<String> names(String path) throws UnusablePackageException {
         if (!has(path)) {
             return List.of();
         }
         Path folder = real(path);
         if (!Files.isDirectory(folder)) {
-            throw new Unusable(path + " is a file where a folder is expected");
+            throw new UnusablePackageException(path + " is a file where a folder is expected");
         }
         try (Stream<Path> found = Files.list(folder)) {
             List<String> names = found.limit(ENTRIES_MAX + 1L)
@@ -97,45 +97,46 @@ final class PackageTree {
                     .sorted()
                     .toList();
             if (names.size() > ENTRIES_MAX) {
-                throw new Unusable(path + " has more than " + ENTRIES_MAX + " entries");
+                throw new UnusablePackageException(path + " has more than " + ENTRIES_MAX + " entries");
             }
             return names;
         } catch (IOException e) {
-            throw new Unusable(path + " can't be listed: " + e.getMessage());
+            throw new UnusablePackageException(path + " can't be listed: " + e.getMessage());
         }
     }
 
     /// A regular file of the package.
-    Path file(String path) throws Unusable {
+    Path file(String path) throws UnusablePackageException {
         Path real = real(path);
         if (!Files.isRegularFile(real, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Unusable(path + " is not a plain file");
+            throw new UnusablePackageException(path + " is not a plain file");
         }
         return real;
     }
 
-    String text(String path) throws Unusable {
+    String text(String path) throws UnusablePackageException {
         try (InputStream in = Files.newInputStream(file(path), LinkOption.NOFOLLOW_LINKS)) {
             byte[] bytes = in.readNBytes(TEXT_BYTES_MAX + 1);
             if (bytes.length > TEXT_BYTES_MAX) {
-                throw new Unusable(path + " has more than 1 MiB, which no source or setting needs");
+                throw new UnusablePackageException(path + " has more than 1 MiB, which no source or setting needs");
             }
             String text = new String(bytes, java.nio.charset.StandardCharsets.UTF_8);
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
         } catch (IOException e) {
-            throw new Unusable(path + " can't be read: " + e.getMessage());
+            throw new UnusablePackageException(path + " can't be read: " + e.getMessage());
         }
     }
 
-    private Path real(String path) throws Unusable {
+    private Path real(String path) throws UnusablePackageException {
         try {
             Path real = root.resolve(path).toRealPath();
             if (!real.startsWith(root)) {
-                throw new Unusable(path + " is a link that leads out of the package: put the file itself there");
+                throw new UnusablePackageException(
+                        path + " is a link that leads out of the package: put the file itself there");
             }
             return real;
         } catch (IOException e) {
-            throw new Unusable(path + " can't be found: it is missing, or a link to nowhere");
+            throw new UnusablePackageException(path + " can't be found: it is missing, or a link to nowhere");
         }
     }
 }

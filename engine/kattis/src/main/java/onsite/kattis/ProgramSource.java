@@ -15,7 +15,7 @@ import onsite.exercise.Language;
 ///
 /// @param name of the file or the folder
 /// @param files texts by file name
-record ProgramSource(String name, Spoken language, SortedMap<String, String> files) {
+record ProgramSource(String name, SourceLanguage language, SortedMap<String, String> files) {
     private static final Pattern CPP = Pattern.compile(".+\\.(cc|cpp|cxx|c\\+\\+|C)");
     private static final Map<String, String> OTHERS = Map.ofEntries(
             Map.entry("kt", "Kotlin"),
@@ -52,16 +52,16 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
     }
 
     /// The programming language of a program.
-    sealed interface Spoken {
-        record Known(Language language) implements Spoken {}
+    sealed interface SourceLanguage {
+        record Known(Language language) implements SourceLanguage {}
 
-        record C() implements Spoken {}
+        record C() implements SourceLanguage {}
 
         /// C++, or a mix of C and C++.
-        record Cpp() implements Spoken {}
+        record Cpp() implements SourceLanguage {}
 
         /// @param name the display name
-        record Other(String name) implements Spoken {}
+        record Other(String name) implements SourceLanguage {}
 
         /// The display name.
         default String label() {
@@ -74,15 +74,16 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         }
     }
 
-    /// @throws Unusable for a subfolder, an oversized file, or a symlink that points outside the package
-    static ProgramSource read(PackageTree tree, PackageTree.Entry entry) throws Unusable {
+    /// @throws UnusablePackageException for a subfolder, an oversized file, or a symlink that points outside the
+    ///     package
+    static ProgramSource read(PackageTree tree, PackageTree.Entry entry) throws UnusablePackageException {
         var files = new TreeMap<String, String>();
         if (!entry.folder()) {
             files.put(entry.name(), tree.text(entry.path()));
         } else {
             for (PackageTree.Entry each : tree.entries(entry.path())) {
                 if (each.folder()) {
-                    throw new Unusable(each.path()
+                    throw new UnusablePackageException(each.path()
                             + " is a folder inside a program, which is not supported: put its"
                             + " files beside the others");
                 }
@@ -93,42 +94,44 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
     }
 
     /// Returns a copy with the constants substituted.
-    ProgramSource with(Constants constants) throws Unusable {
+    ProgramSource with(PackageConstants constants) throws UnusablePackageException {
         return new ProgramSource(name, language, constants.in(files));
     }
 
-    private static Spoken spoken(Map<String, String> files) {
+    private static SourceLanguage spoken(Map<String, String> files) {
         if (files.containsKey("build") || files.containsKey("run")) {
-            return new Spoken.Other("build and run scripts");
+            return new SourceLanguage.Other("build and run scripts");
         }
-        var found = new LinkedHashSet<Spoken>();
+        var found = new LinkedHashSet<SourceLanguage>();
         files.keySet().forEach(name -> ofName(name).ifPresent(found::add));
-        if (found.equals(Set.of(new Spoken.C(), new Spoken.Cpp()))) {
-            return new Spoken.Cpp();
+        if (found.equals(Set.of(new SourceLanguage.C(), new SourceLanguage.Cpp()))) {
+            return new SourceLanguage.Cpp();
         }
         if (found.size() > 1) {
-            return new Spoken.Other("several languages at once");
+            return new SourceLanguage.Other("several languages at once");
         }
-        return found.stream().findFirst().orElseGet(() -> new Spoken.Other("no language that its file names tell"));
+        return found.stream()
+                .findFirst()
+                .orElseGet(() -> new SourceLanguage.Other("no language that its file names tell"));
     }
 
     /// Detects the language from a file's extension.
-    static Optional<Spoken> ofName(String name) {
+    static Optional<SourceLanguage> ofName(String name) {
         String ending = name.substring(name.lastIndexOf('.') + 1);
         if (name.endsWith(".py3")) {
-            return Optional.of(new Spoken.Known(Language.PYTHON));
+            return Optional.of(new SourceLanguage.Known(Language.PYTHON));
         }
         Optional<Language> language = Language.ofFileName(name);
         if (language.isPresent()) {
-            return language.map(Spoken.Known::new);
+            return language.map(SourceLanguage.Known::new);
         }
         if (name.endsWith(".c")) {
-            return Optional.of(new Spoken.C());
+            return Optional.of(new SourceLanguage.C());
         }
         if (CPP.matcher(name).matches()) {
-            return Optional.of(new Spoken.Cpp());
+            return Optional.of(new SourceLanguage.Cpp());
         }
-        return Optional.ofNullable(OTHERS.get(ending)).map(Spoken.Other::new);
+        return Optional.ofNullable(OTHERS.get(ending)).map(SourceLanguage.Other::new);
     }
 
     String label() {
@@ -136,7 +139,7 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
     }
 
     /// All programs of a folder, each a file or a folder in it.
-    static List<ProgramSource> all(PackageTree tree, String folder) throws Unusable {
+    static List<ProgramSource> all(PackageTree tree, String folder) throws UnusablePackageException {
         var programs = new java.util.ArrayList<ProgramSource>();
         for (PackageTree.Entry entry : tree.entries(folder)) {
             if (entry.folder()

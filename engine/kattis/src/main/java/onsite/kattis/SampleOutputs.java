@@ -7,14 +7,14 @@ import java.util.List;
 /// Samples, Validation; the draft says the same).
 final class SampleOutputs {
     private final PackageTree tree;
-    private final Findings findings;
+    private final PackageDiagnostics findings;
 
-    SampleOutputs(PackageTree tree, Findings findings) {
+    SampleOutputs(PackageTree tree, PackageDiagnostics findings) {
         this.tree = tree;
         this.findings = findings;
     }
 
-    List<KattisPackage.OutputSample> read(TestNode.Group all) throws Unusable {
+    List<KattisPackage.OutputSample> read(TestNode.Group all) throws UnusablePackageException {
         var outputs = new ArrayList<KattisPackage.OutputSample>();
         for (PackagedTest test : all.tests().filter(PackagedTest::sample).toList()) {
             String base = "data/" + test.name();

@@ -24,17 +24,17 @@ final class SubmissionsReader {
     private static final Set<Verdict> RTE = EnumSet.of(Verdict.RUN_TIME_ERROR);
 
     private final PackageTree tree;
-    private final Metadata metadata;
-    private final Findings findings;
+    private final ProblemMetadata metadata;
+    private final PackageDiagnostics findings;
 
-    SubmissionsReader(PackageTree tree, Metadata metadata, Findings findings) {
+    SubmissionsReader(PackageTree tree, ProblemMetadata metadata, PackageDiagnostics findings) {
         this.tree = tree;
         this.metadata = metadata;
         this.findings = findings;
     }
 
-    List<KattisSubmission> read() throws Unusable {
-        Yaml settings = Yaml.read(tree, FILE, metadata.constants(), findings);
+    List<KattisSubmission> read() throws UnusablePackageException {
+        YamlSettings settings = YamlSettings.read(tree, FILE, metadata.constants(), findings);
         var submissions = new ArrayList<KattisSubmission>();
         for (PackageTree.Entry folder : tree.entries(FOLDER)) {
             if (folder.folder()) {
@@ -57,25 +57,25 @@ final class SubmissionsReader {
         return file.path().equals(FILE) || file.name().toLowerCase(Locale.ROOT).startsWith("readme");
     }
 
-    private List<KattisSubmission> in(PackageTree.Entry folder, Yaml settings) throws Unusable {
+    private List<KattisSubmission> in(PackageTree.Entry folder, YamlSettings settings) throws UnusablePackageException {
         var submissions = new ArrayList<KattisSubmission>();
         for (PackageTree.Entry entry : tree.entries(folder.path())) {
             try {
                 ProgramSource source = ProgramSource.read(tree, entry).with(metadata.constants());
                 submissions.add(submission(folder.name(), source, settings));
-            } catch (Unusable e) {
+            } catch (UnusablePackageException e) {
                 findings.fault(entry.path(), 0, e.sentence());
             }
         }
         return submissions;
     }
 
-    private KattisSubmission submission(String folder, ProgramSource source, Yaml settings) {
+    private KattisSubmission submission(String folder, ProgramSource source, YamlSettings settings) {
         String path = folder + "/" + source.name();
-        var said = new Said(folder);
+        var said = new SubmissionSettings(folder);
         settings.values().forEach((glob, value) -> {
             if (new Glob(glob).matches(path)) {
-                said.take(glob, new Yaml(FILE, value.entries().orElse(Map.of()), findings));
+                said.take(glob, new YamlSettings(FILE, value.entries().orElse(Map.of()), findings));
             }
         });
         String file = FOLDER + "/" + path;
@@ -84,7 +84,7 @@ final class SubmissionsReader {
                     + " has use_for_time_limit: upper, which is not used: no submission makes"
                     + " the time limit shorter");
         }
-        Set<Verdict> annotated = Annotation.read(source, file, findings);
+        Set<Verdict> annotated = ExpectedResultsTag.read(source, file, findings);
         requireAgreement(folder, file, annotated);
         if (said.expectations.isEmpty() && annotated.isEmpty() && !folder.equals("partially_accepted")) {
             findings.note(file + " is judged, and nothing says what it has to earn");
@@ -101,19 +101,19 @@ final class SubmissionsReader {
     }
 
     /// Accumulates a submission's settings from its folder and each matching pattern in `submissions.yaml`.
-    private final class Said {
+    private final class SubmissionSettings {
         private final Map<String, Expectation> expectations = new LinkedHashMap<>();
         private final String folder;
         private String use = "";
         private Optional<String> entry = Optional.empty();
         private Optional<String> language = Optional.empty();
 
-        Said(String folder) {
+        SubmissionSettings(String folder) {
             this.folder = folder;
             byFolder(folder).ifPresent(each -> expectations.put(folder, each));
         }
 
-        void take(String glob, Yaml own) {
+        void take(String glob, YamlSettings own) {
             entry = own.has("entrypoint") ? own.text("entrypoint") : entry;
             language = own.has("language") ? own.text("language") : language;
             expectations.putAll(expected(glob, own, Optional.ofNullable(expectations.get(glob))));
@@ -128,8 +128,8 @@ final class SubmissionsReader {
             return (required || use.equals("upper")) && !use.equals("false");
         }
 
-        /// Whether it's a lower bound on the time limit: since 2025-09 if it must not time out, and before that if it's
-        /// in `accepted`.
+        /// Whether it's a lower bound on the time limit: since 2025-09 if it must not time out, and before that
+        /// if it's in `accepted`.
         boolean forTimeLimit() {
             return switch (use) {
                 case "lower" -> true;
@@ -146,12 +146,14 @@ final class SubmissionsReader {
     /// renamed to match.
     private static ProgramSource spoken(ProgramSource source, String code) {
         for (Language language : Language.values()) {
-            if (Metadata.code(language).equals(code)) {
+            if (ProblemMetadata.code(language).equals(code)) {
                 return new ProgramSource(
-                        source.name(), new ProgramSource.Spoken.Known(language), renamed(source.files(), language));
+                        source.name(),
+                        new ProgramSource.SourceLanguage.Known(language),
+                        renamed(source.files(), language));
             }
         }
-        return new ProgramSource(source.name(), new ProgramSource.Spoken.Other(code), source.files());
+        return new ProgramSource(source.name(), new ProgramSource.SourceLanguage.Other(code), source.files());
     }
 
     private static SortedMap<String, String> renamed(SortedMap<String, String> files, Language language) {
@@ -232,7 +234,7 @@ final class SubmissionsReader {
             "use_for_time_limit");
 
     /// The expectations of one pattern: for all tests, and for those that its nested patterns select.
-    private Map<String, Expectation> expected(String glob, Yaml own, Optional<Expectation> replaced) {
+    private Map<String, Expectation> expected(String glob, YamlSettings own, Optional<Expectation> replaced) {
         var expected = new LinkedHashMap<String, Expectation>();
         if (own.has("permitted") || own.has("required") || own.has("score") || own.has("message")) {
             expected.put(glob, expectation(Optional.empty(), own, replaced));
@@ -240,7 +242,7 @@ final class SubmissionsReader {
         own.values().forEach((key, value) -> {
             if (!KEYS.contains(key)) {
                 if (value.isMapping()) {
-                    Yaml part = own.mapping(key);
+                    YamlSettings part = own.mapping(key);
                     expected.put(glob + ": " + key, expectation(Optional.of(key), part, Optional.empty()));
                 } else {
                     findings.fault(value, FILE, key + " is not a key of submissions.yaml");
@@ -250,7 +252,7 @@ final class SubmissionsReader {
         return expected;
     }
 
-    private Expectation expectation(Optional<String> tests, Yaml yaml, Optional<Expectation> replaced) {
+    private Expectation expectation(Optional<String> tests, YamlSettings yaml, Optional<Expectation> replaced) {
         return new Expectation(
                 tests,
                 verdicts(yaml, "permitted")
@@ -261,7 +263,7 @@ final class SubmissionsReader {
                 yaml.text("message"));
     }
 
-    private Optional<Set<Verdict>> verdicts(Yaml yaml, String key) {
+    private Optional<Set<Verdict>> verdicts(YamlSettings yaml, String key) {
         if (!yaml.has(key)) {
             return Optional.empty();
         }
@@ -276,9 +278,9 @@ final class SubmissionsReader {
         return Optional.of(verdicts);
     }
 
-    private Optional<Expectation.Range> score(Yaml yaml) {
+    private Optional<Expectation.Range> score(YamlSettings yaml) {
         List<Double> bounds = yaml.texts("score").stream()
-                .flatMap(text -> Numbers.parse(text).stream())
+                .flatMap(text -> DecimalNumbers.parse(text).stream())
                 .toList();
         if (bounds.isEmpty()) {
             if (yaml.has("score")) {

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.sandbox.BuildFolder;
 
 /// Temporary copies of a test's input and answer that the sandbox user can read, deleted on close. A validator sees
@@ -13,10 +13,10 @@ import onsite.workshop.sandbox.BuildFolder;
 ///
 /// @param feedback the folder for its reports, ending in a slash; inside the sandbox if there is one
 record TestCopies(Path folder, Path input, Path answer, String feedback) implements AutoCloseable {
-    static TestCopies of(PackagedTest test, Workplace place) throws IOException {
-        Path folder = Files.createTempDirectory(BuildFolder.open(place.cache()), "test");
+    static TestCopies of(PackagedTest test, Slot slot) throws IOException {
+        Path folder = Files.createTempDirectory(BuildFolder.open(slot.cache()), "test");
         folder.toFile().setExecutable(true, false);
-        String feedback = place.sandbox().isolates() ? "/tmp/feedback/" : folder.resolve("feedback") + "/";
+        String feedback = slot.sandbox().isolates() ? "/tmp/feedback/" : folder.resolve("feedback") + "/";
         return new TestCopies(
                 folder,
                 copy(test.input(), folder.resolve("test.in")),

@@ -17,52 +17,52 @@ final class TestDataReader {
     private static final int DEPTH_MAX = 8;
 
     private final PackageTree tree;
-    private final Metadata metadata;
-    private final Findings findings;
+    private final ProblemMetadata metadata;
+    private final PackageDiagnostics findings;
     private final GroupSettings settings;
 
-    TestDataReader(PackageTree tree, Metadata metadata, Findings findings) {
+    TestDataReader(PackageTree tree, ProblemMetadata metadata, PackageDiagnostics findings) {
         this.tree = tree;
         this.metadata = metadata;
         this.findings = findings;
         this.settings = new GroupSettings(tree, metadata, findings);
     }
 
-    TestNode.Group read() throws Unusable {
-        Handed handed = settings(DATA, Handed.of(metadata));
+    TestNode.Group read() throws UnusablePackageException {
+        InheritedSettings inherited = settings(DATA, InheritedSettings.of(metadata));
         var groups = new ArrayList<TestNode>();
         for (String name : List.of("sample", "secret")) {
             String folder = DATA + "/" + name;
             if (tree.hasFolder(folder)) {
-                groups.add(outer(folder, handed));
+                groups.add(outer(folder, inherited));
             }
         }
-        var all = new TestNode.Group(DATA, groups, whole(handed));
+        var all = new TestNode.Group(DATA, groups, whole(inherited));
         if (all.tests().noneMatch(test -> !test.sample())) {
             findings.block(DATA + "/secret", 0, "there is no test: put NAME.in and NAME.ans there");
         }
         return metadata.scoring() && !metadata.format().isLegacy()
-                ? new PointsRules(metadata.format(), findings).applied(all)
+                ? new MaxScoreResolver(metadata.format(), findings).applied(all)
                 : all;
     }
 
-    private TestNode.Group outer(String folder, Handed handed) throws Unusable {
+    private TestNode.Group outer(String folder, InheritedSettings inherited) throws UnusablePackageException {
         if (metadata.format() != FormatVersion.VERSION_2025_09) {
-            return nested(folder, handed, 1);
+            return nested(folder, inherited, 1);
         }
-        return folder.endsWith("/sample") ? samples(folder, handed) : secret(folder, handed);
+        return folder.endsWith("/sample") ? samples(folder, inherited) : secret(folder, inherited);
     }
 
-    private Grading whole(Handed handed) {
+    private GradingRule whole(InheritedSettings inherited) {
         return metadata.format().isLegacy()
-                ? handed.flags()
-                : new Grading.Points(Grading.Aggregation.SUM, 100, 0, List.of());
+                ? inherited.flags()
+                : new GradingRule.Points(GradingRule.Aggregation.SUM, 100, 0, List.of());
     }
 
     /// The tests and subfolders directly in one folder.
     private record Level(List<PackagedTest> tests, List<String> folders) {}
 
-    private Level level(String folder, Handed handed) throws Unusable {
+    private Level level(String folder, InheritedSettings inherited) throws UnusablePackageException {
         var tests = new ArrayList<PackagedTest>();
         var folders = new ArrayList<String>();
         List<PackageTree.Entry> entries = tree.entries(folder);
@@ -77,7 +77,7 @@ final class TestDataReader {
             } else if (entry.folder()) {
                 folders.add(entry.path());
             } else if (entry.endsIn(".in")) {
-                test(folder, entry, names, handed).ifPresent(tests::add);
+                test(folder, entry, names, inherited).ifPresent(tests::add);
             } else if (entry.endsIn(".ans") && !names.contains(entry.base() + ".in")) {
                 findings.fault(entry.path(), 0, "there is no input of this name");
             }
@@ -86,47 +86,47 @@ final class TestDataReader {
     }
 
     /// Reads every subfolder as a subgroup, as the versions before 2025-09 do.
-    private TestNode.Group nested(String folder, Handed around, int depth) throws Unusable {
+    private TestNode.Group nested(String folder, InheritedSettings around, int depth) throws UnusablePackageException {
         requireShallow(folder, depth);
-        Handed handed = settings(folder, around);
-        Level level = level(folder, handed);
+        InheritedSettings inherited = settings(folder, around);
+        Level level = level(folder, inherited);
         var nodes = new ArrayList<TestNode>(level.tests());
         for (String inner : level.folders()) {
-            nodes.add(nested(inner, handed, depth + 1));
+            nodes.add(nested(inner, inherited, depth + 1));
         }
-        return group(folder, nodes, handed);
+        return group(folder, nodes, inherited);
     }
 
-    private TestNode.Group samples(String folder, Handed around) throws Unusable {
-        Handed handed = settings(folder, around);
-        List<PackagedTest> tests = flat(folder, handed, 1);
+    private TestNode.Group samples(String folder, InheritedSettings around) throws UnusablePackageException {
+        InheritedSettings inherited = settings(folder, around);
+        List<PackagedTest> tests = flat(folder, inherited, 1);
         if (tests.stream().anyMatch(test -> test.name().lastIndexOf('/') > "sample".length())) {
             findings.fault(folder, 0, "samples have no groups");
         }
-        return group(folder, tests, handed);
+        return group(folder, tests, inherited);
     }
 
     /// Since 2025-09, only the direct subfolders of `secret` are groups (2025-09, Test data groups).
-    private TestNode.Group secret(String folder, Handed around) throws Unusable {
-        Handed handed = settings(folder, around);
-        Level level = level(folder, handed);
+    private TestNode.Group secret(String folder, InheritedSettings around) throws UnusablePackageException {
+        InheritedSettings inherited = settings(folder, around);
+        Level level = level(folder, inherited);
         if (!level.tests().isEmpty() && !level.folders().isEmpty()) {
             refuse(folder, "tests and groups are not allowed beside one another");
         }
         var nodes = new ArrayList<TestNode>(level.tests());
         for (String inner : level.folders()) {
-            Handed own = settings(inner, handed);
+            InheritedSettings own = settings(inner, inherited);
             List<PackagedTest> tests = flat(inner, own, 2);
             if (tests.isEmpty()) {
                 refuse(inner, "there is no test in this group");
             }
             nodes.add(group(inner, tests, own));
         }
-        return group(folder, nodes, handed);
+        return group(folder, nodes, inherited);
     }
 
-    /// Blocks a scoring problem, whose scores would be ambiguous. Otherwise it's only a format violation, since every
-    /// test must pass anyway.
+    /// Blocks a scoring problem, whose scores would be ambiguous. Otherwise it's only a format violation, since
+    /// every test must pass anyway.
     private void refuse(String folder, String sentence) {
         if (metadata.scoring()) {
             findings.block(folder, 0, sentence);
@@ -136,39 +136,40 @@ final class TestDataReader {
     }
 
     /// All tests in and under a folder.
-    private List<PackagedTest> flat(String folder, Handed handed, int depth) throws Unusable {
+    private List<PackagedTest> flat(String folder, InheritedSettings inherited, int depth)
+            throws UnusablePackageException {
         requireShallow(folder, depth);
-        Level level = level(folder, handed);
+        Level level = level(folder, inherited);
         var tests = new ArrayList<>(level.tests());
         for (String inner : level.folders()) {
             String settings = inner + "/test_group.yaml";
             if (tree.has(settings)) {
                 findings.block(settings, 0, "this folder is no group: only those directly in secret are");
             }
-            tests.addAll(flat(inner, handed, depth + 1));
+            tests.addAll(flat(inner, inherited, depth + 1));
         }
         return tests;
     }
 
-    private static void requireShallow(String folder, int depth) throws Unusable {
+    private static void requireShallow(String folder, int depth) throws UnusablePackageException {
         if (depth > DEPTH_MAX) {
-            throw new Unusable(folder + " is nested deeper than " + DEPTH_MAX + " groups");
+            throw new UnusablePackageException(folder + " is nested deeper than " + DEPTH_MAX + " groups");
         }
     }
 
-    private TestNode.Group group(String folder, List<? extends TestNode> nodes, Handed handed) {
+    private TestNode.Group group(String folder, List<? extends TestNode> nodes, InheritedSettings inherited) {
         List<TestNode> inOrder = nodes.stream()
                 .<TestNode>map(node -> node)
                 .sorted(Comparator.comparing(TestNode::name))
                 .toList();
-        return new TestNode.Group(name(folder), inOrder, grading(folder, handed));
+        return new TestNode.Group(name(folder), inOrder, grading(folder, inherited));
     }
 
-    private Grading grading(String folder, Handed handed) {
+    private GradingRule grading(String folder, InheritedSettings inherited) {
         if (metadata.format().isLegacy()) {
-            return handed.flags();
+            return inherited.flags();
         }
-        Yaml yaml = settings.of(folder);
+        YamlSettings yaml = settings.of(folder);
         if (!metadata.scoring()) {
             return GradingFile.unscored(yaml, "the problem has no scores", findings);
         }
@@ -178,33 +179,34 @@ final class TestDataReader {
         return GradingFile.points(yaml, metadata.format(), folder.equals(DATA + "/secret"), findings);
     }
 
-    private Optional<PackagedTest> test(String folder, PackageTree.Entry input, Set<String> names, Handed around)
-            throws Unusable {
+    private Optional<PackagedTest> test(
+            String folder, PackageTree.Entry input, Set<String> names, InheritedSettings around)
+            throws UnusablePackageException {
         String base = folder + "/" + input.base();
         if (!names.contains(input.base() + ".ans")) {
             findings.block(input.path(), 0, "there is no " + input.base() + ".ans beside it");
             return Optional.empty();
         }
-        Handed handed = around;
+        InheritedSettings inherited = around;
         if (!metadata.format().isLegacy() && names.contains(input.base() + ".yaml")) {
-            handed = around.withArguments(settings.ofTest(base));
+            inherited = around.withArguments(settings.ofTest(base));
         }
         return Optional.of(new PackagedTest(
                 name(base),
                 base.startsWith(DATA + "/sample/"),
                 tree.file(input.path()),
                 tree.file(base + ".ans"),
-                handed.arguments(),
-                handed.validatorArguments(),
-                handed.inputArguments()));
+                inherited.arguments(),
+                inherited.validatorArguments(),
+                inherited.inputArguments()));
     }
 
     private static String name(String path) {
         return path.substring(DATA.length() + 1);
     }
 
-    private Handed settings(String folder, Handed around) {
-        Yaml yaml = settings.of(folder);
+    private InheritedSettings settings(String folder, InheritedSettings around) {
+        YamlSettings yaml = settings.of(folder);
         if (metadata.format().isLegacy()) {
             return around.withWords(yaml, metadata.flags())
                     .withFlags(GradingFile.flags(yaml, around.flags(), findings));
@@ -218,14 +220,14 @@ final class TestDataReader {
     }
 
     /// The outputs under `valid_output` or `invalid_output`.
-    List<KattisPackage.OutputSample> outputs(String kind, boolean valid) throws Unusable {
+    List<KattisPackage.OutputSample> outputs(String kind, boolean valid) throws UnusablePackageException {
         var samples = new ArrayList<KattisPackage.OutputSample>();
         String folder = DATA + "/" + kind;
         if (metadata.format().isLegacy() || !tree.hasFolder(folder)) {
             return samples;
         }
-        Handed handed = settings(DATA, Handed.of(metadata));
-        for (PackagedTest test : nested(folder, handed, 1).tests().toList()) {
+        InheritedSettings inherited = settings(DATA, InheritedSettings.of(metadata));
+        for (PackagedTest test : nested(folder, inherited, 1).tests().toList()) {
             String output = DATA + "/" + test.name() + ".out";
             if (tree.has(output)) {
                 samples.add(new KattisPackage.OutputSample(test, tree.file(output), valid));
@@ -237,40 +239,41 @@ final class TestDataReader {
     }
 
     /// The inputs under `invalid_input` and the folders in it, which have no answers.
-    List<KattisPackage.InvalidInput> invalidInputs() throws Unusable {
-        var none = new Handed(List.of(), Map.of(), Map.of(), Grading.Flags.DEFAULT);
+    List<KattisPackage.InvalidInput> invalidInputs() throws UnusablePackageException {
+        var none = new InheritedSettings(List.of(), Map.of(), Map.of(), GradingRule.Flags.DEFAULT);
         return invalidInputs(DATA + "/invalid_input", none, 1);
     }
 
-    private List<KattisPackage.InvalidInput> invalidInputs(String folder, Handed around, int depth) throws Unusable {
+    private List<KattisPackage.InvalidInput> invalidInputs(String folder, InheritedSettings around, int depth)
+            throws UnusablePackageException {
         var inputs = new ArrayList<KattisPackage.InvalidInput>();
         if (!tree.hasFolder(folder)) {
             return inputs;
         }
         if (depth > DEPTH_MAX) {
-            throw new Unusable(folder + " is nested deeper than " + DEPTH_MAX + " folders");
+            throw new UnusablePackageException(folder + " is nested deeper than " + DEPTH_MAX + " folders");
         }
-        Handed handed = settings(folder, around);
+        InheritedSettings inherited = settings(folder, around);
         for (PackageTree.Entry entry : tree.entries(folder)) {
             if (entry.folder() && entry.name().endsWith(".files")) {
                 findings.note(entry.path() + " is not used: files beside standard input are not supported");
             } else if (entry.folder()) {
-                inputs.addAll(invalidInputs(entry.path(), handed, depth + 1));
+                inputs.addAll(invalidInputs(entry.path(), inherited, depth + 1));
             } else if (entry.endsIn(".in")) {
-                inputs.add(invalidInput(folder + "/" + entry.base(), entry, handed));
+                inputs.add(invalidInput(folder + "/" + entry.base(), entry, inherited));
             }
         }
         return inputs;
     }
 
-    private KattisPackage.InvalidInput invalidInput(String base, PackageTree.Entry input, Handed around)
-            throws Unusable {
-        Handed handed = around;
+    private KattisPackage.InvalidInput invalidInput(String base, PackageTree.Entry input, InheritedSettings around)
+            throws UnusablePackageException {
+        InheritedSettings inherited = around;
         if (!metadata.format().isLegacy()) {
-            handed = around.withArguments(settings.ofTest(base));
+            inherited = around.withArguments(settings.ofTest(base));
         }
         Path file = tree.file(input.path());
-        return new KattisPackage.InvalidInput(
-                new PackagedTest(name(base), false, file, file, handed.arguments(), Map.of(), handed.inputArguments()));
+        return new KattisPackage.InvalidInput(new PackagedTest(
+                name(base), false, file, file, inherited.arguments(), Map.of(), inherited.inputArguments()));
     }
 }

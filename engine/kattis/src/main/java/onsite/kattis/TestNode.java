@@ -8,7 +8,7 @@ sealed interface TestNode permits PackagedTest, TestNode.Group {
     String name();
 
     /// @param nodes in the order in which they are run
-    record Group(String name, List<TestNode> nodes, Grading grading) implements TestNode {
+    record Group(String name, List<TestNode> nodes, GradingRule grading) implements TestNode {
         public Group {
             nodes = List.copyOf(nodes);
         }

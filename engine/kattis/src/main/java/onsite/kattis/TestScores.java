@@ -11,23 +11,24 @@ final class TestScores {
     private TestScores() {}
 
     /// Scoring in `legacy`: any number, of either sign.
-    static double byFlags(TestOutcome outcome, Grading.Flags flags) throws Unusable {
+    static double byFlags(TestOutcome outcome, GradingRule.Flags flags) throws UnusablePackageException {
         Optional<Double> given = number(outcome, SCORE, Double.NEGATIVE_INFINITY);
         return outcome.accepted() ? given.orElse(flags.acceptScore()) : flags.rejectScore();
     }
 
     /// Scoring in the versions after `legacy` (2025-09, Scoring test cases).
-    static double byPoints(TestOutcome outcome, Grading.Points points) throws Unusable {
+    static double byPoints(TestOutcome outcome, GradingRule.Points points) throws UnusablePackageException {
         requireAllowed(outcome, points.aggregation());
-        if (points.aggregation() == Grading.Aggregation.PASS_FAIL || !outcome.accepted()) {
+        if (points.aggregation() == GradingRule.Aggregation.PASS_FAIL || !outcome.accepted()) {
             return 0;
         }
         return score(outcome, points.testMaxScore());
     }
 
-    /// Rejects a score that the format forbids. If the submission crashed, the validator isn't at fault, whatever it
-    /// had written.
-    private static void requireAllowed(TestOutcome outcome, Grading.Aggregation aggregation) throws Unusable {
+    /// Rejects a score that the format forbids. If the submission crashed, the validator isn't at fault, whatever
+    /// it had written.
+    private static void requireAllowed(TestOutcome outcome, GradingRule.Aggregation aggregation)
+            throws UnusablePackageException {
         boolean rejected = outcome.verdict() == Verdict.WRONG_ANSWER;
         if (!rejected && !outcome.accepted()
                 || !outcome.feedback().containsKey(SCORE) && !outcome.feedback().containsKey(MULTIPLIER)) {
@@ -35,45 +36,47 @@ final class TestScores {
         }
         String name = outcome.test().name();
         if (rejected) {
-            throw new Unusable("the validator rejected " + name + " and gave a score all the same");
+            throw new UnusablePackageException("the validator rejected " + name + " and gave a score all the same");
         }
-        if (aggregation == Grading.Aggregation.PASS_FAIL) {
-            throw new Unusable("the validator gave " + name + " a score, and its group is pass-fail");
+        if (aggregation == GradingRule.Aggregation.PASS_FAIL) {
+            throw new UnusablePackageException("the validator gave " + name + " a score, and its group is pass-fail");
         }
     }
 
-    private static double score(TestOutcome outcome, double max) throws Unusable {
+    private static double score(TestOutcome outcome, double max) throws UnusablePackageException {
         Optional<Double> score = number(outcome, SCORE, 0);
         Optional<Double> share = number(outcome, MULTIPLIER, 0);
         String name = outcome.test().name();
         if (score.isPresent() && share.isPresent()) {
-            throw new Unusable("the validator gave " + name + " a score and a multiplier");
+            throw new UnusablePackageException("the validator gave " + name + " a score and a multiplier");
         }
         if (Double.isInfinite(max) && score.isEmpty()) {
-            throw new Unusable("the validator gave no score for " + name + ", whose score is unbounded");
+            throw new UnusablePackageException(
+                    "the validator gave no score for " + name + ", whose score is unbounded");
         }
         if (share.isPresent() && share.get() > 1) {
-            throw new Unusable("the multiplier " + share.get() + " for " + name + " is above 1");
+            throw new UnusablePackageException("the multiplier " + share.get() + " for " + name + " is above 1");
         }
         if (score.isPresent() && score.get() > max + 1e-9) {
-            throw new Unusable("the score "
-                    + Numbers.shown(score.get())
+            throw new UnusablePackageException("the score "
+                    + DecimalNumbers.shown(score.get())
                     + " of "
                     + name
                     + " is above its maximum "
-                    + Numbers.shown(max));
+                    + DecimalNumbers.shown(max));
         }
         return score.orElseGet(() -> share.map(factor -> factor * max).orElse(max));
     }
 
-    private static Optional<Double> number(TestOutcome outcome, String file, double min) throws Unusable {
+    private static Optional<Double> number(TestOutcome outcome, String file, double min)
+            throws UnusablePackageException {
         String text = outcome.feedback().get(file);
         if (text == null) {
             return Optional.empty();
         }
-        Optional<Double> number = Numbers.parse(text.strip()).filter(n -> n >= min && Double.isFinite(n));
+        Optional<Double> number = DecimalNumbers.parse(text.strip()).filter(n -> n >= min && Double.isFinite(n));
         if (number.isEmpty()) {
-            throw new Unusable("the validator wrote '"
+            throw new UnusablePackageException("the validator wrote '"
                     + (text.length() > 40 ? text.substring(0, 40) + "…" : text.strip())
                     + "' into "
                     + file

@@ -22,7 +22,7 @@ class CompiledValidatorsTest {
     }
 
     private static void assertAccepts(WrittenKattisPackage written) throws IOException, InterruptedException {
-        KattisJudgement judgement = KattisPackagesTest.judged(
+        KattisJudgement judgement = KattisServiceTest.judged(
                 written.read().pack().orElseThrow(), Language.PYTHON, "echo.py", "print(input())\n");
 
         assertThat(judgement.verdict())

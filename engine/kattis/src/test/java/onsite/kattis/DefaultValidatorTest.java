@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import onsite.workshop.run.Captured;
+import onsite.workshop.run.CapturedOutput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,15 +16,15 @@ class DefaultValidatorTest {
 
     private static Optional<String> mismatch(String flags, String output, String answer) {
         try {
-            return DefaultValidator.of(Metadata.words(flags), FormatVersion.LEGACY)
+            return DefaultValidator.of(ProblemMetadata.words(flags), FormatVersion.LEGACY)
                     .mismatch(bytes(output), bytes(answer));
-        } catch (Unusable e) {
+        } catch (UnusablePackageException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    private static Captured bytes(String text) {
-        return new Captured(text.replace("\\n", "\n")
+    private static CapturedOutput bytes(String text) {
+        return new CapturedOutput(text.replace("\\n", "\n")
                 .replace("\\t", "\t")
                 .replace("\\v", "\u000b")
                 .replace("\\f", "\f")
@@ -121,17 +121,17 @@ class DefaultValidatorTest {
                 "float_tolerance 0x1"
             })
     void unknownFlagIsRefused(String flags) {
-        assertThatThrownBy(() -> DefaultValidator.of(Metadata.words(flags), FormatVersion.LEGACY))
-                .isInstanceOf(Unusable.class);
+        assertThatThrownBy(() -> DefaultValidator.of(ProblemMetadata.words(flags), FormatVersion.LEGACY))
+                .isInstanceOf(UnusablePackageException.class);
     }
 
     @Test
-    void aToleranceGivenTwiceIsRefusedByTheLatestVersionOnly() throws Unusable {
-        List<String> twice = Metadata.words("float_tolerance 1 float_absolute_tolerance 2");
+    void aToleranceGivenTwiceIsRefusedByTheLatestVersionOnly() throws UnusablePackageException {
+        List<String> twice = ProblemMetadata.words("float_tolerance 1 float_absolute_tolerance 2");
 
         assertThat(DefaultValidator.of(twice, FormatVersion.LEGACY).absolute()).isEqualTo(2);
         assertThatThrownBy(() -> DefaultValidator.of(twice, FormatVersion.VERSION_2025_09))
-                .isInstanceOf(Unusable.class);
+                .isInstanceOf(UnusablePackageException.class);
     }
 
     @Test
@@ -139,8 +139,8 @@ class DefaultValidatorTest {
         byte[] binary = {(byte) 0xff, (byte) 0xfe, ' ', 0};
         var flags = new DefaultValidator(false, false, -1, -1);
 
-        assertThat(flags.mismatch(new Captured(binary), new Captured(binary.clone())))
+        assertThat(flags.mismatch(new CapturedOutput(binary), new CapturedOutput(binary.clone())))
                 .isEmpty();
-        assertThat(flags.mismatch(new Captured(binary), bytes("x y"))).isPresent();
+        assertThat(flags.mismatch(new CapturedOutput(binary), bytes("x y"))).isPresent();
     }
 }

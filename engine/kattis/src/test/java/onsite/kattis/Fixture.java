@@ -3,32 +3,33 @@ package onsite.kattis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import onsite.workshop.Workshop;
-import onsite.workshop.WorkshopSettings;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
 
 /// One workshop for all tests of this module.
 final class Fixture {
-    private static final Workshop WORKSHOP = opened();
+    private static final ProgramRunner WORKSHOP = opened();
 
     private Fixture() {}
 
-    private static Workshop opened() {
+    private static ProgramRunner opened() {
         Path cache = Path.of("target/judge").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         try {
-            Workshop workshop = Workshop.open(WorkshopSettings.in(cache).withToolchains(toolchains));
-            Runtime.getRuntime().addShutdownHook(new Thread(workshop::close));
-            return workshop;
+            ProgramRunner programRunner =
+                    ProgramRunner.open(ProgramRunnerSettings.in(cache).withToolchains(toolchains));
+            Runtime.getRuntime().addShutdownHook(new Thread(programRunner::close));
+            return programRunner;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static Workshop workshop() {
+    static ProgramRunner workshop() {
         return WORKSHOP;
     }
 
-    static KattisPackages packages() {
-        return new KattisPackages(WORKSHOP);
+    static KattisService packages() {
+        return new KattisService(WORKSHOP);
     }
 }

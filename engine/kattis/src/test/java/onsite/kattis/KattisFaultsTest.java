@@ -26,7 +26,7 @@ class KattisFaultsTest {
     }
 
     private static void faulty(WrittenKattisPackage written, String sentence) {
-        KattisReading reading = written.read();
+        KattisReadResult reading = written.read();
         assertThat(reading.pack()).isPresent();
         assertThat(reading.faults()).extracting(Diagnostic::toString).containsExactly(sentence);
     }
@@ -76,7 +76,7 @@ class KattisFaultsTest {
 
     @Test
     void aTestThatItsNameHidesIsNotedWhereTheFormatLeavesItOut() {
-        KattisReading reading =
+        KattisReadResult reading =
                 recent("2025-09", "").write("data/secret/2 b.in", "x\n").read();
 
         assertThat(reading.faults()).isEmpty();
@@ -159,7 +159,7 @@ class KattisFaultsTest {
                                         """));
 
         ProgramSource named = contents.submissions().getFirst().source();
-        assertThat(named.language()).isEqualTo(new ProgramSource.Spoken.Known(Language.PYTHON));
+        assertThat(named.language()).isEqualTo(new ProgramSource.SourceLanguage.Known(Language.PYTHON));
         assertThat(named.files()).containsOnlyKeys("b.py");
         assertThat(contents.submissions().get(1).source().label()).isEqualTo("kotlin");
     }
@@ -200,7 +200,7 @@ class KattisFaultsTest {
 
     @Test
     void aTimeLimitThatLegacyDoesNotKnowIsAFaultAndNoObstacle() {
-        KattisReading reading =
+        KattisReadResult reading =
                 written().write("problem.yaml", "limits: {time_limit: 2}\n").read();
 
         assertThat(reading.pack()).isPresent();
@@ -238,7 +238,7 @@ class KattisFaultsTest {
 
     @Test
     void whatStandsInTheWayIsToldFromOtherFaults() {
-        KattisReading reading = written()
+        KattisReadResult reading = written()
                 .write("problem.yaml", "difficulty: 3\n")
                 .write("data/testdata.yaml", "on_rejct: continue\n")
                 .write("data/secret/testdata.yaml", "")

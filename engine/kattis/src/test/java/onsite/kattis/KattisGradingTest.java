@@ -61,7 +61,7 @@ class KattisGradingTest {
             throws IOException, InterruptedException {
         var reading = written.read();
         assertThat(reading.faults()).isEmpty();
-        return KattisPackagesTest.judged(reading.pack().orElseThrow(), Language.PYTHON, "a.py", source);
+        return KattisServiceTest.judged(reading.pack().orElseThrow(), Language.PYTHON, "a.py", source);
     }
 
     private static List<String> faults(WrittenKattisPackage written) throws IOException, InterruptedException {

@@ -33,13 +33,13 @@ class KattisGroupsReadingTest {
     }
 
     private static void told(WrittenKattisPackage written, String sentence) {
-        KattisReading reading = written.read();
+        KattisReadResult reading = written.read();
         assertThat(reading.faults()).extracting(Diagnostic::toString).anyMatch(fault -> fault.contains(sentence));
         assertThat(reading.pack()).isPresent();
     }
 
     private static void inOrder(WrittenKattisPackage written) {
-        KattisReading reading = written.read();
+        KattisReadResult reading = written.read();
         assertThat(reading.faults()).isEmpty();
         assertThat(reading.pack()).isPresent();
     }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class KattisWorkingFolderTest {
                 .pack()
                 .orElseThrow();
         var files = new TreeMap<>(Map.of(name, source, "own.txt", "of the submission\n"));
-        return Fixture.packages().judge(pack, new Submission(pack.slug(), language, files), Progress.NONE);
+        return Fixture.packages().judge(pack, new Submission(pack.slug(), language, files), JudgingListener.NONE);
     }
 
     private static void assertAccepted(KattisJudgement judgement) {
@@ -124,7 +124,7 @@ class KattisWorkingFolderTest {
     void constantsAreNotWrittenIntoTheCandidatesOwnSource() throws IOException, InterruptedException {
         KattisPackage pack = withConstants().read().pack().orElseThrow();
 
-        KattisJudgement judgement = KattisPackagesTest.judged(pack, Language.JAVA, "Main.java", """
+        KattisJudgement judgement = KattisServiceTest.judged(pack, Language.JAVA, "Main.java", """
                         void main() {
                             int n = Integer.parseInt(IO.readln());
                             int[][] all = {{n}};

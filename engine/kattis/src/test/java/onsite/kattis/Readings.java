@@ -10,14 +10,14 @@ final class Readings {
 
     /// What is read where nothing is wrong.
     static KattisPackage.Contents contents(WrittenKattisPackage written) {
-        KattisReading reading = written.read();
+        KattisReadResult reading = written.read();
         assertThat(reading.faults()).isEmpty();
         return reading.pack().orElseThrow().contents();
     }
 
     /// Nothing is judged with it, for a reason that the sentence is a part of.
     static void refused(WrittenKattisPackage written, String sentence) {
-        KattisReading reading = written.read();
+        KattisReadResult reading = written.read();
         assertThat(reading.pack()).isEmpty();
         assertThat(reading.obstacles())
                 .extracting(Diagnostic::toString)

@@ -62,7 +62,7 @@ public final class WrittenKattisPackage {
         return write("output_validators/v.py", python);
     }
 
-    public KattisReading read() {
+    public KattisReadResult read() {
         return KattisPackage.read(folder);
     }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
-import onsite.labs.program.Source;
+import onsite.labs.program.LabSource;
 
 /// An exercise in which candidates build a backend component in stages.
 ///
@@ -35,11 +35,11 @@ public record Lab(
 
     /// Such as `like_counter.py`.
     public String file(Language language) {
-        return Source.file(type, language);
+        return LabSource.file(type, language);
     }
 
-    public Source source(Language language, String text) {
-        return new Source(language, type, text);
+    public LabSource source(Language language, String text) {
+        return new LabSource(language, type, text);
     }
 
     /// The languages that it has starting code and solutions in.

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.exercise.CheckDepth;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.labs.program.Rejected;
-import onsite.labs.program.Source;
-import onsite.labs.search.Search;
-import onsite.labs.world.Values;
-import onsite.workshop.Workplace;
+import onsite.labs.program.CodeRejectedException;
+import onsite.labs.program.LabSource;
+import onsite.labs.search.FailureSearch;
+import onsite.labs.world.JsonValues;
+import onsite.workshop.Slot;
 
 /// Content check: verifies a lab's solutions and broken versions, and generates their recorded files.
-public record LabCheck(Workplace place, Lab lab) {
+public record LabCheck(Slot slot, Lab lab) {
     private static final int BROKEN_MIN = 5;
 
     /// Recording searches this many times as many stories as judging does.
@@ -46,11 +46,11 @@ public record LabCheck(Workplace place, Lab lab) {
         }
         Stage first = lab.stages().getFirst();
         for (Language language : lab.languages()) {
-            Source starter =
+            LabSource starter =
                     lab.source(language, Objects.requireNonNull(lab.starters().get(language)));
             LabResult result = judged(first, starter, LabJudge.plan(first), false);
             if (!(result instanceof LabResult.Failed)) {
-                mistakes.add("starter/%s should run and fail: %s".formatted(starter.file(), told(result)));
+                mistakes.add("starter/%s should run and fail: %s".formatted(starter.file(), describe(result)));
             }
         }
         for (Stage stage : lab.stages()) {
@@ -72,22 +72,22 @@ public record LabCheck(Workplace place, Lab lab) {
     }
 
     private Optional<String> solution(Stage stage, Language language) throws IOException, InterruptedException {
-        Source source = Objects.requireNonNull(stage.solutions().get(language));
+        LabSource source = Objects.requireNonNull(stage.solutions().get(language));
         LabResult result = judged(stage, source, LabJudge.plan(stage), false);
         if (!(result instanceof LabResult.Passed passed)) {
-            return Optional.of("solution/" + source.file() + " doesn't pass: " + told(result));
+            return Optional.of("solution/" + source.file() + " doesn't pass: " + describe(result));
         }
         return language == Language.JAVA && !measured(passed).equals(stage.measured())
-                ? Optional.of("solution/" + Labs.MEASURED + " is out of date. " + recordIt())
+                ? Optional.of("solution/" + LabCatalog.MEASURED + " is out of date. " + recordIt())
                 : Optional.empty();
     }
 
     private Optional<String> alternative(Stage stage, Stage.Alternative other)
             throws IOException, InterruptedException {
-        String file = Labs.ALTERNATIVES + "/" + other.file();
+        String file = LabCatalog.ALTERNATIVES + "/" + other.file();
         LabResult result = judged(stage, other.source(), LabJudge.plan(stage), false);
         if (!(result instanceof LabResult.Passed passed)) {
-            return Optional.of(file + " doesn't pass: " + told(result));
+            return Optional.of(file + " doesn't pass: " + describe(result));
         }
         return measured(passed).equals(other.measured())
                 ? Optional.empty()
@@ -102,7 +102,7 @@ public record LabCheck(Workplace place, Lab lab) {
         LabResult result = replayed(stage, broken);
         return result instanceof LabResult.Failed
                 ? Optional.empty()
-                : Optional.of(file + " doesn't fail in its story: " + told(result) + " " + recordIt());
+                : Optional.of(file + " doesn't fail in its story: " + describe(result) + " " + recordIt());
     }
 
     private String recordIt() {
@@ -120,8 +120,8 @@ public record LabCheck(Workplace place, Lab lab) {
             for (Stage.Broken broken : stage.broken()) {
                 LabResult result = broken.story().isPresent() ? replayed(stage, broken) : new LabResult.Undecided("");
                 if (!(result instanceof LabResult.Failed)) {
-                    var plan =
-                            new Search.Plan(List.of(), PATIENCE * stage.rules().stories(), 0);
+                    var plan = new FailureSearch.Plan(
+                            List.of(), PATIENCE * stage.rules().stories(), 0);
                     result = judged(stage, broken.source(), plan, true);
                 }
                 if (result instanceof LabResult.Failed failed) {
@@ -129,23 +129,23 @@ public record LabCheck(Workplace place, Lab lab) {
                             files.resolve("broken").resolve(broken.storyFile()),
                             failed.shown().story().json());
                 }
-                sentences.add("stage-%d/broken/%s: %s".formatted(stage.number(), broken.file(), told(result)));
+                sentences.add("stage-%d/broken/%s: %s".formatted(stage.number(), broken.file(), describe(result)));
             }
-            Source java = Objects.requireNonNull(stage.solutions().get(Language.JAVA));
-            measure(stage, java, files.resolve("solution").resolve(Labs.MEASURED));
+            LabSource java = Objects.requireNonNull(stage.solutions().get(Language.JAVA));
+            measure(stage, java, files.resolve("solution").resolve(LabCatalog.MEASURED));
             for (Stage.Alternative other : stage.alternatives()) {
                 measure(
                         stage,
                         other.source(),
-                        files.resolve(Labs.ALTERNATIVES).resolve(Stage.recordedFor(other.file())));
+                        files.resolve(LabCatalog.ALTERNATIVES).resolve(Stage.recordedFor(other.file())));
             }
         }
         return sentences;
     }
 
-    private void measure(Stage stage, Source source, Path file) throws IOException, InterruptedException {
-        if (judged(stage, source, Search.Plan.CALM_ONLY, false) instanceof LabResult.Passed passed) {
-            Files.writeString(file, Values.json(measured(passed)) + "\n");
+    private void measure(Stage stage, LabSource source, Path file) throws IOException, InterruptedException {
+        if (judged(stage, source, FailureSearch.Plan.CALM_ONLY, false) instanceof LabResult.Passed passed) {
+            Files.writeString(file, JsonValues.json(measured(passed)) + "\n");
         }
     }
 
@@ -155,25 +155,25 @@ public record LabCheck(Workplace place, Lab lab) {
         return measured;
     }
 
-    private LabResult judged(Stage stage, Source source, Search.Plan plan, boolean shrinks)
+    private LabResult judged(Stage stage, LabSource source, FailureSearch.Plan plan, boolean shrinks)
             throws IOException, InterruptedException {
-        try (var judge = LabJudge.open(place, stage, source)) {
-            return judge.judge(plan, Progress.NONE, _ -> shrinks);
-        } catch (Rejected rejected) {
+        try (var judge = LabJudge.open(slot, stage, source)) {
+            return judge.judge(plan, JudgingListener.NONE, _ -> shrinks);
+        } catch (CodeRejectedException rejected) {
             return new LabResult.Refused(rejected.messages());
         }
     }
 
     private LabResult replayed(Stage stage, Stage.Broken broken) throws IOException, InterruptedException {
-        try (var judge = LabJudge.open(place, stage, broken.source())) {
+        try (var judge = LabJudge.open(slot, stage, broken.source())) {
             return judge.replay(broken.story().orElseThrow());
-        } catch (Rejected rejected) {
+        } catch (CodeRejectedException rejected) {
             return new LabResult.Refused(rejected.messages());
         }
     }
 
     /// Describes a result in a sentence.
-    public static String told(LabResult result) {
+    public static String describe(LabResult result) {
         return switch (result) {
             case LabResult.Passed it -> it.stories() == 1 ? "It passes." : "It passes " + it.stories() + " stories.";
             case LabResult.Failed it -> it.sentence();

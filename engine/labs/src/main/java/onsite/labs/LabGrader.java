@@ -11,34 +11,36 @@ import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Failure;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.labs.program.Rejected;
-import onsite.labs.search.Search;
+import onsite.labs.program.CodeRejectedException;
+import onsite.labs.search.FailureSearch;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
-import onsite.labs.world.Request;
 import onsite.labs.world.Story;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
+import onsite.workshop.sandbox.HostFailure;
 
 /// Grades submissions for one stage, and converts a [LabResult] to a judgement and [back][#read].
 ///
 /// Samples are a few stories without injected faults, and a custom input is one [story][Story#json]. Each story counts
 /// as a test. A judgement's cases hold the story that's shown, the measurements, and the number of undecided stories.
-public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) implements Grader {
+public record LabGrader(Lab lab, Stage stage, Supplier<ProgramRunner> workshop) implements Grader {
     private static final String STORY = "story";
     private static final String UNDECIDED = "undecided";
     private static final String VARIES = "The same story doesn't always end this way.";
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
         long start = System.nanoTime();
         if (!lab.languages().contains(submission.language())) {
-            String why = lab.name() + " isn't available in " + submission.language().label() + ".";
+            String why =
+                    lab.name() + " isn't available in " + submission.language().label() + ".";
             return judgement(submission, new LabResult.Undecided(why), start);
         }
         String text = submission
@@ -46,30 +48,31 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
                 .getOrDefault(
                         lab.file(submission.language()),
                         submission.files().firstEntry().getValue());
-        try (Workplace place = workshop.get().enter(progress)) {
-            place.stepAside();
+        try (Slot slot = workshop.get().acquire(progress)) {
+            slot.moveToUntimedPool();
             progress.compiling();
             LabResult result;
-            try (var judge = LabJudge.open(place, stage, lab.source(submission.language(), text))) {
-                LabJudge.Found found = first -> {
-                    place.explain(judgement(submission, first, start));
+            try (var judge = LabJudge.open(slot, stage, lab.source(submission.language(), text))) {
+                LabJudge.FailureListener found = first -> {
+                    slot.explain(judgement(submission, first, start));
                     return true;
                 };
                 result = switch (scope) {
-                    case Scope.All _ -> judge.judge(LabJudge.plan(stage), progress, found);
-                    case Scope.Samples _ -> judge.judge(Search.Plan.CALM_ONLY, progress, found);
-                    case Scope.Custom(List<String> inputs) -> replay(judge, inputs);
+                    case TestScope.All _ -> judge.judge(LabJudge.plan(stage), progress, found);
+                    case TestScope.Samples _ -> judge.judge(FailureSearch.Plan.CALM_ONLY, progress, found);
+                    case TestScope.Custom(List<String> inputs) -> replay(judge, inputs);
                 };
-            } catch (Rejected rejected) {
+            } catch (CodeRejectedException rejected) {
                 result = new LabResult.Refused(rejected.messages());
             }
             return judgement(submission, result, start);
         } catch (IOException e) {
-            return judgement(submission, new LabResult.Undecided(MachineTrouble.explain(e, submission)), start);
+            return judgement(submission, new LabResult.Undecided(HostFailure.explain(e, submission)), start);
         }
     }
 
-    private LabResult replay(LabJudge judge, List<String> inputs) throws IOException, InterruptedException, Rejected {
+    private LabResult replay(LabJudge judge, List<String> inputs)
+            throws IOException, InterruptedException, CodeRejectedException {
         Story story;
         try {
             story = Story.read(inputs.isEmpty() ? "" : inputs.getFirst());
@@ -80,7 +83,7 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
         names.addAll(stage.rules().services().keySet());
         boolean fits = Stream.concat(
                         Stream.concat(story.requests().stream(), story.last().stream())
-                                .map(Request::server),
+                                .map(ClientRequest::server),
                         story.faults().stream().map(Fault::servers).flatMap(List::stream))
                 .allMatch(names::contains);
         return fits && stage.rules().isFair(story)

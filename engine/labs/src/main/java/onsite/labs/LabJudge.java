@@ -6,19 +6,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import onsite.exercise.Progress;
-import onsite.labs.program.Program;
-import onsite.labs.program.Rejected;
-import onsite.labs.program.Source;
-import onsite.labs.search.Search;
-import onsite.labs.search.Shrinking;
+import onsite.exercise.JudgingListener;
+import onsite.labs.program.CodeRejectedException;
+import onsite.labs.program.LabProcess;
+import onsite.labs.program.LabSource;
+import onsite.labs.search.FailureSearch;
+import onsite.labs.search.StoryShrinker;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
 import onsite.labs.world.Replay;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 
 /// Judges one compiled program at one stage. Reusable for several searches and replays.
 public final class LabJudge implements AutoCloseable {
@@ -31,10 +31,10 @@ public final class LabJudge implements AutoCloseable {
     private static final int UNDECIDED_SHARE = 20;
 
     private final Stage stage;
-    private final Rules rules;
-    private final Program program;
+    private final LabRules rules;
+    private final LabProcess program;
 
-    private LabJudge(Stage stage, Program program) {
+    private LabJudge(Stage stage, LabProcess program) {
         this.stage = stage;
         this.rules = stage.rules();
         this.program = program;
@@ -43,33 +43,33 @@ public final class LabJudge implements AutoCloseable {
     /// Compiles the code.
     ///
     /// @throws IOException if the language isn't installed, or our own infrastructure failed
-    public static LabJudge open(Workplace place, Stage stage, Source source)
-            throws IOException, InterruptedException, Rejected {
-        return new LabJudge(stage, Program.of(place, source));
+    public static LabJudge open(Slot slot, Stage stage, LabSource source)
+            throws IOException, InterruptedException, CodeRejectedException {
+        return new LabJudge(stage, LabProcess.of(slot, source));
     }
 
     /// Returns the search plan that a submission has to pass.
-    public static Search.Plan plan(Stage stage) {
-        return new Search.Plan(stage.known(), stage.rules().stories(), 0);
+    public static FailureSearch.Plan plan(Stage stage) {
+        return new FailureSearch.Plan(stage.known(), stage.rules().stories(), 0);
     }
 
-    public Program program() {
+    public LabProcess program() {
         return program;
     }
 
     /// Notified of a failure before its story is shrunk.
     @FunctionalInterface
-    public interface Found {
+    public interface FailureListener {
         /// @return whether to shrink the story
         boolean failed(LabResult.Failed first) throws InterruptedException;
     }
 
-    public LabResult judge(Search.Plan plan, Progress progress, Found found)
-            throws IOException, InterruptedException, Rejected {
+    public LabResult judge(FailureSearch.Plan plan, JudgingListener progress, FailureListener found)
+            throws IOException, InterruptedException, CodeRejectedException {
         progress.running(plan.total(rules));
-        var search = new Search(rules, program, plan, passed -> progress.tested(passed, plan.total(rules)));
+        var search = new FailureSearch(rules, program, plan, passed -> progress.tested(passed, plan.total(rules)));
         try {
-            Optional<Run> wrong = search.run();
+            Optional<SimulatedRun> wrong = search.run();
             if (wrong.isPresent()) {
                 LabResult.Failed first = failed(wrong.get(), search.passed(), plan.total(rules), true);
                 return found.failed(first) ? shortest(wrong.get(), first) : first;
@@ -85,17 +85,17 @@ public final class LabJudge implements AutoCloseable {
                                 .formatted(search.undecided(), search.passed()));
             }
             return graded(search, plan, found);
-        } catch (Program.Halted halted) {
+        } catch (LabProcess.Halted halted) {
             return stuck(halted, search.passed(), plan.total(rules));
         }
     }
 
     /// Plays one story.
-    public LabResult replay(Story story) throws IOException, InterruptedException, Rejected {
-        Run run = Run.shown(rules, story);
+    public LabResult replay(Story story) throws IOException, InterruptedException, CodeRejectedException {
+        SimulatedRun run = SimulatedRun.shown(rules, story);
         try {
             play(List.of(run), _ -> {});
-        } catch (Program.Halted _) {
+        } catch (LabProcess.Halted _) {
             // The run has recorded its failure.
         }
         return run.mistake().isPresent()
@@ -107,14 +107,14 @@ public final class LabJudge implements AutoCloseable {
                         Optional.of(new LabResult.Shown(story, Replay.of(run))));
     }
 
-    private LabResult graded(Search search, Search.Plan plan, Found found)
-            throws IOException, InterruptedException, Rejected, Program.Halted {
+    private LabResult graded(FailureSearch search, FailureSearch.Plan plan, FailureListener found)
+            throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
         var grades = new ArrayList<LabResult.Grade>();
-        var played = new HashMap<Story, Run>();
+        var played = new HashMap<Story, SimulatedRun>();
         for (Measurement measurement : rules.measurements()) {
-            Run run = played.get(measurement.story());
+            SimulatedRun run = played.get(measurement.story());
             if (run == null) {
-                run = Run.of(rules, measurement.story());
+                run = SimulatedRun.of(rules, measurement.story());
                 play(List.of(run), _ -> {});
                 played.put(measurement.story(), run);
             }
@@ -131,17 +131,18 @@ public final class LabJudge implements AutoCloseable {
         return new LabResult.Passed(search.passed(), search.undecided(), grades, Optional.empty());
     }
 
-    private LabResult shortest(Run wrong, LabResult.Failed first) throws IOException, InterruptedException, Rejected {
-        Run shortest = Shrinking.of(rules, program, wrong);
-        var failures = new ArrayList<Run>();
+    private LabResult shortest(SimulatedRun wrong, LabResult.Failed first)
+            throws IOException, InterruptedException, CodeRejectedException {
+        SimulatedRun shortest = StoryShrinker.of(rules, program, wrong);
+        var failures = new ArrayList<SimulatedRun>();
         int played = 0;
         try {
             for (; played < REPEATS || (failures.isEmpty() && played < REPEATS_MAX); played++) {
                 play(
-                        List.of(Run.shown(rules, shortest.told())),
+                        List.of(SimulatedRun.shown(rules, shortest.recordedStory())),
                         run -> run.mistake().ifPresent(_ -> failures.add(run)));
             }
-        } catch (Program.Halted _) {
+        } catch (LabProcess.Halted _) {
             // The code has a second bug; report the one we already found.
         }
         return failed(
@@ -151,12 +152,12 @@ public final class LabJudge implements AutoCloseable {
                 !failures.isEmpty() && failures.size() == played);
     }
 
-    /// Finds the story that halted the program. Each try takes a second, so the story is only truncated after the call,
-    /// not shrunk.
-    private LabResult stuck(Program.Halted halted, int passed, int total)
-            throws IOException, InterruptedException, Rejected {
-        for (Run suspect : halted.suspects()) {
-            if (replay(Shrinking.untilItsEnd(suspect)) instanceof LabResult.Failed alone) {
+    /// Finds the story that halted the program. Each try takes a second, so the story is only truncated after the
+    /// call, not shrunk.
+    private LabResult stuck(LabProcess.Halted halted, int passed, int total)
+            throws IOException, InterruptedException, CodeRejectedException {
+        for (SimulatedRun suspect : halted.suspects()) {
+            if (replay(StoryShrinker.untilItsEnd(suspect)) instanceof LabResult.Failed alone) {
                 return new LabResult.Failed(passed, total, alone.shown(), alone.line(), true);
             }
         }
@@ -164,14 +165,15 @@ public final class LabJudge implements AutoCloseable {
                 "Your program ended while it ran many stories at once, but each works alone. It may keep too much in memory.");
     }
 
-    private void play(List<Run> runs, Consumer<Run> ended)
-            throws IOException, InterruptedException, Rejected, Program.Halted {
+    private void play(List<SimulatedRun> runs, Consumer<SimulatedRun> ended)
+            throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
         program.play(runs.iterator(), ended);
     }
 
-    private static LabResult.Failed failed(Run run, int passed, int total, boolean repeats) {
-        int line = run.mistake().map(Mistake::line).orElse(0);
-        return new LabResult.Failed(passed, total, new LabResult.Shown(run.told(), Replay.of(run)), line, repeats);
+    private static LabResult.Failed failed(SimulatedRun run, int passed, int total, boolean repeats) {
+        int line = run.mistake().map(RuleViolation::line).orElse(0);
+        return new LabResult.Failed(
+                passed, total, new LabResult.Shown(run.recordedStory(), Replay.of(run)), line, repeats);
     }
 
     @Override

@@ -19,7 +19,7 @@ public sealed interface LabResult {
     }
 
     /// @param passed the number of stories that passed before it, out of `total`
-    /// @param line in the candidate's code, or 0; see [Mistake]
+    /// @param line in the candidate's code, or 0; see [RuleViolation]
     /// @param repeats false if the same story sometimes passes, because the code depends on hash table order
     record Failed(int passed, int total, Shown shown, int line, boolean repeats) implements LabResult {
         public String sentence() {

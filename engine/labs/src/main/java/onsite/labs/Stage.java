@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
-import onsite.labs.program.Source;
+import onsite.labs.program.LabSource;
 import onsite.labs.world.Benchmark;
-import onsite.labs.world.Rules;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Story;
 
 /// One stage of a lab: a new requirement from the interviewer.
@@ -23,8 +23,8 @@ public record Stage(
         String title,
         String statement,
         List<String> hints,
-        Rules rules,
-        Map<Language, Source> solutions,
+        LabRules rules,
+        Map<Language, LabSource> solutions,
         List<Broken> broken,
         Map<String, Double> measured,
         List<Alternative> alternatives) {
@@ -34,7 +34,7 @@ public record Stage(
     /// @param file such as `write-through.py`
     /// @param about how it works, from its first line
     /// @param measured its measurements, by label; empty until they're recorded
-    public record Alternative(String file, String about, Source source, Map<String, Double> measured) {
+    public record Alternative(String file, String about, LabSource source, Map<String, Double> measured) {
         public Alternative {
             measured = Map.copyOf(measured);
         }
@@ -50,7 +50,7 @@ public record Stage(
     /// @param file such as `sends-once.py`
     /// @param about the bug, from its first line
     /// @param story its shortest failing story; empty until it's recorded
-    public record Broken(String file, String about, Source source, Optional<Story> story) {
+    public record Broken(String file, String about, LabSource source, Optional<Story> story) {
         public String storyFile() {
             return recordedFor(file);
         }

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.labs.program.Rejected;
-import onsite.labs.program.Source;
-import onsite.labs.search.Search;
+import onsite.labs.program.CodeRejectedException;
+import onsite.labs.program.LabSource;
+import onsite.labs.search.FailureSearch;
 import onsite.labs.world.Story;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -28,7 +28,7 @@ class FindingTest {
     void solutionsAreNeverAccusedInAnyOrder() throws Exception {
         for (Lab lab : Fixture.LABS.labs().values()) {
             for (Stage stage : lab.stages()) {
-                Source solution = Objects.requireNonNull(stage.solutions().get(Language.GO));
+                LabSource solution = Objects.requireNonNull(stage.solutions().get(Language.GO));
                 assertThat(failures(stage, solution, stage.known()))
                         .as("%s %d", lab.slug(), stage.number())
                         .isZero();
@@ -47,14 +47,14 @@ class FindingTest {
         }
     }
 
-    private static int failures(Stage stage, Source source, List<Story> known)
-            throws IOException, InterruptedException, Rejected {
+    private static int failures(Stage stage, LabSource source, List<Story> known)
+            throws IOException, InterruptedException, CodeRejectedException {
         int failures = 0;
-        try (Workplace place = Fixture.workshop().enter(Progress.NONE);
-                var judge = LabJudge.open(place, stage, source)) {
+        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+                var judge = LabJudge.open(slot, stage, source)) {
             for (int order = 1; order <= ORDERS; order++) {
-                var plan = new Search.Plan(known, stage.rules().stories(), order);
-                failures += judge.judge(plan, Progress.NONE, _ -> false) instanceof LabResult.Failed ? 1 : 0;
+                var plan = new FailureSearch.Plan(known, stage.rules().stories(), order);
+                failures += judge.judge(plan, JudgingListener.NONE, _ -> false) instanceof LabResult.Failed ? 1 : 0;
             }
         }
         return failures;

@@ -6,21 +6,21 @@ import java.nio.file.Path;
 import java.util.Objects;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
-import onsite.workshop.Workshop;
-import onsite.workshop.WorkshopSettings;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
 
 /// The labs of the content folder, and one workshop for all tests.
 public final class Fixture {
     static final Path CONTENT = Path.of("../../content").toAbsolutePath().normalize();
-    static final Labs LABS = Labs.read(CONTENT);
+    static final LabCatalog LABS = LabCatalog.read(CONTENT);
 
     private static final class Opened {
-        static final Workshop WORKSHOP = open();
+        static final ProgramRunner WORKSHOP = open();
     }
 
     private Fixture() {}
 
-    public static Workshop workshop() {
+    public static ProgramRunner workshop() {
         return Opened.WORKSHOP;
     }
 
@@ -28,16 +28,16 @@ public final class Fixture {
         return Objects.requireNonNull(LABS.labs().get(new Slug("like-counter")), LABS.diagnostics()::toString);
     }
 
-    private static Workshop open() {
+    private static ProgramRunner open() {
         Path cache = Path.of("target/workshop").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         try {
-            Workshop workshop = Workshop.open(WorkshopSettings.in(cache)
+            ProgramRunner programRunner = ProgramRunner.open(ProgramRunnerSettings.in(cache)
                     .withToolchains(toolchains)
                     .forOneIn(Language.JAVA)
                     .forOnePerson());
-            Runtime.getRuntime().addShutdownHook(new Thread(workshop::close));
-            return workshop;
+            Runtime.getRuntime().addShutdownHook(new Thread(programRunner::close));
+            return programRunner;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
-import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,11 +32,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class LabGraderTest {
     private static final Lab LAB = Fixture.likeCounter();
-    private static final Scope ONE_LIKE =
-            custom(new Story(3, 7, List.of(Request.of(1, 1, "n1", "like")), List.of(), List.of()));
+    private static final TestScope ONE_LIKE =
+            custom(new Story(3, 7, List.of(ClientRequest.of(1, 1, "n1", "like")), List.of(), List.of()));
 
-    private static Scope custom(Story story) {
-        return new Scope.Custom(List.of(story.json()));
+    private static TestScope custom(Story story) {
+        return new TestScope.Custom(List.of(story.json()));
     }
 
     private static String solution(int stage, Language language) {
@@ -44,7 +44,8 @@ class LabGraderTest {
                 .text();
     }
 
-    private static Judgement judged(int stage, Language language, String source, Scope scope, Progress progress)
+    private static Judgement judged(
+            int stage, Language language, String source, TestScope scope, JudgingListener progress)
             throws InterruptedException {
         var submission = new Submission(
                 new ExerciseId("lab", LAB.slug()),
@@ -54,9 +55,9 @@ class LabGraderTest {
         return new LabGrader(LAB, LAB.stages().get(stage - 1), Fixture::workshop).grade(submission, scope, progress);
     }
 
-    private static LabResult result(int stage, Language language, String source, Scope scope)
+    private static LabResult result(int stage, Language language, String source, TestScope scope)
             throws InterruptedException {
-        return LabGrader.read(judged(stage, language, source, scope, Progress.NONE));
+        return LabGrader.read(judged(stage, language, source, scope, JudgingListener.NONE));
     }
 
     /// A class with this body for `like` on line 5, and `global` on line 1.
@@ -94,7 +95,7 @@ class LabGraderTest {
 
     @Test
     void aSolutionPassesWithGradesBesideOurs() throws InterruptedException {
-        var passed = (LabResult.Passed) result(1, Language.PYTHON, solution(1, Language.PYTHON), new Scope.All());
+        var passed = (LabResult.Passed) result(1, Language.PYTHON, solution(1, Language.PYTHON), new TestScope.All());
 
         Stage first = LAB.stages().getFirst();
         assertThat(passed.stories()).isEqualTo(LabJudge.plan(first).total(first.rules()));
@@ -104,7 +105,7 @@ class LabGraderTest {
     @Test
     void aFailureIsAnnouncedThenShrunkAndAFixPassesItsStory() throws InterruptedException {
         var announced = new ArrayList<Verdict>();
-        var progress = new Progress() {
+        var progress = new JudgingListener() {
             @Override
             public void explaining(Judgement verdict) {
                 announced.add(verdict.verdict());
@@ -112,7 +113,7 @@ class LabGraderTest {
         };
         String inMemory = solution(1, Language.GO);
 
-        var failed = (LabResult.Failed) LabGrader.read(judged(2, Language.GO, inMemory, new Scope.All(), progress));
+        var failed = (LabResult.Failed) LabGrader.read(judged(2, Language.GO, inMemory, new TestScope.All(), progress));
 
         assertThat(announced).containsExactly(Verdict.WRONG_ANSWER);
         Story story = failed.shown().story();
@@ -121,7 +122,7 @@ class LabGraderTest {
         assertThat(failed.sentence()).matches("Your servers confirmed 1 like, but n. counts 0\\.");
         assertThat(failed.shown().replay().requests().getLast().offending()).isTrue();
         assertThat(failed.repeats()).isTrue();
-        assertThat(result(2, Language.GO, inMemory, new Scope.All())).isEqualTo(failed);
+        assertThat(result(2, Language.GO, inMemory, new TestScope.All())).isEqualTo(failed);
         assertThat(result(2, Language.GO, solution(2, Language.GO), custom(story)))
                 .isInstanceOf(LabResult.Passed.class);
     }
@@ -279,7 +280,7 @@ class LabGraderTest {
     void theRunThatEndsTheProgramIsFoundAmongMany() throws InterruptedException {
         String source = counter(Language.PYTHON, "import os", "os._exit(0)");
 
-        assertThat(LabCheck.told(result(1, Language.PYTHON, source, new Scope.All())))
+        assertThat(LabCheck.describe(result(1, Language.PYTHON, source, new TestScope.All())))
                 .endsWith("ends the whole program in like.");
     }
 
@@ -294,10 +295,10 @@ class LabGraderTest {
     @Test
     void aStoryFromElsewhereGetsNoVerdict() throws InterruptedException {
         String source = solution(1, Language.PYTHON);
-        Story other = new Story(3, 1, List.of(Request.of(1, 1, "bank", "like")), List.of(), List.of());
+        Story other = new Story(3, 1, List.of(ClientRequest.of(1, 1, "bank", "like")), List.of(), List.of());
 
         assertThat(result(1, Language.PYTHON, source, custom(other))).isInstanceOf(LabResult.Undecided.class);
-        assertThat(result(1, Language.PYTHON, source, new Scope.Custom(List.of("{}"))))
+        assertThat(result(1, Language.PYTHON, source, new TestScope.Custom(List.of("{}"))))
                 .isInstanceOf(LabResult.Undecided.class);
     }
 }

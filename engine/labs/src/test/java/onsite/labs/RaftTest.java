@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.exercise.Slug;
-import onsite.labs.program.Source;
-import onsite.labs.search.Search;
-import onsite.labs.world.Chaos;
+import onsite.labs.program.LabSource;
+import onsite.labs.search.FailureSearch;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import org.junit.jupiter.api.Test;
 
 /// What the lab's own solutions and broken versions don't show about its rules.
@@ -33,28 +33,29 @@ class RaftTest {
     private static final String SOLUTION =
             Objects.requireNonNull(LAST.solutions().get(Language.PYTHON)).text();
 
-    private static Source python(String text) {
+    private static LabSource python(String text) {
         assumeTrue(Fixture.workshop().toolchain(Language.PYTHON).isPresent(), "needs Python");
-        return new Source(Language.PYTHON, "Raft", text, Optional.of(SOLUTION));
+        return new LabSource(Language.PYTHON, "Raft", text, Optional.of(SOLUTION));
     }
 
     private static String verdict(String text, int stories) throws Exception {
-        try (Workplace place = Fixture.workshop().enter(Progress.NONE);
-                var judge = LabJudge.open(place, LAST, python(text))) {
-            return LabCheck.told(judge.judge(new Search.Plan(List.of(), stories, 1), Progress.NONE, _ -> false));
+        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+                var judge = LabJudge.open(slot, LAST, python(text))) {
+            return LabCheck.describe(
+                    judge.judge(new FailureSearch.Plan(List.of(), stories, 1), JudgingListener.NONE, _ -> false));
         }
     }
 
     private static String replayed(String methods, Story story) throws Exception {
         String text = "from solution import Raft as Solution\nclass Raft(Solution):\n" + methods.indent(4);
-        try (Workplace place = Fixture.workshop().enter(Progress.NONE);
-                var judge = LabJudge.open(place, LAST, python(text))) {
-            return LabCheck.told(judge.replay(story));
+        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+                var judge = LabJudge.open(slot, LAST, python(text))) {
+            return LabCheck.describe(judge.replay(story));
         }
     }
 
     private static Story settled(String method, Object... arguments) {
-        return new Story(5, 1, List.of(Request.of(2_000, 1, "n1", method, arguments)), List.of(), List.of());
+        return new Story(5, 1, List.of(ClientRequest.of(2_000, 1, "n1", method, arguments)), List.of(), List.of());
     }
 
     @Test
@@ -79,7 +80,7 @@ class RaftTest {
     void serversThatNeverRestOrNeverStopTalkingFail() throws Exception {
         assertThat(replayed(
                         "def beat(self, term): pass",
-                        settled("whoLeads").with(List.of(Request.of(3_000, 1, "n1", "whoLeads")), List.of())))
+                        settled("whoLeads").with(List.of(ClientRequest.of(3_000, 1, "n1", "whoLeads")), List.of())))
                 .contains("there's still an election");
         assertThat(replayed(
                         "def replicate(self, to): [Solution.replicate(self, to) for _ in range(5)]",
@@ -119,7 +120,7 @@ class RaftTest {
                 1,
                 List.of(),
                 List.of(Fault.crash(1, Fault.FOREVER, "n5")),
-                List.of(Request.of(0, 1, "n1", "whoLeads")));
+                List.of(ClientRequest.of(0, 1, "n1", "whoLeads")));
 
         assertThat(replayed(sleeps.replace("%d", "9000"), story)).isEqualTo("It passes.");
         assertThat(replayed(sleeps.replace("%d", "11000"), story))
@@ -128,26 +129,31 @@ class RaftTest {
 
     @Test
     void aDirectedStoryGivesTheSameRunWithoutItsDirector() throws Exception {
-        Rules rules = LAST.rules();
-        var directed = new ArrayList<Run>();
+        LabRules rules = LAST.rules();
+        var directed = new ArrayList<SimulatedRun>();
         for (int seed = 0; seed < 60; seed++) {
             var random = new Random(seed * 7_919L);
             rules.director(random)
-                    .ifPresent(director -> directed.add(Run.directed(
-                            rules, 5, random.nextInt(99), new Chaos(rules, random, 2, Map.of()), director)));
+                    .ifPresent(director -> directed.add(SimulatedRun.directed(
+                            rules,
+                            5,
+                            random.nextInt(99),
+                            new RandomFaultInjector(rules, random, 2, Map.of()),
+                            director)));
         }
-        try (Workplace place = Fixture.workshop().enter(Progress.NONE);
-                var judge = LabJudge.open(place, LAST, python(SOLUTION))) {
+        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+                var judge = LabJudge.open(slot, LAST, python(SOLUTION))) {
             judge.program().play(directed.iterator(), _ -> {});
-            List<Run> again =
-                    directed.stream().map(run -> Run.of(rules, run.told())).toList();
+            List<SimulatedRun> again = directed.stream()
+                    .map(run -> SimulatedRun.of(rules, run.recordedStory()))
+                    .toList();
             judge.program().play(again.iterator(), _ -> {});
 
-            assertThat(directed).hasSizeGreaterThan(40).allMatch(run -> rules.isFair(run.told()));
-            assertThat(again.stream().map(Run::notes).toList())
-                    .isEqualTo(directed.stream().map(Run::notes).toList());
-            assertThat(again.stream().map(Run::now).toList())
-                    .isEqualTo(directed.stream().map(Run::now).toList());
+            assertThat(directed).hasSizeGreaterThan(40).allMatch(run -> rules.isFair(run.recordedStory()));
+            assertThat(again.stream().map(SimulatedRun::notes).toList())
+                    .isEqualTo(directed.stream().map(SimulatedRun::notes).toList());
+            assertThat(again.stream().map(SimulatedRun::now).toList())
+                    .isEqualTo(directed.stream().map(SimulatedRun::now).toList());
         }
     }
 }

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Objects;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.exercise.Slug;
-import onsite.labs.program.Program;
-import onsite.labs.world.Answer;
-import onsite.labs.world.DiskUse;
+import onsite.labs.program.LabProcess;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.DiskEvent;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Request;
-import onsite.labs.world.Run;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,27 +82,27 @@ class StoreDriversTest {
                 1,
                 1,
                 List.of(
-                        Request.of(10, 1, "n1", "put", "k", "v"),
-                        Request.of(30, 1, "n1", "get", "k"),
-                        Request.of(40, 1, "n1", Request.RESTART),
-                        Request.of(40, 1, "n1", "get", "k"),
-                        Request.of(50, 1, "n1", "remove", "k")),
+                        ClientRequest.of(10, 1, "n1", "put", "k", "v"),
+                        ClientRequest.of(30, 1, "n1", "get", "k"),
+                        ClientRequest.of(40, 1, "n1", ClientRequest.RESTART),
+                        ClientRequest.of(40, 1, "n1", "get", "k"),
+                        ClientRequest.of(50, 1, "n1", "remove", "k")),
                 List.of(Fault.of(Fault.Kind.FULL_DISK, 1, 99, 11, "n1")),
                 List.of());
-        Run run = Run.of(LAB.stages().getLast().rules(), story);
+        SimulatedRun run = SimulatedRun.of(LAB.stages().getLast().rules(), story);
 
-        try (Workplace place = Fixture.workshop().enter(Progress.NONE);
-                Program program = Program.of(place, LAB.source(language, code))) {
+        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+                LabProcess program = LabProcess.of(slot, LAB.source(language, code))) {
             program.play(List.of(run).iterator(), _ -> {});
         }
 
         assertThat(run.answers())
-                .filteredOn(Answer::isOk)
-                .extracting(Answer::result)
+                .filteredOn(CompletedRequest::isOk)
+                .extracting(CompletedRequest::result)
                 .containsExactly(List.of(true, false, true, 7L, List.of("a", "b")), "1xy  z", "1xy  z");
         assertThat(run.diskUses())
-                .filteredOn(it -> it.kind() == DiskUse.Kind.READ)
-                .extracting(DiskUse::bytes)
+                .filteredOn(it -> it.kind() == DiskEvent.Kind.READ)
+                .extracting(DiskEvent::bytes)
                 .containsExactly(2, 6, 6);
         assertThat(run.mistake().orElseThrow().sentence())
                 .matches("n1 stops at line 1[234]: the disk is full\\. Use .* and go on\\.");

@@ -20,16 +20,16 @@ public final class Linearizability {
     private Linearizability() {}
 
     /// Never guesses: if the budget runs out, the result is [Result.Undecided].
-    public static <S> Result check(History history, Model<S> model, Budget budget) {
+    public static <S> Result check(History history, Model<S> model, SearchBudget budget) {
         Map<String, List<Operation>> byKey = history.operations().stream()
                 .collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
         List<List<Operation>> open = byKey.values().stream()
                 .sorted(Comparator.comparingInt((List<Operation> object) -> object.size()))
                 .toList();
-        for (Budget round : List.of(budget.atMost(FIRST_ROUND), budget)) {
+        for (SearchBudget round : List.of(budget.atMost(FIRST_ROUND), budget)) {
             var undecided = new ArrayList<List<Operation>>();
             for (List<Operation> object : open) {
-                switch (new ObjectCheck<>(model, round).check(object)) {
+                switch (new SingleObjectCheck<>(model, round).check(object)) {
                     case Result.Linearizable _ -> {}
                     case Result.Violation violation -> {
                         return violation;

@@ -13,12 +13,12 @@ public interface Model<S> {
     /// The models that the command line knows, by name.
     static Map<String, Model<?>> byName() {
         return Map.of(
-                "register", new Register(false),
-                "cas-register", new Register(true),
-                "kv", new KeyValue(),
-                "queue", new FifoQueue(),
-                "set", new ElementSet(),
-                "counter", new Counter());
+                "register", new RegisterModel(false),
+                "cas-register", new RegisterModel(true),
+                "kv", new KeyValueModel(),
+                "queue", new QueueModel(),
+                "set", new SetModel(),
+                "counter", new CounterModel());
     }
 
     S start();
@@ -65,7 +65,8 @@ public interface Model<S> {
         return Optional.empty();
     }
 
-    /// Explains why the last operation of a violation is impossible, in a sentence; empty if no simple reason exists.
+    /// Explains why the last operation of a violation is impossible, in a sentence; empty if no simple reason
+    /// exists.
     ///
     /// @param all the object's whole history
     /// @param proof the counterexample

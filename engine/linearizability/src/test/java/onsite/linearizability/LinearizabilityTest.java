@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LinearizabilityTest {
-    private static final Budget BUDGET = Budget.states(100_000);
+    private static final SearchBudget BUDGET = SearchBudget.states(100_000);
 
-    private static Result check(String model, Budget budget, String... lines) {
+    private static Result check(String model, SearchBudget budget, String... lines) {
         return Linearizability.check(
                 history(lines), Objects.requireNonNull(Model.byName().get(model)), budget);
     }
@@ -116,7 +116,7 @@ class LinearizabilityTest {
             lines[i] = i + " " + starts[i];
         }
         lines[starts.length] = "9 " + last;
-        assertThat(check(model, Budget.states(0), lines)).isEqualTo(new Result.Undecided());
+        assertThat(check(model, SearchBudget.states(0), lines)).isEqualTo(new Result.Undecided());
     }
 
     @Test
@@ -126,7 +126,7 @@ class LinearizabilityTest {
             lines[i] = i + " add " + 2 * (i * i + 1);
         }
         lines[20] = "20 read = 101";
-        assertThat(check("counter", new Budget(Integer.MAX_VALUE, () -> true), lines))
+        assertThat(check("counter", new SearchBudget(Integer.MAX_VALUE, () -> true), lines))
                 .isEqualTo(new Result.Undecided());
     }
 
@@ -154,7 +154,7 @@ class LinearizabilityTest {
 
     @Test
     void findsTheOperationsThatMatterAmongThousands() {
-        var recorder = new Recorder();
+        var recorder = new HistoryRecorder();
         for (int i = 0; i < 3000; i++) {
             recorder.invoke(1, "write", i);
             recorder.invoke(2, "read", null);
@@ -163,7 +163,7 @@ class LinearizabilityTest {
             recorder.invoke(3, "read", null);
             recorder.ok(3, i == 1000 ? i - 1 : i);
         }
-        assertThat(Linearizability.check(recorder.history(), new Register(false), BUDGET))
+        assertThat(Linearizability.check(recorder.history(), new RegisterModel(false), BUDGET))
                 .isInstanceOfSatisfying(
                         Result.Violation.class,
                         violation -> assertThat(violation.proof())

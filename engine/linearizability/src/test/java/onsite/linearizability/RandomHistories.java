@@ -11,7 +11,7 @@ final class RandomHistories {
     private final Random random;
     private final Plain plain;
     private final double crashes;
-    private final Recorder recorder = new Recorder();
+    private final HistoryRecorder recorder = new HistoryRecorder();
     private final Plain.Body object;
 
     /// Calls whose clients gave up. They may still take effect.

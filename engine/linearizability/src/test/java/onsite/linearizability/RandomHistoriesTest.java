@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RandomHistoriesTest {
-    private static final Budget BUDGET = Budget.states(1_000_000);
+    private static final SearchBudget BUDGET = SearchBudget.states(1_000_000);
 
     @ParameterizedTest
     @EnumSource

@@ -24,7 +24,7 @@ class RecordedHistoriesTest {
     private static final int CALLS = 100;
     private static final List<String> VALUES = List.of("a", "b", "c", "d");
 
-    private final Recorder recorder = new Recorder();
+    private final HistoryRecorder recorder = new HistoryRecorder();
 
     private interface Work {
         void run(int thread, int turn) throws Exception;
@@ -59,7 +59,7 @@ class RecordedHistoriesTest {
             }
         }
         return Linearizability.check(
-                recorder.history(), Objects.requireNonNull(Model.byName().get(model)), Budget.states(1_000_000));
+                recorder.history(), Objects.requireNonNull(Model.byName().get(model)), SearchBudget.states(1_000_000));
     }
 
     @Test

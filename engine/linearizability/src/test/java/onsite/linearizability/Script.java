@@ -11,7 +11,7 @@ final class Script {
     private Script() {}
 
     static History history(String... lines) {
-        var recorder = new Recorder();
+        var recorder = new HistoryRecorder();
         for (String line : lines) {
             String[] sides = line.split(" = ?", -1);
             String[] words = sides[0].split(" ");

@@ -30,7 +30,7 @@ final class Speed {
     private static void print(Plain plain, History history) {
         long start = nanos();
         Result result = Linearizability.check(
-                history, plain.model, new Budget(1_000_000, () -> nanos() - start > LIMIT.toNanos()));
+                history, plain.model, new SearchBudget(1_000_000, () -> nanos() - start > LIMIT.toNanos()));
         System.out.printf(
                 "%-26s %6d operations %8.1f ms  %s%n",
                 plain,

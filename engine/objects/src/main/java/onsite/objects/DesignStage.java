@@ -65,7 +65,7 @@ public record DesignStage(
 
     /// The names that a candidate's files can't have.
     public List<String> reserved() {
-        return Stream.concat(given.keySet().stream(), Programs.ours(language()).stream())
+        return Stream.concat(given.keySet().stream(), StageCompiler.ours(language()).stream())
                 .toList();
     }
 

@@ -10,66 +10,66 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.objects.StageResult.Failure;
-import onsite.workshop.Workplace;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Allowance;
-import onsite.workshop.run.Launch;
+import onsite.workshop.Slot;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.RunLog;
-import onsite.workshop.run.StandardRun;
+import onsite.workshop.run.StdioRun;
 
 /// The result of running a program on a list of scenarios.
 ///
 /// @param played the scenarios that it began, in order
 /// @param ending why the program ended
 /// @param rejection why Python code can't run at all; usually empty
-record ScenarioRun(List<Played> played, RunLog.Ending ending, List<CompilerMessage> rejection) {
+record ScenarioRun(List<ScenarioOutput> played, RunLog.Ending ending, List<CompilerMessage> rejection) {
     static final long MEMORY_BYTES = 256L << 20;
 
     /// The CPU limit stops an infinite loop. The wall-clock limit is much longer, for busy machines.
-    private static final Allowance ALLOWANCE =
-            new Allowance(Duration.ofSeconds(5), Duration.ofSeconds(60), MEMORY_BYTES, 8 << 20, 32);
+    private static final RunLimits ALLOWANCE =
+            new RunLimits(Duration.ofSeconds(5), Duration.ofSeconds(60), MEMORY_BYTES, 8 << 20, 32);
 
-    static ScenarioRun of(Workplace place, Language language, StandardProgram program, List<Scenario> scenarios)
+    static ScenarioRun of(Slot slot, Language language, StdioProgram program, List<Scenario> scenarios)
             throws IOException, InterruptedException {
         var input = new StringBuilder();
         for (Scenario scenario : scenarios) {
             input.append('>').append(scenario.setup()).append('\n');
             scenario.steps().forEach(step -> input.append('-').append(step).append('\n'));
         }
-        ScenarioRun run = of(place, language, program, input.toString());
+        ScenarioRun run = of(slot, language, program, input.toString());
         int last = run.played().size() - 1;
         if (last + 1 < scenarios.size()
                 && (last < 0
                         || run.played().get(last).said().size()
                                 == scenarios.get(last).steps().size())) {
-            run.played().add(Played.NOTHING); // it ended between two scenarios
+            run.played().add(ScenarioOutput.NOTHING); // it ended between two scenarios
         }
         return run;
     }
 
     /// @param input as `Acts.java` reads it
-    static ScenarioRun of(Workplace place, Language language, StandardProgram program, String input)
+    static ScenarioRun of(Slot slot, Language language, StdioProgram program, String input)
             throws IOException, InterruptedException {
-        var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
-        StandardRun run = place.runner().run(launch, out -> out.write(input.getBytes(StandardCharsets.UTF_8)));
+        var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+        StdioRun run = slot.runner().run(launch, out -> out.write(input.getBytes(StandardCharsets.UTF_8)));
         String output = run.output().text();
         String lines = switch (language) {
             case JAVA -> output;
-            case PYTHON -> MarkedOutput.unmarked(output);
+            case PYTHON -> DriverOutputParser.unmarked(output);
             case GO ->
-                MarkedOutput.unmarked(output)
+                DriverOutputParser.unmarked(output)
                         + (run.ending() == RunLog.Ending.DIED
-                                ? MarkedOutput.fatal(run.errors().text())
+                                ? DriverOutputParser.fatal(run.errors().text())
                                 : "");
         };
         return new ScenarioRun(
-                Played.read(lines),
+                ScenarioOutput.read(lines),
                 run.ending(),
-                language == Language.PYTHON ? MarkedOutput.rejection(output) : List.of());
+                language == Language.PYTHON ? DriverOutputParser.rejection(output) : List.of());
     }
 
-    /// Compares the actual outcomes with the expected ones. If the program was stopped, the last scenario that it began
-    /// failed.
+    /// Compares the actual outcomes with the expected ones. If the program was stopped, the last scenario that it
+    /// began failed.
     List<Failure> failures(List<Scenario> scenarios) {
         var failures = new ArrayList<Failure>();
         for (int i = 0; i < scenarios.size() && i < played.size(); i++) {
@@ -78,7 +78,7 @@ record ScenarioRun(List<Played> played, RunLog.Ending ending, List<CompilerMessa
         return failures;
     }
 
-    private static Optional<Failure> failure(Scenario scenario, Played played, RunLog.Ending ending) {
+    private static Optional<Failure> failure(Scenario scenario, ScenarioOutput played, RunLog.Ending ending) {
         List<String> steps = scenario.steps();
         for (int i = 0; i < steps.size(); i++) {
             boolean finished = i < played.said().size();

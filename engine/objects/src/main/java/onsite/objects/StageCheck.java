@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
 import onsite.objects.StageResult.Failure;
-import onsite.workshop.Workplace;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardProgram;
+import onsite.workshop.language.StdioProgram;
 
 /// Runs a candidate's classes through a stage's scenarios, and through random ones whose expected outcomes come from
 /// the Java reference, whatever the candidate's language. Thread-safe.
@@ -30,7 +30,7 @@ public final class StageCheck {
 
     /// Receives a failing result before its scenario is shrunk.
     @FunctionalInterface
-    public interface Known {
+    public interface EarlyResultListener {
         void tell(StageResult result) throws InterruptedException;
     }
 
@@ -38,31 +38,39 @@ public final class StageCheck {
     /// @param known gets an early result, whose scenario may still shrink
     /// @throws IOException if our own infrastructure failed
     public StageResult check(
-            Workplace place, DesignStage stage, Map<String, String> files, Known known, Progress progress)
+            Slot slot,
+            DesignStage stage,
+            Map<String, String> files,
+            EarlyResultListener known,
+            JudgingListener progress)
             throws IOException, InterruptedException {
-        return check(place, stage, files, Optional.of(known), progress);
+        return check(slot, stage, files, Optional.of(known), progress);
     }
 
     /// Checks without shrinking, so the failing scenario may be long.
-    StageResult verdict(Workplace place, DesignStage stage, Map<String, String> files)
+    StageResult verdict(Slot slot, DesignStage stage, Map<String, String> files)
             throws IOException, InterruptedException {
-        return check(place, stage, files, Optional.empty(), Progress.NONE);
+        return check(slot, stage, files, Optional.empty(), JudgingListener.NONE);
     }
 
     private StageResult check(
-            Workplace place, DesignStage stage, Map<String, String> files, Optional<Known> known, Progress progress)
+            Slot slot,
+            DesignStage stage,
+            Map<String, String> files,
+            Optional<EarlyResultListener> known,
+            JudgingListener progress)
             throws IOException, InterruptedException {
         progress.compiling();
-        switch (Programs.build(place, stage, files)) {
+        switch (StageCompiler.build(slot, stage, files)) {
             case Compilation.Rejected(List<CompilerMessage> messages) -> {
                 return rejected(stage, messages);
             }
-            case Compilation.Done(StandardProgram program) -> {
+            case Compilation.Done(StdioProgram program) -> {
                 try (program) {
                     progress.running(stage.scenarios().size() + 1);
                     var scenarios = new ArrayList<>(stage.scenarios());
-                    scenarios.addAll(random(place, stage.original()));
-                    ScenarioRun run = ScenarioRun.of(place, stage.language(), program, scenarios);
+                    scenarios.addAll(random(slot, stage.original()));
+                    ScenarioRun run = ScenarioRun.of(slot, stage.language(), program, scenarios);
                     if (!run.rejection().isEmpty()) {
                         return rejected(stage, run.rejection());
                     }
@@ -72,12 +80,12 @@ public final class StageCheck {
                         return result;
                     }
                     known.get().tell(result);
-                    try (StandardProgram reference = reference(place, stage.original())) {
+                    try (StdioProgram reference = reference(slot, stage.original())) {
                         Failure least = result.failure().orElseThrow();
                         return new StageResult(
                                 result.passed(),
                                 result.total(),
-                                Optional.of(new Shortening(place, stage.language(), program, reference).of(least)),
+                                Optional.of(new Shrinker(slot, stage.language(), program, reference).of(least)),
                                 result.failed(),
                                 List.of());
                     }
@@ -93,7 +101,7 @@ public final class StageCheck {
                 Optional.empty(),
                 Set.of(),
                 messages.stream()
-                        .map(message -> Programs.forPeople(stage, message))
+                        .map(message -> StageCompiler.forPeople(stage, message))
                         .toList());
     }
 
@@ -114,13 +122,13 @@ public final class StageCheck {
     }
 
     /// Returns random scenarios with the reference's outcomes.
-    private List<Scenario> random(Workplace place, DesignStage stage) throws IOException, InterruptedException {
+    private List<Scenario> random(Slot slot, DesignStage stage) throws IOException, InterruptedException {
         List<Scenario> cached = random.get(stage);
         if (cached != null) {
             return cached;
         }
-        try (StandardProgram reference = reference(place, stage)) {
-            List<Scenario> scenarios = ScenarioRun.of(place, Language.JAVA, reference, RANDOM + "\n").played().stream()
+        try (StdioProgram reference = reference(slot, stage)) {
+            List<Scenario> scenarios = ScenarioRun.of(slot, Language.JAVA, reference, RANDOM + "\n").played().stream()
                     .filter(it -> it.ended().isEmpty() && !it.said().isEmpty())
                     .map(it -> new Scenario("", stage.number(), it.setup(), it.said()))
                     .toList();
@@ -129,17 +137,16 @@ public final class StageCheck {
         }
     }
 
-    private static StandardProgram reference(Workplace place, DesignStage stage)
-            throws IOException, InterruptedException {
-        return switch (Programs.build(place, stage, stage.reference())) {
+    private static StdioProgram reference(Slot slot, DesignStage stage) throws IOException, InterruptedException {
+        return switch (StageCompiler.build(slot, stage, stage.reference())) {
             case Compilation.Rejected(List<CompilerMessage> messages) ->
                 throw new IOException("the reference doesn't compile: " + messages.getFirst());
-            case Compilation.Done(StandardProgram program) -> program;
+            case Compilation.Done(StdioProgram program) -> program;
         };
     }
 
     /// Shrinks a failing scenario by dropping steps and words as long as it still fails.
-    private record Shortening(Workplace place, Language language, StandardProgram program, StandardProgram reference) {
+    private record Shrinker(Slot slot, Language language, StdioProgram program, StdioProgram reference) {
         private static final int ROUNDS = 8;
         private static final int WORDS_MAX = 4;
 
@@ -158,11 +165,11 @@ public final class StageCheck {
             return language == Language.JAVA ? least : alone(least);
         }
 
-        /// Adds a caveat about shared state if the scenario passes on its own. In Java, the design review points that
-        /// out instead.
+        /// Adds a caveat about shared state if the scenario passes on its own. In Java, the design review
+        /// points that out instead.
         private Failure alone(Failure failure) throws IOException, InterruptedException {
             List<Scenario> one = List.of(failure.scenario());
-            if (!ScenarioRun.of(place, language, program, one).failures(one).isEmpty()) {
+            if (!ScenarioRun.of(slot, language, program, one).failures(one).isEmpty()) {
                 return failure;
             }
             boolean go = language == Language.GO;
@@ -179,14 +186,14 @@ public final class StageCheck {
         private Optional<Failure> shorter(Failure failure) throws IOException, InterruptedException {
             List<Scenario> tries = variants(failure.scenario());
             List<Scenario> possible = new ArrayList<>();
-            List<Played> right =
-                    ScenarioRun.of(place, Language.JAVA, reference, tries).played();
+            List<ScenarioOutput> right =
+                    ScenarioRun.of(slot, Language.JAVA, reference, tries).played();
             for (int i = 0; i < right.size(); i++) {
                 if (right.get(i).ended().isEmpty()) {
                     possible.add(tries.get(i).withSteps(right.get(i).said()));
                 }
             }
-            return ScenarioRun.of(place, language, program, possible).failures(possible).stream()
+            return ScenarioRun.of(slot, language, program, possible).failures(possible).stream()
                     .min(LEAST)
                     .filter(it -> LEAST.compare(it, failure) < 0);
         }

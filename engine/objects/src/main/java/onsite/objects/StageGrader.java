@@ -20,16 +20,16 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Timings;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.objects.StageResult.Failure;
 import onsite.objects.review.Finding;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
+import onsite.workshop.sandbox.HostFailure;
 
 /// Grades a submission by running a stage's scenarios.
 ///
@@ -37,13 +37,14 @@ import onsite.workshop.sandbox.MachineTrouble;
 /// list of the setup and the steps before the last. Its warnings are the design review's comments, for Java only.
 ///
 /// @param stage in any language: each submission is judged in its own
-public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck check, Supplier<Workshop> workshop)
+public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck check, Supplier<ProgramRunner> workshop)
         implements Grader {
     private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
     private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
         Optional<ObjectDesign> spoken = design.in(submission.language());
         if (spoken.isEmpty()) {
             return unplayed(
@@ -56,7 +57,7 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
                 .grade(submission, progress);
     }
 
-    private Judgement grade(Submission submission, Progress progress) throws InterruptedException {
+    private Judgement grade(Submission submission, JudgingListener progress) throws InterruptedException {
         Optional<String> taken = taken(submission);
         if (taken.isPresent()) {
             return unplayed(
@@ -70,25 +71,25 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
         if (isUnchanged(submission)) {
             return unchanged(submission);
         }
-        try (Workplace place = workshop.get().enter(progress)) {
-            place.stepAside();
+        try (Slot slot = workshop.get().acquire(progress)) {
+            slot.moveToUntimedPool();
             long start = System.nanoTime();
-            Reviewing reviewing = Reviewing.start(submission.files(), stage);
+            BackgroundReview reviewing = BackgroundReview.start(submission.files(), stage);
             StageResult result = check.check(
-                    place,
+                    slot,
                     stage,
                     submission.files(),
-                    known -> place.explain(judgement(submission, known, List.of(), start)),
+                    known -> slot.explain(judgement(submission, known, List.of(), start)),
                     progress);
             if (!result.messages().isEmpty()) {
                 return judgement(submission, result, List.of(), start);
             }
             if (!reviewing.isDone()) {
-                place.explain(judgement(submission, result, List.of(), start));
+                slot.explain(judgement(submission, result, List.of(), start));
             }
             return judgement(submission, result, reviewing.findings(), start);
         } catch (IOException e) {
-            return unplayed(submission, Verdict.JUDGE_ERROR, MachineTrouble.explain(e, submission));
+            return unplayed(submission, Verdict.JUDGE_ERROR, HostFailure.explain(e, submission));
         }
     }
 
@@ -99,8 +100,8 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
                         .equals(code(design.stages().getFirst().tangled()));
     }
 
-    /// Normalizes code for comparison: strips comments and whitespace, and numbers the identifiers, because renaming
-    /// doesn't change the structure.
+    /// Normalizes code for comparison: strips comments and whitespace, and numbers the identifiers, because
+    /// renaming doesn't change the structure.
     private String code(Map<String, String> files) {
         var own = new TreeMap<>(files);
         own.keySet().removeAll(stage.given().keySet());
@@ -166,7 +167,7 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
                         .map(this::failure)
                         .or(() -> result.messages().stream().findFirst().map(StageGrader::failure)),
                 cases(result),
-                Stream.concat(result.messages().stream(), findings.stream().map(Remark::warning))
+                Stream.concat(result.messages().stream(), findings.stream().map(DesignRemark::warning))
                         .toList(),
                 Optional.empty(),
                 new Timings(Duration.ZERO, took, took),

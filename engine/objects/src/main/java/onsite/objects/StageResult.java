@@ -41,7 +41,7 @@ public record StageResult(
         /// Summarizes the failure, such as `After 3 cars park and 1 leaves, car D is refused.`
         public String sentence() {
             List<String> steps = scenario.steps();
-            return StorySentence.of(steps.subList(0, steps.size() - 1), actual);
+            return ScenarioSummary.of(steps.subList(0, steps.size() - 1), actual);
         }
     }
 }

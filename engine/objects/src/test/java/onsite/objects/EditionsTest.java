@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// Designs in Python and Go, as far as nothing has to run.
 class EditionsTest {
-    private static final ObjectDesigns ALL = ObjectDesigns.read(Path.of("../../content"));
+    private static final ObjectDesignCatalog ALL = ObjectDesignCatalog.read(Path.of("../../content"));
     private static final Pattern CODE = Pattern.compile("(?<!`)`([^`\n]+)`(?!`)");
     private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
 
@@ -77,7 +77,7 @@ class EditionsTest {
                 "| Java | Go |\n|---|---|\n| `a` | `b` |\n| `a` and `b` | both |\n| `b` | `c` |\n| `gone` | x |\nnonsense";
         String text = "`a`, `b`, `a` and `b`";
 
-        Wording wording = Wording.read(table, text, diagnostics.in(Path.of("wording.md")));
+        PhraseTranslations wording = PhraseTranslations.read(table, text, diagnostics.in(Path.of("wording.md")));
 
         assertThat(wording.of(text)).isEqualTo("`b`, `c`, both");
         assertThat(diagnostics.all()).hasSize(2);
@@ -92,7 +92,8 @@ class EditionsTest {
             var printed = new StringBuilder();
             random.ints(random.nextInt(12), 0, letters.length()).forEach(at -> printed.append(letters.charAt(at)));
 
-            assertThat(Played.read(MarkedOutput.unmarked("\u001e>R\n" + printed + "\u001e=Car A parks\n")))
+            assertThat(ScenarioOutput.read(
+                            DriverOutputParser.unmarked("\u001e>R\n" + printed + "\u001e=Car A parks\n")))
                     .singleElement()
                     .matches(it -> it.said().equals(List.of("Car A parks"))
                             && it.ended().isEmpty())

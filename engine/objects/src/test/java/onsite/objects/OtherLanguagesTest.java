@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workshop;
-import onsite.workshop.WorkshopSettings;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,25 +29,25 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(300)
 class OtherLanguagesTest {
-    private static final ObjectDesigns ALL = ObjectDesigns.read(Path.of("../../content"));
+    private static final ObjectDesignCatalog ALL = ObjectDesignCatalog.read(Path.of("../../content"));
     private static final ObjectDesign LOT = design("parking-lot");
     private static final StageCheck CHECK = new StageCheck();
 
     @TempDir
     private static Path cache;
 
-    private static Workshop workshop;
+    private static ProgramRunner programRunner;
 
     @BeforeAll
     static void open() throws IOException {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
-        workshop = Workshop.open(
-                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
+        programRunner = ProgramRunner.open(
+                ProgramRunnerSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
     }
 
     @AfterAll
     static void close() {
-        workshop.close();
+        programRunner.close();
     }
 
     private static ObjectDesign design(String slug) {
@@ -69,8 +69,11 @@ class OtherLanguagesTest {
 
     private static Judgement grade(ObjectDesign design, Language language, Map<String, String> files)
             throws InterruptedException {
-        return new StageGrader(design, design.stages().get(1), CHECK, () -> workshop)
-                .grade(new Submission(design.slug(), language, new TreeMap<>(files)), new Scope.All(), Progress.NONE);
+        return new StageGrader(design, design.stages().get(1), CHECK, () -> programRunner)
+                .grade(
+                        new Submission(design.slug(), language, new TreeMap<>(files)),
+                        new TestScope.All(),
+                        JudgingListener.NONE);
     }
 
     private static Judgement.Failure failure(Language language, Map<String, String> files, Verdict verdict)

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.advice.Headroom;
-import onsite.simulation.advice.Remedy;
-import onsite.simulation.run.Run;
+import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 import org.junit.jupiter.api.Test;
 
 class AdviceTest {
-    private static Run failure(String name) throws IOException {
+    private static SimulationResult failure(String name) throws IOException {
         return Simulation.run(Designs.read(Files.readString(Path.of("../../content/failures", name + ".yaml"))));
     }
 
@@ -32,22 +32,26 @@ class AdviceTest {
 
     @Test
     void onlyWhatHelpsIsChanged() throws IOException {
-        assertThat(Remedy.find(failure("celebrity")).map(Remedy::changes).orElseThrow())
+        assertThat(SuggestedFix.find(failure("celebrity"))
+                        .map(SuggestedFix::changes)
+                        .orElseThrow())
                 .singleElement()
                 .asString()
                 .matches("workers: [67]\\d servers instead of 8");
-        assertThat(Remedy.find(failure("cache-stampede")).map(Remedy::changes).orElseThrow())
+        assertThat(SuggestedFix.find(failure("cache-stampede"))
+                        .map(SuggestedFix::changes)
+                        .orElseThrow())
                 .singleElement()
                 .asString()
                 .startsWith("coalesce: true for cache,");
-        assertThat(Remedy.find(failure("dead-server"))).isEmpty();
+        assertThat(SuggestedFix.find(failure("dead-server"))).isEmpty();
     }
 
     /// 1,100 requests a second that take 10 ms each keep 11 servers busy all the time, and the next
     /// component behind them needs more, too.
     @Test
     void severalBottlenecksGrowTogether() {
-        Run run = Simulation.run(Designs.read("""
+        SimulationResult run = Simulation.run(Designs.read("""
                                 load: {rate: 1100/s}
                                 run: {warmup: 5s, duration: 60s}
                                 entry: api
@@ -56,13 +60,13 @@ class AdviceTest {
                                   api: {servers: 10, service: constant 10ms, calls: [db]}
                                   db: {servers: 5, service: constant 10ms}
                                 """));
-        Optional<Remedy> remedy = Remedy.find(run);
+        Optional<SuggestedFix> remedy = SuggestedFix.find(run);
         assertThat(remedy.orElseThrow().run().meetsObjectives()).isTrue();
         assertThat(remedy.orElseThrow().changes())
                 .containsExactlyInAnyOrder("api: 12 servers instead of 10", "db: 12 servers instead of 5");
     }
 
-    private static Run run(String design) {
+    private static SimulationResult run(String design) {
         return Simulation.run(Designs.read("run: {warmup: 2s, duration: 30s}\nentry: api\n" + design));
     }
 
@@ -99,14 +103,16 @@ class AdviceTest {
                   api: {kind: service, machines: 1, calls: [db]}
                   db: {kind: database, machines: 2}
                 """;
-        assertThat(Remedy.find(run(design.formatted(2100))).map(Remedy::changes).orElseThrow())
+        assertThat(SuggestedFix.find(run(design.formatted(2100)))
+                        .map(SuggestedFix::changes)
+                        .orElseThrow())
                 .containsExactly("api: 8 servers instead of 4", "db: 32 servers instead of 64");
-        assertThat(Remedy.find(run(design.formatted(1100)))).isEmpty();
+        assertThat(SuggestedFix.find(run(design.formatted(1100)))).isEmpty();
     }
 
     @Test
     void aChoiceIsOnlyMadeByItsKindOfRequest() {
-        Run run = run("""
+        SimulationResult run = run("""
                         requests: {read: {rate: 1000/s}, write: {rate: 10/s}}
                         components:
                           api: {kind: service, machines: 2, choose: [{to: a, for: write}, {to: b, for: write}]}
@@ -128,11 +134,11 @@ class AdviceTest {
                   api: {kind: service, servers: 40, service: exponential 5ms, calls: [db]}
                   db: {kind: database, machines: 5, service: exponential 10ms}
                 """;
-        Run run = Simulation.run(Designs.read(design.formatted(3000)));
+        SimulationResult run = Simulation.run(Designs.read(design.formatted(3000)));
         assertThat(run.meetsObjectives()).isFalse();
-        assertThat(Remedy.find(run).map(Remedy::changes).orElseThrow())
+        assertThat(SuggestedFix.find(run).map(SuggestedFix::changes).orElseThrow())
                 .containsExactly("db: 32 servers instead of 160");
-        assertThat(Remedy.find(Simulation.run(Designs.read(design.formatted(500)))))
+        assertThat(SuggestedFix.find(Simulation.run(Designs.read(design.formatted(500)))))
                 .isEmpty();
     }
 }

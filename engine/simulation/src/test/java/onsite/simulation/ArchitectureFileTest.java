@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.design.Call;
-import onsite.simulation.design.Step;
+import onsite.simulation.design.CallStep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,7 +104,7 @@ class ArchitectureFileTest {
         assertThat(Designs.read(design).component("api").calls())
                 .hasSize(1)
                 .first()
-                .isInstanceOf(Step.Choice.class);
+                .isInstanceOf(CallStep.Choice.class);
         assertThat(Designs.read(design.replace("0.1}", "0.2}")).component("api").calls())
                 .hasSize(2)
                 .allMatch(Call.class::isInstance);

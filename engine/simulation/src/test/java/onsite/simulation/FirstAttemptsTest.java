@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import onsite.simulation.advice.Headroom;
-import onsite.simulation.advice.Remedy;
+import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.ArchitectureFile;
-import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +22,7 @@ class FirstAttemptsTest {
         return Files.readString(Path.of("src/test/resources", name + ".yaml"));
     }
 
-    private static Run run(String name) throws IOException {
+    private static SimulationResult run(String name) throws IOException {
         return Simulation.run(Designs.read(text(name)).during(List.of(), 5, 20));
     }
 
@@ -33,7 +33,7 @@ class FirstAttemptsTest {
         "blocking-chain, a timeout of 100 ms .*"
     })
     void adviceLeavesNoBacklogBehind(String name, String change) throws IOException {
-        assertThat(Remedy.find(run(name)).orElseThrow().changes())
+        assertThat(SuggestedFix.find(run(name)).orElseThrow().changes())
                 .singleElement()
                 .asString()
                 .matches(change);

@@ -3,8 +3,8 @@ package onsite.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -19,9 +19,9 @@ class SimulationTest {
                   cache: {servers: 1, service: constant 0.2ms, hits: 0.9, misses: [{to: db}]}
                   db: {servers: 4, service: lognormal 25ms 1.0}
                 """;
-        Run one = Simulation.run(Designs.read(yaml));
-        Run two = Simulation.run(Designs.read(yaml));
-        Run other = Simulation.run(Designs.read(yaml.replace("seed: 7", "seed: 8")));
+        SimulationResult one = Simulation.run(Designs.read(yaml));
+        SimulationResult two = Simulation.run(Designs.read(yaml));
+        SimulationResult other = Simulation.run(Designs.read(yaml.replace("seed: 7", "seed: 8")));
         assertThat(one.whole().all().meanLatency()).isEqualTo(two.whole().all().meanLatency());
         assertThat(one.whole().all().meanLatency())
                 .isNotEqualTo(other.whole().all().meanLatency());
@@ -30,7 +30,7 @@ class SimulationTest {
     /// Without randomness, everything can be calculated by hand.
     @Test
     void callsHappenInOrderOrSideBySide() {
-        Run run = Simulation.run(Designs.read("""
+        SimulationResult run = Simulation.run(Designs.read("""
                                 load: {rate: 1/s, arrivals: constant}
                                 run: {warmup: 0s, duration: 100s}
                                 entry: api
@@ -51,7 +51,7 @@ class SimulationTest {
         assertThat(run.whole().component("fast").throughput()).isCloseTo(4, within(0.05));
     }
 
-    private static Run load(String load, String more) {
+    private static SimulationResult load(String load, String more) {
         return Simulation.run(Designs.read("""
                         load: {%s}
                         run: {warmup: 0s, duration: 120s}
@@ -63,7 +63,7 @@ class SimulationTest {
 
     @Test
     void loadFollowsTheTimeOfDay() {
-        Run run = load("rate: 100/s, peak: 900/s, period: 120s", "");
+        SimulationResult run = load("rate: 100/s, peak: 900/s, period: 120s", "");
         assertThat(run.whole().all().sent()).isCloseTo(500, within(15.0));
         assertThat(run.between(58, 62).all().sent()).isCloseTo(900, within(60.0));
         assertThat(run.between(0, 4).all().sent()).isCloseTo(102, within(25.0));
@@ -71,20 +71,20 @@ class SimulationTest {
 
     @Test
     void burstsComeAtTheEndOfEachInterval() {
-        Run run = load("rate: 100/s, burst: {rate: 1000/s, every: 60s, lasts: 6s}", "");
+        SimulationResult run = load("rate: 100/s, burst: {rate: 1000/s, every: 60s, lasts: 6s}", "");
         assertThat(run.between(0, 54).all().sent()).isCloseTo(100, within(6.0));
         assertThat(run.between(114, 120).all().sent()).isCloseTo(1000, within(60.0));
     }
 
     @Test
     void usersWaitForAnswers() {
-        Run run = load("users: 100, think: constant 990ms", "");
+        SimulationResult run = load("users: 100, think: constant 990ms", "");
         assertThat(run.whole().all().throughput()).isCloseTo(100, within(1.0));
     }
 
     @Test
     void eventsEnd() {
-        Run run = load("rate: 500/s", """
+        SimulationResult run = load("rate: 500/s", """
                         events:
                           - {at: 30s, lasts: 30s, load: 3x}
                           - {at: 90s, lasts: 10s, component: api, set: {errors: 100%}}
@@ -99,7 +99,7 @@ class SimulationTest {
 
     @Test
     void runStopsWhenAMillionRequestsWait() {
-        Run run = load("rate: 100000/s", "");
+        SimulationResult run = load("rate: 100000/s", "");
         assertThat(run.stopped()).isTrue();
         assertThat(run.meetsObjectives()).isFalse();
         // 90,000 more requests a second arrive than the servers can handle.
@@ -108,7 +108,7 @@ class SimulationTest {
 
     @Test
     void serversCountOnlyWhileTheyExist() {
-        Run run = load("rate: 5000/s", "events: [{at: 60s, component: api, set: {servers: 200}}]");
+        SimulationResult run = load("rate: 5000/s", "events: [{at: 60s, component: api, set: {servers: 200}}]");
         assertThat(run.between(0, 60).component("api").utilization()).isCloseTo(0.5, within(0.01));
         assertThat(run.between(60, 120).component("api").utilization()).isCloseTo(0.25, within(0.01));
         assertThat(run.whole().component("api").utilization()).isCloseTo(1 / 3.0, within(0.01));

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.simulation.run.Estimate;
-import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
-import onsite.simulation.theory.Expected;
-import onsite.simulation.theory.Queueing;
-import onsite.simulation.theory.Theory;
+import onsite.simulation.run.SimulationResult;
+import onsite.simulation.theory.QueueingFormulas;
+import onsite.simulation.theory.QueueingNetworkAnalyzer;
+import onsite.simulation.theory.QueueingPrediction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,7 @@ class TheoryTest {
     private static final int REQUESTS = 400_000;
     private static final double NARROW = 0.16;
 
-    record Case(String name, String design, Function<Run, Estimate> measured, double theory) {
+    record Case(String name, String design, Function<SimulationResult, Estimate> measured, double theory) {
         @Override
         public String toString() {
             return name;
@@ -34,7 +34,7 @@ class TheoryTest {
     static List<Case> cases() {
         List<Case> cases = new ArrayList<>();
         for (double busy : new double[] {0.3, 0.5, 0.7, 0.8, 0.9}) {
-            cases.add(wait("M/M/1", 1, busy, "exponential 1s", Queueing.waitMMc(busy, 1, 1)));
+            cases.add(wait("M/M/1", 1, busy, "exponential 1s", QueueingFormulas.waitMMc(busy, 1, 1)));
             // The latency is exponential, too.
             cases.add(new Case(
                     "p99 of M/M/1, busy " + busy,
@@ -50,16 +50,17 @@ class TheoryTest {
                             servers,
                             busy,
                             "exponential 1s",
-                            Queueing.waitMMc(busy * servers, 1, servers)));
+                            QueueingFormulas.waitMMc(busy * servers, 1, servers)));
                 }
             }
         }
         cases.addAll(limited());
-        cases.add(wait("M/D/1", 1, 0.5, "constant 1s", Queueing.waitMG1(0.5, 1, 0)));
-        cases.add(wait("M/D/1", 1, 0.8, "constant 1s", Queueing.waitMG1(0.8, 1, 0)));
-        cases.add(wait("M/E3/1", 1, 0.7, "erlang 3 1s", Queueing.waitMG1(0.7, 1, 1 / 3.0)));
-        cases.add(wait("M/G/1, lognormal", 1, 0.6, "lognormal 1s 0.8", Queueing.waitMG1(0.6, 1, Math.expm1(0.64))));
-        cases.add(wait("M/H2/1", 1, 0.6, "hyperexponential 1s 4", Queueing.waitMG1(0.6, 1, 4)));
+        cases.add(wait("M/D/1", 1, 0.5, "constant 1s", QueueingFormulas.waitMG1(0.5, 1, 0)));
+        cases.add(wait("M/D/1", 1, 0.8, "constant 1s", QueueingFormulas.waitMG1(0.8, 1, 0)));
+        cases.add(wait("M/E3/1", 1, 0.7, "erlang 3 1s", QueueingFormulas.waitMG1(0.7, 1, 1 / 3.0)));
+        cases.add(wait(
+                "M/G/1, lognormal", 1, 0.6, "lognormal 1s 0.8", QueueingFormulas.waitMG1(0.6, 1, Math.expm1(0.64))));
+        cases.add(wait("M/H2/1", 1, 0.6, "hyperexponential 1s 4", QueueingFormulas.waitMG1(0.6, 1, 4)));
         cases.addAll(networks());
         for (int calls : new int[] {2, 10, 100}) {
             for (double share : new double[] {0.5, 0.99}) {
@@ -79,7 +80,7 @@ class TheoryTest {
         for (double[] numbers : each) {
             int servers = (int) numbers[0];
             int queue = (int) numbers[2];
-            var theory = Queueing.limited(numbers[1] * servers, 1, servers, queue);
+            var theory = QueueingFormulas.limited(numbers[1] * servers, 1, servers, queue);
             String name = "M/M/%d/%d, busy %s".formatted(servers, servers + queue, numbers[1]);
             String design = one(servers, numbers[1], "exponential 1s", ", queue: " + queue);
             cases.add(new Case(name + ": wait", design, api(), theory.meanWait()));
@@ -94,7 +95,7 @@ class TheoryTest {
                 "M/G/5/5: rejected",
                 one(5, 0.8, "lognormal 1s 1", ", queue: 0"),
                 run -> run.whole().component("api").rejectedShare(),
-                Queueing.erlangB(4, 5)));
+                QueueingFormulas.erlangB(4, 5)));
         return cases;
     }
 
@@ -108,9 +109,9 @@ class TheoryTest {
                   b: {servers: 2, service: exponential 3s, calls: [{to: c}]}
                   c: {servers: 1, service: exponential 1s}
                 """;
-        double a = Queueing.waitMMc(0.5, 1, 1);
-        double b = Queueing.waitMMc(0.5, 3, 2);
-        double c = Queueing.waitMMc(0.7, 1, 1);
+        double a = QueueingFormulas.waitMMc(0.5, 1, 1);
+        double b = QueueingFormulas.waitMMc(0.5, 3, 2);
+        double c = QueueingFormulas.waitMMc(0.7, 1, 1);
         return List.of(
                 new Case("Jackson: a", jackson, wait("a"), a),
                 new Case("Jackson: b", jackson, wait("b"), b),
@@ -226,11 +227,11 @@ class TheoryTest {
         return new Case(name + ", busy " + busy, one(servers, busy, service, ""), api(), theory);
     }
 
-    private static Function<Run, Estimate> api() {
+    private static Function<SimulationResult, Estimate> api() {
         return wait("api");
     }
 
-    private static Function<Run, Estimate> wait(String component) {
+    private static Function<SimulationResult, Estimate> wait(String component) {
         return run -> run.whole().component(component).meanWait();
     }
 
@@ -267,7 +268,7 @@ class TheoryTest {
     void intervalsMissTheTruthAsRarelyAsTheySay() {
         int missed = 0;
         for (int seed = 1; seed <= 200; seed++) {
-            Run run = Simulation.run(Designs.read("""
+            SimulationResult run = Simulation.run(Designs.read("""
                                     load: {rate: 0.7/s}
                                     run: {warmup: 100s, duration: 20000s, seed: %d}
                                     entry: api
@@ -282,11 +283,11 @@ class TheoryTest {
 
     @Test
     void formulasAgreeWithTextbooks() {
-        assertThat(Queueing.erlangB(8, 10)).isCloseTo(0.1217, within(1e-4));
-        assertThat(Queueing.erlangC(8, 10)).isCloseTo(0.4092, within(1e-4));
+        assertThat(QueueingFormulas.erlangB(8, 10)).isCloseTo(0.1217, within(1e-4));
+        assertThat(QueueingFormulas.erlangC(8, 10)).isCloseTo(0.4092, within(1e-4));
         // M/M/1/3 with equal rates: all four states are equally likely.
-        assertThat(Queueing.limited(1, 1, 1, 2).rejected()).isCloseTo(0.25, within(1e-9));
-        assertThat(Queueing.limited(1, 1, 1, 2).meanWait()).isCloseTo(1, within(1e-9));
+        assertThat(QueueingFormulas.limited(1, 1, 1, 2).rejected()).isCloseTo(0.25, within(1e-9));
+        assertThat(QueueingFormulas.limited(1, 1, 1, 2).meanWait()).isCloseTo(1, within(1e-9));
     }
 
     @Test
@@ -299,20 +300,20 @@ class TheoryTest {
                   cache: {servers: 1, service: constant 0.2ms, hits: 0.9, misses: [{to: db}]}
                   db: {servers: 4, service: lognormal 25ms 1.0}
                 """;
-        assertThat(Theory.of(Designs.read(design)))
+        assertThat(QueueingNetworkAnalyzer.of(Designs.read(design)))
                 .hasEntrySatisfying("api", found -> {
                     assertThat(found.model()).isEqualTo("M/M/10");
-                    assertThat(found.meanWait()).isCloseTo(Queueing.waitMMc(900, 0.01, 10), within(1e-9));
+                    assertThat(found.meanWait()).isCloseTo(QueueingFormulas.waitMMc(900, 0.01, 10), within(1e-9));
                 })
                 .hasEntrySatisfying("cache", found -> assertThat(found.model()).isEqualTo("M/D/1"))
                 .doesNotContainKey("db");
-        assertThat(Theory.of(Designs.read(design.replace("900/s", "900/s, timeout: 1s"))))
+        assertThat(QueueingNetworkAnalyzer.of(Designs.read(design.replace("900/s", "900/s, timeout: 1s"))))
                 .isEmpty();
-        assertThat(Theory.of(Designs.read(design.replace("900/s", "900/s, arrivals: constant"))))
+        assertThat(QueueingNetworkAnalyzer.of(Designs.read(design.replace("900/s", "900/s, arrivals: constant"))))
                 .isEmpty();
-        assertThat(Stream.of(Theory.of(Designs.read(design.replace("900/s", "1100/s"))))
+        assertThat(Stream.of(QueueingNetworkAnalyzer.of(Designs.read(design.replace("900/s", "1100/s"))))
                         .flatMap(all -> all.values().stream())
-                        .map(Expected::model))
+                        .map(QueueingPrediction::model))
                 .containsExactly("M/M/10/1010");
     }
 }

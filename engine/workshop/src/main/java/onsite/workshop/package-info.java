@@ -1,7 +1,7 @@
 /// Runs all untrusted programs: submissions, solutions, validators, and the code on cards. Independent of exercises,
 /// tests and verdicts.
 ///
-/// To run something, ask the [Workshop] for a [Workplace], which blocks until one is free. [FairQueue] decides the
+/// To run something, ask the [ProgramRunner] for a [Slot], which blocks until one is free. [FairQueue] decides the
 /// order.
 ///
 /// ```java
@@ -10,10 +10,10 @@
 /// }
 /// ```
 ///
-/// - One program, to completion: [onsite.workshop.run.StandardRunner#run].
-/// - Several concurrently: [onsite.workshop.run.Job]. They can communicate through pipes or a private network, and each
-///   can be killed and restarted at any time.
-/// - A function, on many inputs: [onsite.workshop.run.Runner].
+/// - One program, to completion: [onsite.workshop.run.StdioRunner#run].
+/// - Several concurrently: [onsite.workshop.run.ProgramGroup]. They can communicate through pipes or a private network,
+///   and each can be killed and restarted at any time.
+/// - A function, on many inputs: [onsite.workshop.run.FunctionRunner].
 @NullMarked
 package onsite.workshop;
 

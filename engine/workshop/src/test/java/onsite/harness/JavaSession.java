@@ -32,20 +32,20 @@ final class JavaSession {
         var tests = new ArrayList<String>();
         for (String step : steps) {
             if (step.startsWith(PROGRAM)) {
-                new Frame(Frame.PROGRAM, new byte[0]).writeTo(script);
+                new RequestFrame(RequestFrame.PROGRAM, new byte[0]).writeTo(script);
                 script.write(step.substring(PROGRAM.length()).getBytes(UTF_8));
                 continue;
             }
             tests.add(step);
             String[] words = step.split(" ", 3);
             boolean weighs = step.startsWith(WEIGH);
-            new Frame(
-                            weighs ? Frame.WEIGH + Integer.parseInt(words[1]) : Frame.TEST,
+            new RequestFrame(
+                            weighs ? RequestFrame.WEIGH + Integer.parseInt(words[1]) : RequestFrame.TEST,
                             encoder.encode(parsed, weighs ? words[2] : step))
                     .writeTo(script);
         }
         var output = new ByteArrayOutputStream();
-        var prints = new MarkedPrints(new ByteArrayOutputStream());
+        var prints = new MarkedPrintStream(new ByteArrayOutputStream());
         new RunSession(lines(script.toByteArray()), output, prints).run();
         var answers = new ArrayList<String>();
         for (String line : output.toString(UTF_8).lines().toList()) {
@@ -68,13 +68,13 @@ final class JavaSession {
         }
     }
 
-    private static Lines lines(byte[] bytes) {
-        return new Lines(new ByteArrayInputStream(bytes));
+    private static ProtocolReader lines(byte[] bytes) {
+        return new ProtocolReader(new ByteArrayInputStream(bytes));
     }
 
     private static String classes(Map<String, String> files) throws IOException {
-        try (var compiler = new JavaSources(false)) {
-            JavaSources.Result result = compiler.compile(files, JavaSources.Mode.SOLUTION);
+        try (var compiler = new InMemoryCompiler(false)) {
+            InMemoryCompiler.Result result = compiler.compile(files, InMemoryCompiler.Mode.SOLUTION);
             assertThat(result.messages()).isEmpty();
             return JavaProgram.lines(result.classes());
         }

@@ -73,10 +73,10 @@ class RunSessionTest {
     class Weights {
         private static final Pattern WEIGHT = Pattern.compile("ok \\[(\\d+),(\\d+),(\\d+)]");
 
-        private static HeapScale.Weight weight(String answer) {
+        private static HeapMeter.Usage weight(String answer) {
             Matcher matcher = WEIGHT.matcher(answer);
             assertThat(matcher.matches()).as(answer).isTrue();
-            return new HeapScale.Weight(
+            return new HeapMeter.Usage(
                     Long.parseLong(matcher.group(1)),
                     Long.parseLong(matcher.group(2)),
                     Long.parseLong(matcher.group(3)));
@@ -88,9 +88,9 @@ class RunSessionTest {
             List<String> answers = function("f(n: int) -> int", source, "heap 0 [1]", "heap 0 [1000000]", "[3]");
 
             assertThat(answers.getLast()).isEqualTo("ok 3");
-            HeapScale.Weight weight = weight(answers.get(1));
-            assertThat(weight.allocated()).isBetween(4_000_016L, 4_100_000L);
-            assertThat(weight.live()).isZero();
+            HeapMeter.Usage usage = weight(answers.get(1));
+            assertThat(usage.allocated()).isBetween(4_000_016L, 4_100_000L);
+            assertThat(usage.live()).isZero();
         }
 
         @Test
@@ -109,11 +109,11 @@ class RunSessionTest {
                         }
                     }
                     """;
-            HeapScale.Weight weight = weight(
+            HeapMeter.Usage usage = weight(
                     function("f(n: int) -> int", source, "heap 3 [2000000]").getFirst());
 
-            assertThat(weight.allocated()).isGreaterThan(160_000_000);
-            assertThat(weight.live()).isLessThan(40_000_000);
+            assertThat(usage.allocated()).isGreaterThan(160_000_000);
+            assertThat(usage.live()).isLessThan(40_000_000);
         }
 
         @Test
@@ -333,7 +333,7 @@ class RunSessionTest {
 
         @Test
         void whatHasToChangeIsNamed() throws IOException {
-            String problem = "entry " + Judgement.MISFIT;
+            String problem = "entry " + Judgement.SIGNATURE_MISMATCH;
             assertThat(function("f(a: int) -> int", "class Other {}", "[1]"))
                     .containsExactly(problem + "add int f(int a) to class Other");
             assertThat(function("f(a: int) -> int", "class Solution { int f(String a) { return 0; } }", "[1]"))

@@ -10,7 +10,7 @@ import java.util.Objects;
 import onsite.systems.blocks.broadcast.RedisBroadcast;
 import onsite.systems.blocks.broadcast.UdpBroadcast;
 import onsite.systems.blocks.http.JsonServer;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import onsite.systems.run.Instance;
 import onsite.systems.run.SystemGuide;
 
@@ -20,10 +20,10 @@ public final class Chat {
     private static final String LAST_SEQS = "lastSeqs";
 
     private final MessageStore store;
-    private final Switchboard switchboard;
+    private final MessageRouter switchboard;
     private final Conversations conversations;
 
-    private Chat(MessageStore store, Switchboard switchboard) {
+    private Chat(MessageStore store, MessageRouter switchboard) {
         this.store = store;
         this.switchboard = switchboard;
         this.conversations = new Conversations(store, switchboard);
@@ -35,9 +35,9 @@ public final class Chat {
         var database = instance.database();
         var store = new MessageStore(database, clock);
         var others = instance.real()
-                ? new RedisBroadcast(instance.engine(Engine.REDIS), instance.space())
+                ? new RedisBroadcast(instance.engine(BackingService.REDIS), instance.space())
                 : new UdpBroadcast(instance.ports(), instance.port());
-        var switchboard = new Switchboard(store, others, clock);
+        var switchboard = new MessageRouter(store, others, clock);
         var chat = new Chat(store, switchboard);
         String page = SystemGuide.source("onsite.systems.chat.phones.html").orElseThrow();
 

@@ -17,7 +17,7 @@ import org.eclipse.jetty.websocket.api.StatusCode;
 /// One client's WebSocket. [OrderedDelivery] makes sure that the client gets each message once and in order, however it
 /// reaches this server.
 ///
-/// Everything here runs sequentially on one virtual thread, so nothing needs a lock. When a client reads so slowly that
+/// All writes and deliveries run on one virtual thread, so they need no lock. When a client reads so slowly that
 /// the work piles up, we disconnect it. It can reconnect and resume.
 final class Connection {
     private static final int WAITING_MAX = 1_000;

@@ -32,9 +32,9 @@ final class Conversations {
     private static final int TEXT_LENGTH_MAX = 4_000;
 
     private final MessageStore store;
-    private final Switchboard switchboard;
+    private final MessageRouter switchboard;
 
-    Conversations(MessageStore store, Switchboard switchboard) {
+    Conversations(MessageStore store, MessageRouter switchboard) {
         this.store = store;
         this.switchboard = switchboard;
     }

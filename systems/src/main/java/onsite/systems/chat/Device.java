@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import onsite.systems.blocks.http.LastingSocket;
+import onsite.systems.blocks.http.ReconnectingWebSocket;
 import onsite.systems.chat.Protocol.Accepted;
 import onsite.systems.chat.Protocol.Message;
 import onsite.systems.chat.Protocol.Reply;
@@ -20,7 +20,7 @@ import onsite.systems.chat.Protocol.Send;
 ///
 /// This is the other half of "exactly once". The device retries, so every message arrives at least once. The server
 /// deduplicates, so it arrives at most once.
-final class Device extends LastingSocket {
+final class Device extends ReconnectingWebSocket {
     private final Consumer<Reply> inbox;
     private final Map<String, Long> lastSeqs = new HashMap<>();
     private final Map<String, Send> unaccepted = new LinkedHashMap<>();

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import onsite.systems.blocks.redis.CommandException;
 import onsite.systems.blocks.redis.Commands;
 import onsite.systems.blocks.redis.Glob;
 import onsite.systems.blocks.redis.Numbers;
-import onsite.systems.blocks.redis.Refused;
 import onsite.systems.blocks.redis.Reply;
 
 /// Commands about a client's connection and the node at its end, such as `HELLO` and `INFO`.
@@ -66,8 +66,8 @@ final class Connection {
         };
     }
 
-    static Refused unknown(String subcommand, String command, String known) {
-        return new Refused(
+    static CommandException unknown(String subcommand, String command, String known) {
+        return new CommandException(
                 "ERR unknown subcommand '%.128s'. This cache only has %s %s.".formatted(subcommand, command, known));
     }
 
@@ -75,9 +75,9 @@ final class Connection {
     private String hello(List<String> words) {
         if (!words.isEmpty()) {
             long version = Numbers.whole(words.getFirst())
-                    .orElseThrow(() -> new Refused("ERR Protocol version is not an integer or out of range"));
+                    .orElseThrow(() -> new CommandException("ERR Protocol version is not an integer or out of range"));
             if (version != 2 && version != 3) {
-                throw new Refused("NOPROTO unsupported protocol version");
+                throw new CommandException("NOPROTO unsupported protocol version");
             }
             String newName = name;
             for (int i = 1; i < words.size(); i++) {
@@ -86,7 +86,7 @@ final class Connection {
                 } else if (words.get(i).equalsIgnoreCase("SETNAME") && i + 1 < words.size()) {
                     newName = words.get(++i);
                 } else {
-                    throw new Refused("ERR Syntax error in HELLO option '" + words.get(i) + "'");
+                    throw new CommandException("ERR Syntax error in HELLO option '" + words.get(i) + "'");
                 }
             }
             rename(newName);
@@ -112,21 +112,21 @@ final class Connection {
     /// Like a Redis without a password: there's one user, and any password will do.
     private static String authenticate(List<String> words) {
         if (words.size() == 1) {
-            throw new Refused("ERR AUTH <password> called without any password configured for the default"
+            throw new CommandException("ERR AUTH <password> called without any password configured for the default"
                     + " user. Are you sure your configuration is correct?");
         }
         if (words.size() > 2) {
-            throw Refused.syntax();
+            throw CommandException.syntax();
         }
         if (!words.getFirst().equals("default")) {
-            throw new Refused("WRONGPASS invalid username-password pair or user is disabled.");
+            throw new CommandException("WRONGPASS invalid username-password pair or user is disabled.");
         }
         return Reply.OK;
     }
 
     private String rename(String newName) {
         if (!newName.matches("[!-~]*")) {
-            throw new Refused("ERR Client names cannot contain spaces, newlines or special characters.");
+            throw new CommandException("ERR Client names cannot contain spaces, newlines or special characters.");
         }
         name = newName;
         return Reply.OK;
@@ -138,7 +138,7 @@ final class Connection {
             throw unknown(words.getFirst(), "CLIENT", "SETNAME, GETNAME and ID");
         }
         if (words.size() != (subcommand.equals("setname") ? 2 : 1)) {
-            throw Refused.wrongNumber("client|" + subcommand);
+            throw CommandException.wrongNumber("client|" + subcommand);
         }
         return switch (subcommand) {
             case "setname" -> rename(words.get(1));
@@ -152,7 +152,7 @@ final class Connection {
             throw unknown(words.getFirst(), "CONFIG", "GET");
         }
         if (words.size() == 1) {
-            throw Refused.wrongNumber("config|get");
+            throw CommandException.wrongNumber("config|get");
         }
         var settings = new TreeMap<String, String>();
         settings.put("save", Reply.bulk(""));

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import onsite.systems.run.Instance;
 import onsite.systems.run.LoadBalancer;
 
@@ -29,7 +29,7 @@ public final class DistributedCache {
         var instance = new Instance(arguments);
         if (instance.real()) {
             // Compare: the same ports, the same clients, but one real Redis behind them.
-            int redis = URI.create(instance.engine(Engine.REDIS)).getPort();
+            int redis = URI.create(instance.engine(BackingService.REDIS)).getPort();
             instance.run(Map.of(), new LoadBalancer(instance.port(), List.of(redis))::close);
         }
         var members = new Members(instance.number(), instance.ports());

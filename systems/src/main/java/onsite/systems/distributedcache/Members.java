@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.systems.blocks.consistenthashing.Ring;
-import onsite.systems.blocks.redis.Link;
+import onsite.systems.blocks.redis.PipelinedConnection;
 import onsite.systems.blocks.redis.Reply;
 
 /// One node's view of the cluster's membership. Each key has an owner, and a replica on one more node.
@@ -20,7 +20,7 @@ final class Members {
 
     private final int self;
     private final List<Integer> ports;
-    private final Map<Integer, Link> links = new HashMap<>();
+    private final Map<Integer, PipelinedConnection> links = new HashMap<>();
     private volatile Ring ring;
 
     /// @param ports by number of the node
@@ -71,7 +71,7 @@ final class Members {
         return keepers(ring, key).contains(self);
     }
 
-    void add(int node, Link link) {
+    void add(int node, PipelinedConnection link) {
         links.put(node, link);
         ring = ring.with(node);
     }
@@ -80,7 +80,7 @@ final class Members {
         for (int node = 0; node < ports.size(); node++) {
             if (node != self) {
                 try {
-                    add(node, new Link(port(node)));
+                    add(node, new PipelinedConnection(port(node)));
                 } catch (IOException e) {
                     // It isn't running. When it starts, it will join us.
                 }
@@ -98,39 +98,39 @@ final class Members {
         return keepers(ring, key).stream().filter(node -> node != self).findFirst();
     }
 
-    /// Replicates changes. Each replica gets one message, so it applies all of its changes or none. Call it under the
-    /// lock in which the keys changed, so that replicas change in the same order.
+    /// Replicates changes. Each replica gets one message, so it applies all of its changes or none. Call it under
+    /// the lock in which the keys changed, so that replicas change in the same order.
     ///
     /// @param now when they happened
-    List<Link.Pending> copy(List<List<String>> changes, long now) {
+    List<PipelinedConnection.Pending> copy(List<List<String>> changes, long now) {
         var byNode = new HashMap<Integer, List<List<String>>>();
         for (List<String> words : changes) {
             neighbor(words.get(1))
                     .ifPresent(node ->
                             byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(words));
         }
-        var sent = new ArrayList<Link.Pending>();
+        var sent = new ArrayList<PipelinedConnection.Pending>();
         byNode.forEach((node, its) -> sent.add(tell(node, Messages.changes("COPY", now, its))));
         return sent;
     }
 
-    List<Link.Pending> tellAll(List<String> message) {
+    List<PipelinedConnection.Pending> tellAll(List<String> message) {
         return links.values().stream().map(link -> link.send(message)).toList();
     }
 
-    private Link.Pending tell(int node, List<String> message) {
+    private PipelinedConnection.Pending tell(int node, List<String> message) {
         return Objects.requireNonNull(links.get(node)).send(message);
     }
 
     /// Waits for replies.
     ///
     /// @return whether all were `OK`, which they aren't if a node died
-    static boolean allDone(List<Link.Pending> replies) {
+    static boolean allDone(List<PipelinedConnection.Pending> replies) {
         return replies.stream().allMatch(reply -> reply.await().equals(Reply.OK));
     }
 
-    /// Hands a key off to its new nodes after a membership change, if we're the first of its old nodes that is still
-    /// alive.
+    /// Hands a key off to its new nodes after a membership change, if we're the first of its old nodes that is
+    /// still alive.
     ///
     /// @param before the previous ring
     /// @param commands recreate the key

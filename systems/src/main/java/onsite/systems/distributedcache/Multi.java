@@ -6,10 +6,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import onsite.systems.blocks.redis.CommandException;
 import onsite.systems.blocks.redis.Commands;
-import onsite.systems.blocks.redis.Refused;
 import onsite.systems.blocks.redis.Reply;
-import onsite.systems.blocks.redis.Wire;
+import onsite.systems.blocks.redis.RespConnection;
 
 /// One client's transaction: the keys that it watches, and the commands since `MULTI`.
 final class Multi {
@@ -58,8 +58,8 @@ final class Multi {
 
     String add(List<String> words) {
         queuedBytes += words.stream().mapToLong(String::length).sum();
-        if (queuedBytes > Wire.COMMAND_BYTES_MAX) {
-            throw new Refused("ERR this cache accepts at most 16 MB in one transaction");
+        if (queuedBytes > RespConnection.COMMAND_BYTES_MAX) {
+            throw new CommandException("ERR this cache accepts at most 16 MB in one transaction");
         }
         queued.add(words);
         return "+QUEUED\r\n";

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import onsite.systems.blocks.consistenthashing.Ring;
-import onsite.systems.blocks.redis.Link;
+import onsite.systems.blocks.redis.PipelinedConnection;
 import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.Scripts;
 import onsite.systems.blocks.redis.Store;
@@ -51,7 +51,7 @@ final class Node {
     private volatile long bytesMax;
     private boolean open;
 
-    /// Whether a [Loan] has some of our keys. Until they are back, nothing else may change.
+    /// Whether a [CrossNodeTransaction] has some of our keys. Until they are back, nothing else may change.
     private boolean lent;
 
     private boolean admitting;
@@ -117,7 +117,7 @@ final class Node {
         if (changes.isEmpty()) {
             return new Ready(reply);
         }
-        List<Link.Pending> copied = members.copy(changes, now);
+        List<PipelinedConnection.Pending> copied = members.copy(changes, now);
         evict();
         long due = System.nanoTime() + delayNanos;
         return () -> {
@@ -127,9 +127,9 @@ final class Node {
         };
     }
 
-    /// If a replica's node has died, [#left] sends everything it had to another one. Replies come in order: once that
-    /// node replies to anything sent later, it has our write.
-    private void awaitCopies(List<Link.Pending> copied) {
+    /// If a replica's node has died, [#left] sends everything it had to another one. Replies come in order: once
+    /// that node replies to anything sent later, it has our write.
+    private void awaitCopies(List<PipelinedConnection.Pending> copied) {
         while (!Members.allDone(copied)) {
             LockSupport.parkNanos(RETRY_NANOS);
             synchronized (this) {
@@ -145,7 +145,7 @@ final class Node {
             return TRY_AGAIN;
         }
         lent = true;
-        return Loan.contents(own, keys, clock.millis());
+        return CrossNodeTransaction.contents(own, keys, clock.millis());
     }
 
     /// Ends a loan. The reply waits until the changes are replicated.
@@ -180,8 +180,8 @@ final class Node {
         members.copy(List.of(List.of("DEL", key)), 0);
     }
 
-    /// Active expiry: frees expired keys that nobody reads. Call it ten times a second; each call scans a sixteenth of
-    /// the slots.
+    /// Active expiry: frees expired keys that nobody reads. Call it ten times a second; each call scans a sixteenth
+    /// of the slots.
     synchronized void sweep() {
         dropExpired(nextSweep, nextSweep + SLOTS_PER_SWEEP);
         nextSweep = (nextSweep + SLOTS_PER_SWEEP) % Store.SLOTS;
@@ -222,11 +222,13 @@ final class Node {
     /// Handles this node's part of a scatter-gather command.
     private synchronized String answerAll(String question, String asked, List<String> details) {
         awaitLoan();
-        return agrees(asked) ? AllNodes.answer(question, details, own, scripts, this::dropExpired) : TRY_AGAIN;
+        return agrees(asked)
+                ? ClusterWideCommands.answer(question, details, own, scripts, this::dropExpired)
+                : TRY_AGAIN;
     }
 
     private String clear(String asked) {
-        List<Link.Pending> cleared;
+        List<PipelinedConnection.Pending> cleared;
         synchronized (this) {
             awaitLoan();
             if (!agrees(asked)) {
@@ -258,7 +260,7 @@ final class Node {
     }
 
     private void tellEverybody(String name) {
-        List<Link.Pending> replies;
+        List<PipelinedConnection.Pending> replies;
         synchronized (this) {
             replies = members.tellAll(Messages.of(name, String.valueOf(members.self()), List.of()));
         }
@@ -274,9 +276,9 @@ final class Node {
     /// Lets a node join, and sends it all the keys it should have. It owns them from the moment they're sent, and
     /// commands wait until it has them.
     String admit(int node) throws IOException, InterruptedException {
-        var link = new Link(members.port(node));
+        var link = new PipelinedConnection(members.port(node));
         link.send(Messages.of("MEMBER", String.valueOf(members.self()), List.of()));
-        Link.Pending arrived;
+        PipelinedConnection.Pending arrived;
         synchronized (this) {
             while (members.contains(node)) {
                 wait(); // it was killed and restarted, and we haven't seen the end of its old life
@@ -295,7 +297,7 @@ final class Node {
     /// Handles the death of another node, after we have read everything it sent. Returns once its keys have new
     /// replicas.
     void left(int node) {
-        List<Link.Pending> arrived;
+        List<PipelinedConnection.Pending> arrived;
         synchronized (this) {
             if (!open) {
                 throw joinFailed(); // perhaps it died before it sent us our keys

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import onsite.systems.blocks.consistenthashing.Ring;
-import onsite.systems.blocks.redis.Link;
-import onsite.systems.blocks.redis.Wire;
+import onsite.systems.blocks.redis.PipelinedConnection;
+import onsite.systems.blocks.redis.RespConnection;
 
 /// Forwards one client's commands to the nodes that own the keys, so clients can talk to any node.
 ///
@@ -31,7 +31,7 @@ final class Router implements AutoCloseable {
     private final Members members;
 
     /// Clients don't share these connections, to avoid head-of-line blocking.
-    private final Map<Integer, Wire> connections = new HashMap<>();
+    private final Map<Integer, RespConnection> connections = new HashMap<>();
 
     private Ring ring;
     private long batch;
@@ -89,7 +89,8 @@ final class Router implements AutoCloseable {
             SortedMap<Integer, List<String>> owners = owners(request);
             String reply;
             if (owners.size() > 1) {
-                reply = new Loan(node, this).run(request, owners, ring.nodes().toString());
+                reply = new CrossNodeTransaction(node, this)
+                        .run(request, owners, ring.nodes().toString());
             } else {
                 Supplier<String> started = send(request);
                 flush();
@@ -132,10 +133,10 @@ final class Router implements AutoCloseable {
         return () -> reply;
     }
 
-    /// Reads are idempotent. But if a node dies before it replies to an INCR, that may have counted already. Only the
-    /// client can decide what to do.
+    /// Reads are idempotent. But if a node dies before it replies to an INCR, that may have counted already. Only
+    /// the client can decide what to do.
     private static boolean isHarmlessToRepeat(String reply, Request request) {
-        return reply.equals(Node.TRY_AGAIN) || reply.equals(Link.BROKEN) && !request.writes();
+        return reply.equals(Node.TRY_AGAIN) || reply.equals(PipelinedConnection.BROKEN) && !request.writes();
     }
 
     private static String insist(Supplier<String> attempt) {
@@ -148,8 +149,8 @@ final class Router implements AutoCloseable {
         return reply;
     }
 
-    /// Scatter-gather: asks every node. If they disagree on the membership, keys are moving, and we ask again. So no
-    /// key is missed.
+    /// Scatter-gather: asks every node. If they disagree on the membership, keys are moving, and we ask again. So
+    /// no key is missed.
     String askAll(String question, List<String> details, Function<List<String>, String> combine) {
         return insist(() -> {
             next();
@@ -168,9 +169,9 @@ final class Router implements AutoCloseable {
             return receive(message);
         }
         try {
-            Wire wire = connections.get(owner);
+            RespConnection wire = connections.get(owner);
             if (wire == null) {
-                wire = new Wire(new Socket(InetAddress.getLoopbackAddress(), members.port(owner)));
+                wire = new RespConnection(new Socket(InetAddress.getLoopbackAddress(), members.port(owner)));
                 connections.put(owner, wire);
             }
             wire.write(message);
@@ -181,12 +182,12 @@ final class Router implements AutoCloseable {
         }
     }
 
-    private static Supplier<String> replyFrom(Wire wire) {
+    private static Supplier<String> replyFrom(RespConnection wire) {
         return () -> {
             try {
                 return wire.readReply();
             } catch (IOException e) {
-                return Link.BROKEN;
+                return PipelinedConnection.BROKEN;
             }
         };
     }
@@ -198,7 +199,7 @@ final class Router implements AutoCloseable {
         }
         unsent = false;
         LockSupport.parkNanos(node.delayNanos());
-        for (Wire wire : connections.values()) {
+        for (RespConnection wire : connections.values()) {
             try {
                 wire.flush();
             } catch (IOException e) {
@@ -217,7 +218,7 @@ final class Router implements AutoCloseable {
     }
 
     private void disconnect() {
-        for (Wire wire : connections.values()) {
+        for (RespConnection wire : connections.values()) {
             try {
                 wire.close();
             } catch (IOException e) {

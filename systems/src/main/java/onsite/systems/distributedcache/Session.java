@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import onsite.systems.blocks.redis.CommandException;
 import onsite.systems.blocks.redis.Commands;
-import onsite.systems.blocks.redis.Refused;
 import onsite.systems.blocks.redis.Reply;
-import onsite.systems.blocks.redis.Wire;
+import onsite.systems.blocks.redis.RespConnection;
 
 /// Serves one connection, from a client or another node: reads a command, runs it, and replies, until the other side
 /// disconnects.
@@ -57,7 +57,7 @@ final class Session implements Runnable {
 
     private static Map<String, Integer> otherCommands() {
         var all = new HashMap<>(Connection.COMMANDS);
-        all.putAll(AllNodes.COMMANDS);
+        all.putAll(ClusterWideCommands.COMMANDS);
         all.putAll(Map.of("MULTI", 1, "EXEC", 1, "DISCARD", 1, "WATCH", -2, "UNWATCH", 1));
         all.putAll(Map.of("RESET", 1, "QUIT", -1));
         return Map.copyOf(all);
@@ -66,7 +66,7 @@ final class Session implements Runnable {
     @Override
     public void run() {
         try (router;
-                var wire = new Wire(socket)) {
+                var wire = new RespConnection(socket)) {
             var relief = timer.scheduleWithFixedDelay(wire::relieve, 100, 100, TimeUnit.MILLISECONDS);
             try {
                 serve(wire);
@@ -80,7 +80,7 @@ final class Session implements Runnable {
         }
     }
 
-    private void serve(Wire wire) throws IOException, InterruptedException {
+    private void serve(RespConnection wire) throws IOException, InterruptedException {
         while (!leaving) {
             readAndStart(wire);
             if (leaving || !wire.hasMore()) {
@@ -90,7 +90,7 @@ final class Session implements Runnable {
         }
     }
 
-    private void readAndStart(Wire wire) throws IOException, InterruptedException {
+    private void readAndStart(RespConnection wire) throws IOException, InterruptedException {
         try {
             List<String> words = wire.readCommand("NODE"::equals);
             if (isHttp(words)) {
@@ -102,10 +102,10 @@ final class Session implements Runnable {
                     startedLength += reply.length(); // or a batch of large values fills the memory
                 }
             }
-        } catch (Wire.BadRequest e) {
+        } catch (RespConnection.BadRequest e) {
             leaving = e.fatal();
             refuse(Reply.error(String.valueOf(e.getMessage())));
-        } catch (Refused e) {
+        } catch (CommandException e) {
             refuse(e.reply());
         }
     }
@@ -126,7 +126,7 @@ final class Session implements Runnable {
     }
 
     /// Replies to everything that has been started.
-    private void finish(Wire wire) throws IOException {
+    private void finish(RespConnection wire) throws IOException {
         router.flush();
         for (Supplier<String> reply : started) {
             wire.write(reply.get());
@@ -136,7 +136,7 @@ final class Session implements Runnable {
         router.next();
     }
 
-    private Supplier<String> start(List<String> given, Wire wire) throws IOException, InterruptedException {
+    private Supplier<String> start(List<String> given, RespConnection wire) throws IOException, InterruptedException {
         boolean fromNode = given.getFirst().equals("NODE");
         List<String> words = fromNode ? given : checked(given);
         long length = length(words);
@@ -149,8 +149,8 @@ final class Session implements Runnable {
         }
         String name = Commands.name(words);
         if (multi.isOpen() && !NEVER_QUEUED.contains(name)) {
-            if (AllNodes.COMMANDS.containsKey(name)) {
-                throw new Refused("ERR " + name + " needs every node, so it can't be in a transaction");
+            if (ClusterWideCommands.COMMANDS.containsKey(name)) {
+                throw new CommandException("ERR " + name + " needs every node, so it can't be in a transaction");
             }
             String queued = multi.add(words);
             return () -> queued;
@@ -170,7 +170,7 @@ final class Session implements Runnable {
         return COMMAND_LENGTH + words.stream().mapToLong(String::length).sum();
     }
 
-    /// @throws Refused if no node could run it
+    /// @throws CommandException if no node could run it
     private List<String> checked(List<String> words) {
         Integer count = OTHER_COMMANDS.get(Commands.name(words));
         if (count != null) {
@@ -180,7 +180,7 @@ final class Session implements Runnable {
         Commands.check(words);
         if (Commands.writes(words) && length(words) + COMMAND_LENGTH > node.bytesMax()) {
             // It would evict every other key, and then its own.
-            throw new Refused("OOM this command is larger than a node's 'maxmemory'");
+            throw new CommandException("OOM this command is larger than a node's 'maxmemory'");
         }
         return node.scripts().withSource(words);
     }
@@ -205,10 +205,12 @@ final class Session implements Runnable {
                     yield Reply.OK;
                 }
                 case String _ when Connection.COMMANDS.containsKey(name) -> connection.run(words);
-                case String _ when AllNodes.COMMANDS.containsKey(name) -> new AllNodes(node, router).run(words, resp3);
+                case String _
+                when ClusterWideCommands.COMMANDS.containsKey(name) ->
+                    new ClusterWideCommands(node, router).run(words, resp3);
                 default -> router.run(Request.of(words, resp3));
             };
-        } catch (Refused e) {
+        } catch (CommandException e) {
             return e.reply();
         }
     }

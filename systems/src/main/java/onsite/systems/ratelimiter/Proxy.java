@@ -47,8 +47,8 @@ final class Proxy {
 
     private final Optional<String> upstream;
 
-    /// @param upstream the server behind us, such as `http://localhost:3000`. Without one, we reply ourselves, so that
-    ///     you can try out the limits.
+    /// @param upstream the server behind us, such as `http://localhost:3000`. Without one, we reply ourselves, so
+    ///     that you can try out the limits.
     Proxy(Optional<String> upstream) {
         this.upstream = upstream;
     }

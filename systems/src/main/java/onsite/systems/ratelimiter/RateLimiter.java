@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.systems.blocks.http.JsonServer;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import onsite.systems.run.FrontPage;
 import onsite.systems.run.Instance;
 
@@ -34,17 +34,17 @@ public final class RateLimiter {
         var upstream = upstream(instance);
         var proxy = new Proxy(upstream);
         SharedCounts shared = instance.real()
-                ? new RedisCounts(instance.engine(Engine.REDIS), instance.space(), timeout(instance), clock)
+                ? new RedisCounts(instance.engine(BackingService.REDIS), instance.space(), timeout(instance), clock)
                 : new DatabaseCounts(instance.database(), clock);
-        var gate = new Gate(shared, new OwnCounts(clock), clock);
-        var entrance = new Entrance(rules, gate, proxy);
+        var gate = new RateLimitDecider(shared, new LocalCounts(clock), clock);
+        var entrance = new RateLimitRoutes(rules, gate, proxy);
         var server = JsonServer.start(instance.port(), routes -> {
             if (upstream.isEmpty()) { // otherwise, the front page is that server's
                 routes.get("/", http -> greet(http, entrance));
                 routes.head("/", http -> greet(http, entrance));
             }
             routes.post("/check", entrance::check);
-            routes.post("/compare", Comparison::compare);
+            routes.post("/compare", AlgorithmComparison::compare);
             METHODS.forEach(method -> routes.addHttpHandler(method, "*", entrance::pass));
         });
         instance.run(
@@ -54,7 +54,7 @@ public final class RateLimiter {
     }
 
     /// Only browsers get a page. For programs, `/` is a path like any other.
-    private static void greet(Context http, Entrance entrance) throws Exception {
+    private static void greet(Context http, RateLimitRoutes entrance) throws Exception {
         if (String.valueOf(http.header("Accept")).contains("text/html")) {
             FrontPage.of("rate-limiter").handle(http);
         } else {

@@ -75,8 +75,8 @@ final class Dispatch {
                 .toList();
     }
 
-    /// Surge pricing: from the base price, if all nearby drivers are free, up to three times as much for the last one.
-    /// That keeps some riders at home and brings drivers here.
+    /// Surge pricing: from the base price, if all nearby drivers are free, up to three times as much for the last
+    /// one. That keeps some riders at home and brings drivers here.
     private BigDecimal price(Position from, Position to) {
         var supply = store.supply(Geohash.around(from, AREA_LEVEL));
         double surge = 1 + 2.0 * supply.busy() / Math.max(1, supply.drivers());

@@ -3,7 +3,7 @@ package onsite.systems.run;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.javalin.http.Handler;
 
-/// A system's landing page: the request of its [Example], to edit and send.
+/// A system's landing page: the request of its [ExampleRequest], to edit and send.
 public final class FrontPage {
     private FrontPage() {}
 
@@ -11,7 +11,7 @@ public final class FrontPage {
     public static Handler of(String slug) {
         return http -> {
             SystemGuide guide = SystemGuide.find(slug).orElseThrow();
-            Example example = guide.example();
+            ExampleRequest example = guide.example();
             var facts = new ObjectMapper()
                     .createObjectNode()
                     .put("intro", example.intro())

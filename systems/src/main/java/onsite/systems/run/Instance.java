@@ -32,7 +32,7 @@ public final class Instance {
     private final Path data;
     private final boolean real;
     private final Map<String, String> options = new HashMap<>();
-    private final Map<Engine, Integer> enginePorts = new EnumMap<>(Engine.class);
+    private final Map<BackingService, Integer> enginePorts = new EnumMap<>(BackingService.class);
 
     /// @param arguments what [#arguments] returned in the process that starts this one
     public Instance(String[] arguments) {
@@ -44,7 +44,7 @@ public final class Instance {
             String[] option = arguments[i].split("=", 2);
             options.put(option[0], option.length > 1 ? option[1] : "");
         }
-        for (Engine engine : Engine.values()) {
+        for (BackingService engine : BackingService.values()) {
             String port = option(engine.option()).orElse(String.valueOf(engine.port()));
             if (!port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
                 throw refuse("--" + engine.option() + " takes a number from 1 to 65535.");
@@ -53,7 +53,7 @@ public final class Instance {
         }
     }
 
-    static List<String> arguments(int number, List<Integer> ports, Launch launch) {
+    static List<String> arguments(int number, List<Integer> ports, LaunchOptions launch) {
         var arguments = new ArrayList<String>();
         arguments.add(String.valueOf(number));
         arguments.add(String.join(",", ports.stream().map(String::valueOf).toList()));
@@ -89,9 +89,9 @@ public final class Instance {
     }
 
     /// An engine's address. Exits this process if the engine isn't running.
-    public String engine(Engine engine) {
+    public String engine(BackingService engine) {
         int port = enginePorts.getOrDefault(engine, engine.port());
-        if (!Engine.listens(port)) {
+        if (!BackingService.listens(port)) {
             throw refuse(engine.title() + " isn't running. Start it: ./onsite system engines start");
         }
         return engine.address(port);
@@ -104,7 +104,9 @@ public final class Instance {
 
     /// A database that all servers share: a SQLite file, or PostgreSQL if [#real].
     public Database database() {
-        return real ? Database.postgres(engine(Engine.POSTGRESQL), space()) : Database.sqlite(data.resolve("data.db"));
+        return real
+                ? Database.postgres(engine(BackingService.POSTGRESQL), space())
+                : Database.sqlite(data.resolve("data.db"));
     }
 
     /// An option of this system, such as `fanout` for `--fanout write`.

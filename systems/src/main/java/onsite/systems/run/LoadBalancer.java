@@ -89,7 +89,8 @@ public final class LoadBalancer implements AutoCloseable {
         private final SelectionKey key;
         private End other = this;
 
-        /// Bytes from the other end that this one couldn't take yet. We read no more until they're sent (backpressure).
+        /// Bytes from the other end that this one couldn't take yet. We read no more until they're sent
+        /// (backpressure).
         private @Nullable ByteBuffer unsent;
 
         private boolean finished; // it has nothing more to say

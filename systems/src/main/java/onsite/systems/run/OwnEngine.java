@@ -16,12 +16,12 @@ public final class OwnEngine implements AutoCloseable {
     /// RabbitMQ needs three ports in a row.
     private static final int PORTS = 3;
 
-    private final Engine engine;
+    private final BackingService engine;
     private final Path folder;
     private final int port;
 
     /// Doesn't start it yet.
-    public OwnEngine(Engine engine) throws IOException {
+    public OwnEngine(BackingService engine) throws IOException {
         this.engine = engine;
         folder = Files.createTempDirectory("onsite-engine");
         // Started by root, an engine runs as a user of its own.
@@ -49,7 +49,7 @@ public final class OwnEngine implements AutoCloseable {
         return folder;
     }
 
-    /// The option that makes a system use this engine: see [Launch#options].
+    /// The option that makes a system use this engine: see [LaunchOptions#options].
     public Map<String, String> option() {
         return Map.of(engine.option(), String.valueOf(port));
     }
@@ -65,7 +65,7 @@ public final class OwnEngine implements AutoCloseable {
 
     private void run(String action, boolean up) throws IOException, InterruptedException {
         var arguments = List.of(action, engine.id(), String.valueOf(port), folder.toString());
-        if (!Engine.script(arguments, () -> Engine.listens(port) == up)) {
+        if (!BackingService.script(arguments, () -> BackingService.listens(port) == up)) {
             throw new IOException(engine.title() + " didn't " + action + ".");
         }
     }
@@ -73,7 +73,7 @@ public final class OwnEngine implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            if (Engine.listens(port)) {
+            if (BackingService.listens(port)) {
                 stop();
             }
         } catch (InterruptedException e) {

@@ -45,7 +45,7 @@ public final class RunningSystem implements AutoCloseable {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500), new Random());
 
     private final SystemGuide guide;
-    private final Launch launch;
+    private final LaunchOptions launch;
     private final List<Integer> ports;
     private final List<ServerProcess> servers;
     private volatile Optional<LoadBalancer> balancer = Optional.empty();
@@ -53,7 +53,7 @@ public final class RunningSystem implements AutoCloseable {
     /// The latest command for each fault, replayed to restarted servers.
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
-    private RunningSystem(SystemGuide guide, Launch launch, List<Integer> ports) {
+    private RunningSystem(SystemGuide guide, LaunchOptions launch, List<Integer> ports) {
         this.guide = guide;
         this.launch = launch;
         this.ports = ports;
@@ -68,18 +68,19 @@ public final class RunningSystem implements AutoCloseable {
     }
 
     /// Returns once all servers are warm and ready. Until then, the load balancer doesn't listen.
-    public static RunningSystem start(SystemGuide guide, Launch launch) throws IOException, StartFailed {
+    public static RunningSystem start(SystemGuide guide, LaunchOptions launch) throws IOException, StartFailed {
         return start(guide, launch, false);
     }
 
     /// Like [#start], but if the port of `launch` is in use, it moves on to a higher one.
-    public static RunningSystem startOnFreePort(SystemGuide guide, Launch launch) throws IOException, StartFailed {
+    public static RunningSystem startOnFreePort(SystemGuide guide, LaunchOptions launch)
+            throws IOException, StartFailed {
         return start(guide, launch, true);
     }
 
     /// Seconds pass between choosing a port and listening on it. If another program takes it in the
     /// meantime, we start over with other ports, unless the caller needs that one.
-    private static RunningSystem start(SystemGuide guide, Launch launch, boolean mayMove)
+    private static RunningSystem start(SystemGuide guide, LaunchOptions launch, boolean mayMove)
             throws IOException, StartFailed {
         var taken = new HashSet<Integer>();
         IntPredicate usable = port -> !taken.contains(port) && isFree(port);
@@ -97,20 +98,20 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    private static Launch moved(Launch launch, IntPredicate usable) {
+    private static LaunchOptions moved(LaunchOptions launch, IntPredicate usable) {
         int count = launch.instances();
         int port = IntStream.iterate(launch.port(), first -> first + Math.ceilDiv(count, 10) * 10)
                 .filter(first -> IntStream.range(first, first + count).allMatch(usable))
                 .findFirst()
                 .orElseThrow();
-        return new Launch(port, count, launch.data(), launch.real(), launch.options());
+        return new LaunchOptions(port, count, launch.data(), launch.real(), launch.options());
     }
 
-    private static boolean isBalanced(SystemGuide guide, Launch launch) {
+    private static boolean isBalanced(SystemGuide guide, LaunchOptions launch) {
         return launch.instances() > 1 && guide.balanced();
     }
 
-    private static RunningSystem attempt(SystemGuide guide, Launch launch, IntPredicate usable)
+    private static RunningSystem attempt(SystemGuide guide, LaunchOptions launch, IntPredicate usable)
             throws IOException, StartFailed {
         try {
             Files.createDirectories(launch.data());
@@ -163,7 +164,7 @@ public final class RunningSystem implements AutoCloseable {
     }
 
     /// Each system starts with its own block of ten ports, below the ephemeral range.
-    private static List<Integer> privatePorts(Launch launch, IntPredicate usable) {
+    private static List<Integer> privatePorts(LaunchOptions launch, IntPredicate usable) {
         return IntStream.iterate(PRIVATE_PORTS + launch.port() % 1000 * 10, port -> port + 1)
                 .filter(usable)
                 .limit(launch.instances())
@@ -223,7 +224,7 @@ public final class RunningSystem implements AutoCloseable {
     /// Creates this system's load generator.
     public Traffic traffic() {
         try {
-            return Class.forName(guide.packageName() + ".Clients")
+            return Class.forName(guide.mainClass() + "Clients")
                     .asSubclass(Traffic.class)
                     .getConstructor(List.class)
                     .newInstance(clientPorts());

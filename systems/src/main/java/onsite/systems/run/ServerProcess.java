@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class ServerProcess {
     private static final int STOP_SECONDS_MAX = 15;
 
-    /// Only C1, the quick JIT compiler. C2 makes faster code, but it works on that for minutes, in every server, on the
-    /// cores that the requests need.
+    /// Only C1, the quick JIT compiler. C2 makes faster code, but it works on that for minutes, in every server, on
+    /// the cores that the requests need.
     private static final List<String> OPTIONS = List.of(
             "-XX:TieredStopAtLevel=1",
             // While the compile queue is long, the JVM raises its thresholds, and drops methods from the queue. A busy
@@ -49,8 +49,8 @@ final class ServerProcess {
         command.addAll(arguments);
     }
 
-    /// Passes on the launcher's AOT cache and unpacked SQLite library. Servers have the same class path and use many of
-    /// the same libraries, so both speed up their start, too.
+    /// Passes on the launcher's AOT cache and unpacked SQLite library. Servers have the same class path and use
+    /// many of the same libraries, so both speed up their start, too.
     static List<String> inherited(List<String> ours) {
         return ours.stream()
                 .filter(option -> option.startsWith("-XX:AOTCache=") || option.startsWith("-Dorg.sqlite.lib.path="))

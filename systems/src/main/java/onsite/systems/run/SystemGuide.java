@@ -34,8 +34,8 @@ public record SystemGuide(String slug, String text) {
     /// A guided experiment.
     ///
     /// @param watch what to look at, and when; in `README.md`, the line that begins with `Watch:`
-    /// @param setup the commands, such as `load 500` and `slow 200`, to run while all other faults are off; the line
-    ///     that begins with `Type:`. Empty if the faults can't set it up
+    /// @param setup the commands, such as `load 500` and `slow 200`, to run while all other faults are off; the
+    ///     line that begins with `Type:`. Empty if the faults can't set it up
     public record Experiment(String question, String watch, String explanation, List<String> setup) {
         public Experiment {
             setup = List.copyOf(setup);
@@ -175,8 +175,8 @@ public record SystemGuide(String slug, String text) {
     }
 
     /// A first request, and its answer.
-    public Example example() {
-        return Example.parse(section("Send a request"));
+    public ExampleRequest example() {
+        return ExampleRequest.parse(section("Send a request"));
     }
 
     /// The same text for a system that runs on another port than 8081.

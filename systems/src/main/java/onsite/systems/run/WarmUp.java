@@ -29,9 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// The warm-up always uses embedded storage and default options, so it reaches nothing outside.
 ///
 /// @param servers more than one, if servers call each other. Each has a folder of its own
-public record WarmUp(int servers, Cast clients) {
+public record WarmUp(int servers, TrafficFactory clients) {
     /// Creates the warm-up's clients. Keep their setup short, because it delays the start.
-    public interface Cast {
+    public interface TrafficFactory {
         Traffic connect(List<Integer> ports) throws Exception;
     }
 
@@ -52,12 +52,12 @@ public record WarmUp(int servers, Cast clients) {
     private static final Duration TIME_MAX = Duration.ofMillis(3_500);
 
     /// One server, which is enough for most systems.
-    public WarmUp(Cast clients) {
+    public WarmUp(TrafficFactory clients) {
         this(1, clients);
     }
 
-    /// The entry point of a server's process. It warms up, waits for a line on its standard input, and starts the real
-    /// server. That way, all servers warm up in parallel and still start in order.
+    /// The entry point of a server's process. It warms up, waits for a line on its standard input, and starts the
+    /// real server. That way, all servers warm up in parallel and still start in order.
     ///
     /// @param words the server's main class, then its arguments
     public static void main(String[] words) throws Throwable {
@@ -103,9 +103,8 @@ public record WarmUp(int servers, Cast clients) {
     }
 
     static WarmUp of(Class<?> server) throws ReflectiveOperationException {
-        return (WarmUp) Class.forName(server.getPackageName() + ".Clients")
-                .getField("WARM_UP")
-                .get(null);
+        return (WarmUp)
+                Class.forName(server.getName() + "Clients").getField("WARM_UP").get(null);
     }
 
     /// @param folder is deleted before and after
@@ -118,7 +117,7 @@ public record WarmUp(int servers, Cast clients) {
         try {
             for (int number = 0; number < servers; number++) {
                 Path data = Files.createDirectories(folder.resolve(String.valueOf(number)));
-                var launch = new Launch(ports.getFirst(), servers, data, false, Map.of());
+                var launch = new LaunchOptions(ports.getFirst(), servers, data, false, Map.of());
                 var arguments = Instance.arguments(number, ports, launch).toArray(String[]::new);
                 ScopedValue.where(CLOSING, closing).call(() -> start(server, arguments));
             }

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import onsite.systems.blocks.log.Log;
 import onsite.systems.blocks.search.InvertedIndex;
 import onsite.systems.blocks.search.Statistics;
-import onsite.systems.blocks.search.Words;
+import onsite.systems.blocks.search.Tokenizer;
 import onsite.systems.blocks.trie.Trie;
 
 /// This server's shard of the documents.
@@ -80,7 +80,7 @@ final class OwnShard implements Shard {
     private void index(Document document) {
         var snippet = new Snippet(document.text());
         snippets.put(document.id(), snippet);
-        var words = new ArrayList<>(Words.of(document.title()));
+        var words = new ArrayList<>(Tokenizer.of(document.title()));
         words.addAll(snippet.words());
         index.put(document.id(), words);
         new HashSet<>(words).forEach(completions::add);

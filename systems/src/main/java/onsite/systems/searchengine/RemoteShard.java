@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import onsite.systems.blocks.http.Caller;
+import onsite.systems.blocks.http.PooledHttpClient;
 import onsite.systems.blocks.search.Statistics;
 import onsite.systems.blocks.trie.Trie;
 
@@ -13,11 +13,11 @@ import onsite.systems.blocks.trie.Trie;
 ///
 /// All methods throw an [UncheckedIOException] if it doesn't respond.
 final class RemoteShard implements Shard {
-    private final Caller http;
+    private final PooledHttpClient http;
     private final ObjectMapper json = new ObjectMapper();
 
     RemoteShard(int port) {
-        http = new Caller(port);
+        http = new PooledHttpClient(port);
     }
 
     @Override

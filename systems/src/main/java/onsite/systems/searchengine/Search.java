@@ -18,7 +18,7 @@ import onsite.systems.blocks.http.Response;
 import onsite.systems.blocks.resilience.CircuitBreaker;
 import onsite.systems.blocks.search.Query;
 import onsite.systems.blocks.search.Statistics;
-import onsite.systems.blocks.search.Words;
+import onsite.systems.blocks.search.Tokenizer;
 import onsite.systems.blocks.trie.Trie;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,7 @@ final class Search {
     /// Completes the last word of a query that somebody is typing.
     Response suggest(@Nullable String typed) {
         String text = typed == null ? "" : typed;
-        var words = Words.of(text);
+        var words = Tokenizer.of(text);
         if (words.isEmpty() || text.endsWith(" ")) {
             return Response.json(200, new Suggestions(List.of()));
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import onsite.systems.blocks.search.Words;
+import onsite.systems.blocks.search.Tokenizer;
 
 /// Finds the snippet to show for a hit: the 30-word window with the most distinct words of the query.
 ///
@@ -23,8 +23,10 @@ final class Snippet {
 
     Snippet(String text) {
         this.text = SPACE.matcher(text).replaceAll(" ");
-        List<MatchResult> found = Words.WORD.matcher(this.text).results().toList();
-        words = found.stream().map(word -> Words.normal(word.group()).intern()).toList();
+        List<MatchResult> found = Tokenizer.WORD.matcher(this.text).results().toList();
+        words = found.stream()
+                .map(word -> Tokenizer.normal(word.group()).intern())
+                .toList();
         starts = found.stream().mapToInt(MatchResult::start).toArray();
         ends = found.stream().mapToInt(MatchResult::end).toArray();
     }

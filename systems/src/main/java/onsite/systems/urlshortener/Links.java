@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.util.Optional;
 import onsite.systems.blocks.counting.BatchedCounter;
 import onsite.systems.blocks.http.Response;
-import onsite.systems.blocks.ids.Codes;
+import onsite.systems.blocks.ids.ShortCodeGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Creates short links and reports their clicks.
@@ -26,11 +26,11 @@ final class Links {
     private static final int URL_LENGTH_MAX = 2_000;
 
     private final LinkStore store;
-    private final Codes codes;
+    private final ShortCodeGenerator codes;
     private final BatchedCounter clicks;
     private final Clock clock;
 
-    Links(LinkStore store, Codes codes, BatchedCounter clicks, Clock clock) {
+    Links(LinkStore store, ShortCodeGenerator codes, BatchedCounter clicks, Clock clock) {
         this.store = store;
         this.codes = codes;
         this.clicks = clicks;
@@ -63,7 +63,7 @@ final class Links {
 
     // Servers never collide, but somebody's alias may look just like our next code.
     private String storeUnderNewCode(URI url, Request request) {
-        Codes.Code code;
+        ShortCodeGenerator.Code code;
         do {
             code = codes.next();
         } while (!store.insert(link(code.text(), url, request), Optional.of(code.id())));

@@ -6,7 +6,7 @@ import java.util.Map;
 import onsite.systems.blocks.cache.Cache;
 import onsite.systems.blocks.counting.BatchedCounter;
 import onsite.systems.blocks.http.JsonServer;
-import onsite.systems.blocks.ids.Codes;
+import onsite.systems.blocks.ids.ShortCodeGenerator;
 import onsite.systems.run.FrontPage;
 import onsite.systems.run.Instance;
 
@@ -19,7 +19,7 @@ public final class UrlShortener {
         var clock = Clock.systemUTC();
         var database = instance.database();
         var store = new LinkStore(database);
-        var codes = new Codes(store.secret(), instance.number(), store.lastId());
+        var codes = new ShortCodeGenerator(store.secret(), instance.number(), store.lastId());
         var cache = new Cache<String, Link>(100_000);
         var clicks = new BatchedCounter(store::addClicks);
         var links = new Links(store, codes, clicks, clock);

@@ -32,8 +32,8 @@ record Bandwidth(long peak, long average) {
         }
     }
 
-    /// The peak is the highest rate of any run of segments that lasts 0.5 to 1.5 times the target duration (RFC 8216,
-    /// section 4.1). So a last segment of one frame doesn't count on its own.
+    /// The peak is the highest rate of any run of segments that lasts 0.5 to 1.5 times the target duration (RFC
+    /// 8216, section 4.1). So a last segment of one frame doesn't count on its own.
     static Bandwidth of(List<Piece> pieces, int targetSeconds) {
         long average = rate(pieces);
         long peak = average;

@@ -15,11 +15,11 @@ final class Playback {
     private static final String PLAYLIST = "application/vnd.apple.mpegurl";
 
     private final Cache<Path, Bandwidth> bandwidths = new Cache<>(1_000);
-    private final Folders folders;
+    private final VideoFolders folders;
     private final JobQueue queue;
     private final Edge edge;
 
-    Playback(Folders folders, JobQueue queue, Edge edge) {
+    Playback(VideoFolders folders, JobQueue queue, Edge edge) {
         this.folders = folders;
         this.queue = queue;
         this.edge = edge;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import onsite.systems.blocks.queue.JobQueue;
-import onsite.systems.blocks.resilience.Outage;
+import onsite.systems.blocks.resilience.OutageLogger;
 import onsite.systems.blocks.resilience.Unavailable;
 
 /// Transcodes uploads into a format that plays everywhere, one rendition at a time. ffmpeg cuts each into two-second
@@ -24,14 +24,14 @@ final class Transcoder implements AutoCloseable {
     private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
     private static final long RENEW_SECONDS = 2;
 
-    private final Folders folders;
+    private final VideoFolders folders;
     private final JobQueue queue;
-    private final Outage outage = new Outage("Transcoding");
+    private final OutageLogger outage = new OutageLogger("Transcoding");
     private final Thread worker = Thread.ofPlatform().name("transcoder").unstarted(this::work);
 
     private volatile boolean closed;
 
-    Transcoder(Folders folders, JobQueue queue) {
+    Transcoder(VideoFolders folders, JobQueue queue) {
         this.folders = folders;
         this.queue = queue;
         worker.start();

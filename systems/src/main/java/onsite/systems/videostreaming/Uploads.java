@@ -26,11 +26,11 @@ final class Uploads {
     private static final int PARTS_MAX = 1_000;
     private static final Response UNKNOWN = Response.error(404, "There is no such video.");
 
-    private final Folders folders;
+    private final VideoFolders folders;
     private final VideoStore store;
     private final JobQueue queue;
 
-    Uploads(Folders folders, VideoStore store, JobQueue queue) {
+    Uploads(VideoFolders folders, VideoStore store, JobQueue queue) {
         this.folders = folders;
         this.store = store;
         this.queue = queue;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import onsite.systems.blocks.database.Database;
 import org.jdbi.v3.core.mapper.reflect.ConstructorMapper;
 
-/// The videos' metadata in the database. Their bytes are in [Folders].
+/// The videos' metadata in the database. Their bytes are in [VideoFolders].
 final class VideoStore {
     private final Database database;
 

@@ -7,7 +7,7 @@ import onsite.systems.blocks.http.JsonServer;
 import onsite.systems.blocks.http.Response;
 import onsite.systems.blocks.queue.JobQueue;
 import onsite.systems.blocks.queue.RabbitJobQueue;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import onsite.systems.run.Instance;
 import onsite.systems.run.SystemGuide;
 
@@ -21,7 +21,7 @@ public final class VideoStreaming {
             throw Instance.refuse("This system needs ffmpeg. Install it, then try again.");
         }
         var database = instance.database();
-        var folders = new Folders(instance.data());
+        var folders = new VideoFolders(instance.data());
         var queue = queue(instance, database);
         var uploads = new Uploads(folders, new VideoStore(database), queue);
         var edge = new Edge(folders.data().resolve("videos"));
@@ -57,7 +57,7 @@ public final class VideoStreaming {
     private static JobQueue queue(Instance instance, Database database) {
         var clock = Clock.systemUTC();
         return instance.real()
-                ? new RabbitJobQueue(database, clock, instance.engine(Engine.RABBITMQ), instance.space())
+                ? new RabbitJobQueue(database, clock, instance.engine(BackingService.RABBITMQ), instance.space())
                 : new JobQueue(database, clock);
     }
 }

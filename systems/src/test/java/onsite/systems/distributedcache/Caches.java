@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
-import onsite.systems.blocks.redis.Inline;
-import onsite.systems.blocks.redis.Wire;
-import onsite.systems.run.Launch;
+import onsite.systems.blocks.redis.InlineCommandParser;
+import onsite.systems.blocks.redis.RespConnection;
+import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 
@@ -27,7 +27,7 @@ public final class Caches {
     public static RunningSystem start(Path folder, int nodes) throws Exception {
         return RunningSystem.startOnFreePort(
                 SystemGuide.find("distributed-cache").orElseThrow(),
-                new Launch(freePorts(), nodes, folder, false, Map.of()));
+                new LaunchOptions(freePorts(), nodes, folder, false, Map.of()));
     }
 
     /// Ports in a row, below those that the operating system gives to outgoing connections.
@@ -38,13 +38,13 @@ public final class Caches {
                 .orElseThrow();
     }
 
-    static Wire connect(int port) throws IOException {
+    static RespConnection connect(int port) throws IOException {
         var socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(120_000); // a deadlock should fail a test, not hang it
-        return new Wire(socket);
+        return new RespConnection(socket);
     }
 
     static List<String> words(String line) {
-        return Inline.words(line).orElseThrow();
+        return InlineCommandParser.words(line).orElseThrow();
     }
 }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import onsite.systems.blocks.redis.Commands;
 import onsite.systems.blocks.redis.Reply;
-import onsite.systems.blocks.redis.Wire;
+import onsite.systems.blocks.redis.RespConnection;
 import onsite.systems.run.RunningSystem;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -72,7 +72,7 @@ class RealRedisTest {
         }
         assertThat(redis.inputReader().lines().anyMatch(line -> line.contains("Ready to accept")))
                 .isTrue();
-        try (Wire wire = Caches.connect(redisPort)) {
+        try (RespConnection wire = Caches.connect(redisPort)) {
             Assumptions.assumeTrue(
                     wire.ask(words("INFO server")).contains("redis_version:7.0."),
                     "Other versions of Redis format scores and errors differently than 7.0.");
@@ -95,10 +95,10 @@ class RealRedisTest {
                 Files.readAllLines(Path.of("src/test/resources/onsite/systems/distributedcache/random-commands.txt"));
         var differences = new ArrayList<String>();
         try (RunningSystem system = Caches.start(folder);
-                Wire ours = Caches.connect(system.serverPorts().get(0));
-                Wire ours3 = Caches.connect(system.serverPorts().get(1));
-                Wire theirs = Caches.connect(redisPort);
-                Wire theirs3 = Caches.connect(redisPort)) {
+                RespConnection ours = Caches.connect(system.serverPorts().get(0));
+                RespConnection ours3 = Caches.connect(system.serverPorts().get(1));
+                RespConnection theirs = Caches.connect(redisPort);
+                RespConnection theirs3 = Caches.connect(redisPort)) {
             ours3.ask(words("HELLO 3"));
             theirs3.ask(words("HELLO 3"));
             for (int batch = 0; batch < BATCHES && differences.isEmpty(); batch++) {
@@ -127,7 +127,7 @@ class RealRedisTest {
         var ours = new TreeSet<>(Commands.names());
         ours.addAll(Session.OTHER_COMMANDS.keySet());
         var missing = new TreeSet<String>();
-        try (Wire wire = Caches.connect(redisPort)) {
+        try (RespConnection wire = Caches.connect(redisPort)) {
             Reply.values(wire.ask(words("COMMAND LIST"))).stream()
                     .filter(name -> !name.contains("|"))
                     .forEach(name -> missing.add(name.toUpperCase(Locale.ROOT)));
@@ -155,7 +155,7 @@ class RealRedisTest {
         while (commands.size() < BATCH) {
             List<String> command = fill(pick(templates));
             String name = command.getFirst();
-            if (multi && (UNORDERED.contains(name) || AllNodes.COMMANDS.containsKey(name))) {
+            if (multi && (UNORDERED.contains(name) || ClusterWideCommands.COMMANDS.containsKey(name))) {
                 continue;
             }
             if (name.equals("DBSIZE")) { // Redis counts an expired key until someone looks at it
@@ -217,9 +217,10 @@ class RealRedisTest {
                 .toList();
     }
 
-    private static void compare(List<List<String>> commands, Wire ours, Wire theirs, List<String> differences)
+    private static void compare(
+            List<List<String>> commands, RespConnection ours, RespConnection theirs, List<String> differences)
             throws IOException {
-        for (Wire wire : List.of(ours, theirs)) {
+        for (RespConnection wire : List.of(ours, theirs)) {
             for (List<String> command : commands) {
                 wire.write(command);
             }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.systems.blocks.redis.Reply;
-import onsite.systems.blocks.redis.Wire;
+import onsite.systems.blocks.redis.RespConnection;
 import onsite.systems.run.RunningSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +37,7 @@ class RecordedCallsTest {
         var surprises = new ArrayList<String>();
         try (RunningSystem system = Caches.start(folder)) {
             int port = system.serverPorts().getFirst();
-            Wire wire = Caches.connect(port);
+            RespConnection wire = Caches.connect(port);
             String group = "";
             for (List<String> row : rows()) {
                 if (!row.getFirst().equals(group)) {
@@ -97,7 +97,7 @@ class RecordedCallsTest {
         return Arrays.stream(reply.split("[\\[\\]]|, ")).sorted().toList();
     }
 
-    private static String replay(String call, Wire wire, boolean silent) throws IOException {
+    private static String replay(String call, RespConnection wire, boolean silent) throws IOException {
         try {
             if (call.startsWith("RAW ")) {
                 wire.write(call.substring(4).translateEscapes());

@@ -11,7 +11,7 @@ import java.time.Duration;
 import onsite.systems.blocks.database.Redis;
 import onsite.systems.blocks.ratelimit.Limit;
 import onsite.systems.blocks.ratelimit.SlidingWindow;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import onsite.systems.run.OwnEngine;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +27,7 @@ class RedisCountsTest {
     void aSlowRedisLetsExtraRequestsThroughUnlessServersWaitForIt() throws Exception {
         Assumptions.assumeTrue(OwnEngine.installed(), "install Redis");
         var one = new SlidingWindow(Limit.parse("1/24h"));
-        try (var engine = new OwnEngine(Engine.REDIS)) {
+        try (var engine = new OwnEngine(BackingService.REDIS)) {
             engine.start();
             try (var redis = new Redis(engine.address());
                     var patient = counts(engine, Duration.ofMinutes(10));
@@ -57,7 +57,7 @@ class RedisCountsTest {
         return new RedisCounts(engine.address(), "test", timeout, clock);
     }
 
-    private Gate gate(SharedCounts shared) {
-        return new Gate(shared, new OwnCounts(clock), clock);
+    private RateLimitDecider gate(SharedCounts shared) {
+        return new RateLimitDecider(shared, new LocalCounts(clock), clock);
     }
 }

@@ -25,7 +25,7 @@ class RunningSystemTest {
     @Test
     void aPortThatTheUserChoseIsNeverReplaced() throws Exception {
         try (var taken = new ServerSocket(0, 1, HERE)) {
-            var launch = new Launch(taken.getLocalPort(), 2, folder, false, Map.of());
+            var launch = new LaunchOptions(taken.getLocalPort(), 2, folder, false, Map.of());
             assertThatThrownBy(() -> RunningSystem.start(CHAT, launch))
                     .hasMessage("Port " + launch.port() + " is in use.");
         }
@@ -41,7 +41,7 @@ class RunningSystemTest {
                 .findFirst()
                 .orElseThrow();
         try (var _ = new DatagramSocket(port, HERE);
-                var system = RunningSystem.startOnFreePort(CHAT, new Launch(port, 1, folder, false, Map.of()))) {
+                var system = RunningSystem.startOnFreePort(CHAT, new LaunchOptions(port, 1, folder, false, Map.of()))) {
             assertThat(system.isUp(0)).isTrue();
             assertThat(system.clientPorts().getFirst()).isGreaterThan(port);
         }

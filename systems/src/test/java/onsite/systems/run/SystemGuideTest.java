@@ -42,7 +42,7 @@ class SystemGuideTest {
         assertThat(guide.questions()).isNotEmpty().allMatch(question -> question.endsWith("?"));
         assertThat(Class.forName(guide.mainClass()).getMethod("main", String[].class))
                 .isNotNull();
-        assertThat(Traffic.class).isAssignableFrom(Class.forName(guide.packageName() + ".Clients"));
+        assertThat(Traffic.class).isAssignableFrom(Class.forName(guide.mainClass() + "Clients"));
     }
 
     @ParameterizedTest

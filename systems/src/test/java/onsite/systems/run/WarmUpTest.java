@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import onsite.systems.blocks.database.Database;
-import onsite.systems.blocks.http.Caller;
+import onsite.systems.blocks.http.PooledHttpClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +36,7 @@ class WarmUpTest {
         Class<?> server = Class.forName(guide.mainClass());
         WarmUp real = WarmUp.of(server);
         var ports = new ArrayList<Integer>();
-        WarmUp.Cast watched = chosen -> {
+        WarmUp.TrafficFactory watched = chosen -> {
             ports.addAll(chosen);
             return real.clients().connect(chosen);
         };
@@ -59,9 +59,9 @@ class WarmUpTest {
     void firstClientFindsAWorkingSystemWithoutATraceOfTheWarmUp() throws Exception {
         int port = LoadBalancerTest.freePort();
         var guide = SystemGuide.find("url-shortener").orElseThrow();
-        var launch = new Launch(port, 2, folder, false, Map.of());
+        var launch = new LaunchOptions(port, 2, folder, false, Map.of());
         try (var threads = Executors.newSingleThreadExecutor();
-                var http = new Caller(port)) {
+                var http = new PooledHttpClient(port)) {
             var starting = threads.submit(() -> RunningSystem.start(guide, launch));
             try {
                 while (!accepts(port) && !starting.isDone()) {

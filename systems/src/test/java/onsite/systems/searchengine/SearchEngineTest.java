@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import onsite.systems.run.Launch;
+import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import org.junit.jupiter.api.Test;
@@ -114,7 +114,8 @@ class SearchEngineTest {
             port = free.getLocalPort();
         }
         return RunningSystem.start(
-                SystemGuide.find("search-engine").orElseThrow(), new Launch(port, instances, folder, false, Map.of()));
+                SystemGuide.find("search-engine").orElseThrow(),
+                new LaunchOptions(port, instances, folder, false, Map.of()));
     }
 
     private void put(RunningSystem system, String id, String title, String text) throws Exception {

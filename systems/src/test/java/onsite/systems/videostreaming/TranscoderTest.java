@@ -15,7 +15,7 @@ class TranscoderTest {
     void pausesAfterAFailure(@TempDir Path folder) throws Exception {
         try (var database = Database.sqlite(folder.resolve("data.db"));
                 var queue = new JobQueue(database, Clock.systemUTC());
-                var transcoder = new Transcoder(new Folders(folder), queue)) {
+                var transcoder = new Transcoder(new VideoFolders(folder), queue)) {
             Duration idle = transcoder.step();
             assertThat(idle).isPositive();
             database.lose(100);

@@ -74,8 +74,8 @@ public record Application(
         return with(stage, Outcome.OPEN, List.of());
     }
 
-    /// Changes the stage and keeps the upcoming dates that still apply: people often enter an onsite's date before they
-    /// change the stage.
+    /// Changes the stage and keeps the upcoming dates that still apply: people often enter an onsite's date before
+    /// they change the stage.
     public Application movedTo(Stage to, LocalDate today) {
         LocalDate first = stage.isAnswered() ? today.plusDays(1) : today;
         return at(to).with(dates().stream()
@@ -116,9 +116,10 @@ public record Application(
         return outcome == Outcome.OPEN;
     }
 
-    /// Returns the application after the candidate sent this email, without the appointments that the email settles.
-    public Application after(Letter sent, LocalDate today) {
-        return sent == Letter.DECLINE
+    /// Returns the application after the candidate sent this email, without the appointments that the email
+    /// settles.
+    public Application after(EmailType sent, LocalDate today) {
+        return sent == EmailType.DECLINE
                 ? ended(stage == Stage.OFFER ? Outcome.DECLINED : Outcome.WITHDRAWN)
                 : with(dates().stream()
                         .filter(date -> !isDone(date, sent, today))
@@ -126,12 +127,12 @@ public record Application(
     }
 
     /// Whether the email settles this appointment. Of several interviews today, only the first counts as over.
-    private boolean isDone(Appointment each, Letter sent, LocalDate today) {
+    private boolean isDone(Appointment each, EmailType sent, LocalDate today) {
         boolean isOver = each.date().isBefore(today) || each.date().equals(today) && next.equals(Optional.of(each));
         return switch (each.kind()) {
-            case INTERVIEW, DECISION -> (sent == Letter.THANKS || sent == Letter.STATUS) && isOver;
-            case ANSWER -> sent == Letter.ACCEPT;
-            case CHECK_IN -> sent == Letter.STATUS;
+            case INTERVIEW, DECISION -> (sent == EmailType.THANKS || sent == EmailType.STATUS) && isOver;
+            case ANSWER -> sent == EmailType.ACCEPT;
+            case CHECK_IN -> sent == EmailType.STATUS;
             case OTHER -> false;
         };
     }

@@ -14,23 +14,23 @@ import java.util.Optional;
 /// @param due whether the candidate should do it today
 /// @param appointment the date that the candidate entered, if this follow-up is that event
 public record FollowUp(
-        Tracked application,
+        TrackedApplication application,
         String brief,
         String title,
         String why,
         LocalDate on,
-        Optional<Letter> letter,
+        Optional<EmailType> letter,
         boolean due,
         Optional<Appointment> appointment) {
 
     /// Creates a follow-up that the rules derived, with no appointment.
     FollowUp(
-            Tracked application,
+            TrackedApplication application,
             String brief,
             String title,
             String why,
             LocalDate on,
-            Optional<Letter> letter,
+            Optional<EmailType> letter,
             boolean due) {
         this(application, brief, title, why, on, letter, due, Optional.empty());
     }
@@ -55,7 +55,7 @@ public record FollowUp(
 
     /// Such as `Tomorrow, 14:30` or `Fri, Feb 5`.
     public String when(LocalDate today) {
-        return (on.equals(today.plusDays(1)) ? "Tomorrow" : Dates.brief(on, today))
+        return (on.equals(today.plusDays(1)) ? "Tomorrow" : DateLabels.brief(on, today))
                 + time().map(time -> ", " + time).orElse("");
     }
 

@@ -18,22 +18,22 @@ final class FollowUpRules {
     private static final int REAPPLY_MONTHS = 6;
     private static final int FORGET_MONTHS = 12;
 
-    private final Board board;
+    private final ApplicationBoard board;
     private final LocalDate today;
-    private final Optional<Tracked> signed;
+    private final Optional<TrackedApplication> signed;
 
-    FollowUpRules(Board board) {
+    FollowUpRules(ApplicationBoard board) {
         this.board = board;
         this.today = board.today();
         this.signed = board.signed();
     }
 
-    List<FollowUp> of(Tracked each, String role) {
+    List<FollowUp> of(TrackedApplication each, String role) {
         return all(each).map(next -> withRole(next, role)).toList();
     }
 
     /// The application's follow-ups, keyed by the event number of the date that each comes from.
-    Map<Integer, FollowUp> numbered(Tracked each, String role) {
+    Map<Integer, FollowUp> numbered(TrackedApplication each, String role) {
         Map<Integer, FollowUp> events = new LinkedHashMap<>();
         List<Appointment> dates = each.now().dates();
         if (dates.isEmpty() || !each.now().isOpen() || signedElsewhere(each)) {
@@ -47,7 +47,7 @@ final class FollowUpRules {
         for (int i = 0; i < dates.size(); i++) {
             for (FollowUp next : appointment(each, dates.get(i)).toList()) {
                 // Asking for more time is a second event for the same deadline.
-                boolean extra = next.letter().equals(Optional.of(Letter.MORE_TIME));
+                boolean extra = next.letter().equals(Optional.of(EmailType.MORE_TIME));
                 events.put(extra ? ++highest : numbers.get(i), withRole(next, role));
             }
         }
@@ -58,11 +58,11 @@ final class FollowUpRules {
         return role.isEmpty() ? next : next.titled(next.title() + " (" + role + ")");
     }
 
-    private boolean signedElsewhere(Tracked each) {
+    private boolean signedElsewhere(TrackedApplication each) {
         return each.now().stage() != Stage.SIGNED && signed.isPresent();
     }
 
-    private Stream<FollowUp> all(Tracked each) {
+    private Stream<FollowUp> all(TrackedApplication each) {
         Application now = each.now();
         if (signedElsewhere(each)) {
             return now.isOpen() ? goodbye(each, signed.orElseThrow()).stream() : Stream.empty();
@@ -77,7 +77,7 @@ final class FollowUpRules {
         };
     }
 
-    private Stream<FollowUp> appointment(Tracked each, Appointment next) {
+    private Stream<FollowUp> appointment(TrackedApplication each, Appointment next) {
         LocalDate date = next.date();
         String company = each.company();
         String words = next.words();
@@ -96,7 +96,9 @@ final class FollowUpRules {
             case DECISION ->
                 over
                         ? Stream.of(checkIn(
-                                        each, date.plusDays(1), "They wanted to decide " + Dates.in(date, today) + "."))
+                                        each,
+                                        date.plusDays(1),
+                                        "They wanted to decide " + DateLabels.in(date, today) + "."))
                                 .filter(email -> !isOvertaken(each, next, email))
                         : Stream.of(event(each, next, "Decision", company + " decides", words, false));
             case ANSWER -> answer(each, next);
@@ -105,37 +107,38 @@ final class FollowUpRules {
         };
     }
 
-    /// Whether a later appointment makes this email unnecessary: there's no need to check in before another date, and
-    /// one thank-you note covers several interviews.
-    private boolean isOvertaken(Tracked each, Appointment past, FollowUp email) {
+    /// Whether a later appointment makes this email unnecessary: there's no need to check in before another date,
+    /// and one thank-you note covers several interviews.
+    private boolean isOvertaken(TrackedApplication each, Appointment past, FollowUp email) {
         List<Appointment> dates = each.now().dates();
-        boolean thanks = email.letter().equals(Optional.of(Letter.THANKS));
+        boolean thanks = email.letter().equals(Optional.of(EmailType.THANKS));
         return dates.subList(dates.indexOf(past) + 1, dates.size()).stream()
                 .anyMatch(later -> thanks
                         ? later.kind() == Kind.INTERVIEW && later.date().isBefore(today)
                         : later.kind() != Kind.OTHER);
     }
 
-    private static FollowUp event(Tracked each, Appointment next, String brief, String title, String why, boolean due) {
+    private static FollowUp event(
+            TrackedApplication each, Appointment next, String brief, String title, String why, boolean due) {
         return new FollowUp(each, brief, title, why, next.date(), Optional.empty(), due, Optional.of(next));
     }
 
-    private FollowUp afterInterview(Tracked each, LocalDate date) {
+    private FollowUp afterInterview(TrackedApplication each, LocalDate date) {
         return date.plusDays(CHECK_IN_DAYS).isAfter(today)
                 ? todo(
                         each,
-                        Letter.THANKS,
+                        EmailType.THANKS,
                         "Send " + each.company() + " a thank-you note",
-                        "Your interview was " + Dates.in(date, today) + ".",
+                        "Your interview was " + DateLabels.in(date, today) + ".",
                         date.plusDays(1))
-                : checkIn(each, date.plusDays(CHECK_IN_DAYS), "Your interview was " + Dates.in(date, today) + ".");
+                : checkIn(each, date.plusDays(CHECK_IN_DAYS), "Your interview was " + DateLabels.in(date, today) + ".");
     }
 
-    private Stream<FollowUp> answer(Tracked offer, Appointment date) {
+    private Stream<FollowUp> answer(TrackedApplication offer, Appointment date) {
         LocalDate deadline = date.date();
         String want = deadline.isBefore(today)
-                ? "They wanted an answer " + Dates.in(deadline, today) + "."
-                : "They want an answer " + Dates.in(deadline, today) + ".";
+                ? "They wanted an answer " + DateLabels.in(deadline, today) + "."
+                : "They want an answer " + DateLabels.in(deadline, today) + ".";
         FollowUp answer = event(
                 offer,
                 date,
@@ -143,14 +146,15 @@ final class FollowUpRules {
                 "Give " + offer.company() + " your answer",
                 want,
                 !deadline.minusDays(1).isAfter(today));
-        Optional<Tracked> other = board.laterNews(offer, deadline);
-        if (other.isPresent() && offer.sent(Letter.MORE_TIME).isEmpty() && !deadline.isBefore(today)) {
-            Appointment news = Board.news(other.get()).orElseThrow();
-            String when = Dates.in(news.date(), today) + ".";
+        Optional<TrackedApplication> other = board.worthWaitingFor(offer, deadline);
+        if (other.isPresent() && offer.sent(EmailType.MORE_TIME).isEmpty() && !deadline.isBefore(today)) {
+            Appointment news =
+                    ApplicationBoard.lastInterviewOrDecision(other.get()).orElseThrow();
+            String when = DateLabels.in(news.date(), today) + ".";
             return Stream.of(
                     todo(
                             offer,
-                            Letter.MORE_TIME,
+                            EmailType.MORE_TIME,
                             "Ask " + offer.company() + " for more time",
                             want
                                     + " "
@@ -163,7 +167,7 @@ final class FollowUpRules {
         return Stream.of(answer);
     }
 
-    private Optional<FollowUp> withoutDate(Tracked each) {
+    private Optional<FollowUp> withoutDate(TrackedApplication each) {
         return switch (each.now().stage()) {
             case SAVED, SIGNED -> Optional.empty();
             case OFFER -> Optional.of(offerWithoutDeadline(each));
@@ -171,8 +175,8 @@ final class FollowUpRules {
         };
     }
 
-    private FollowUp offerWithoutDeadline(Tracked offer) {
-        List<LocalDate> accepted = offer.sent(Letter.ACCEPT);
+    private FollowUp offerWithoutDeadline(TrackedApplication offer) {
+        List<LocalDate> accepted = offer.sent(EmailType.ACCEPT);
         return accepted.isEmpty()
                 ? new FollowUp(
                         offer,
@@ -186,20 +190,20 @@ final class FollowUpRules {
                         offer,
                         "Sign the paperwork",
                         "Sign with " + offer.company(),
-                        "You accepted their offer " + Dates.in(accepted.getLast(), today) + ".",
+                        "You accepted their offer " + DateLabels.in(accepted.getLast(), today) + ".",
                         accepted.getLast().plusDays(1),
                         Optional.empty(),
                         accepted.getLast().isBefore(today));
     }
 
-    private Optional<FollowUp> usualCheckIn(Tracked each) {
+    private Optional<FollowUp> usualCheckIn(TrackedApplication each) {
         LocalDate news = each.lastNews(today);
-        List<LocalDate> before = each.sent(Letter.STATUS).stream()
+        List<LocalDate> before = each.sent(EmailType.STATUS).stream()
                 .filter(date -> !date.isBefore(news))
                 .toList();
         LocalDate last = before.isEmpty() ? news : before.getLast();
         LocalDate on = last.plusDays((long) CHECK_IN_DAYS * (before.size() + 1));
-        return on.isAfter(news.plusDays(Tracked.SILENT_DAYS)) || each.isSilent(today)
+        return on.isAfter(news.plusDays(TrackedApplication.SILENT_DAYS)) || each.isSilent(today)
                 ? Optional.empty()
                 : Optional.of(checkIn(
                         each,
@@ -207,53 +211,54 @@ final class FollowUpRules {
                         (each.now().stage() == Stage.APPLIED && news.equals(each.since())
                                         ? "You applied "
                                         : "You last heard from them ")
-                                + Dates.in(news, today)
+                                + DateLabels.in(news, today)
                                 + "."));
     }
 
-    private FollowUp checkIn(Tracked each, LocalDate on, String why) {
-        return todo(each, Letter.STATUS, "Check in with " + each.company(), why, on);
+    private FollowUp checkIn(TrackedApplication each, LocalDate on, String why) {
+        return todo(each, EmailType.STATUS, "Check in with " + each.company(), why, on);
     }
 
-    private Optional<FollowUp> afterRejection(Tracked each) {
+    private Optional<FollowUp> afterRejection(TrackedApplication each) {
         LocalDate end = each.since();
         if (!each.now().stage().hasInterviews()) {
             return Optional.empty();
         }
-        if (each.sent(Letter.FEEDBACK).isEmpty() && !end.plusDays(FEEDBACK_DAYS).isBefore(today)) {
+        if (each.sent(EmailType.FEEDBACK).isEmpty()
+                && !end.plusDays(FEEDBACK_DAYS).isBefore(today)) {
             return Optional.of(todo(
                     each,
-                    Letter.FEEDBACK,
+                    EmailType.FEEDBACK,
                     "Ask " + each.company() + " for feedback",
                     "Many companies don't give any, but it's worth asking.",
                     end));
         }
         return Stream.of(todo(
                         each,
-                        Letter.REAPPLY,
+                        EmailType.REAPPLY,
                         "Apply to " + each.company() + " again",
                         "Many companies let you apply again after six months.",
                         end.plusMonths(REAPPLY_MONTHS)))
-                .filter(_ -> each.sent(Letter.REAPPLY).isEmpty())
+                .filter(_ -> each.sent(EmailType.REAPPLY).isEmpty())
                 .filter(_ -> end.plusMonths(FORGET_MONTHS).isAfter(today))
                 .findFirst();
     }
 
     /// After signing with one company, the candidate declines or withdraws from the others.
-    private Optional<FollowUp> goodbye(Tracked each, Tracked signed) {
+    private Optional<FollowUp> goodbye(TrackedApplication each, TrackedApplication signed) {
         boolean offer = each.now().stage() == Stage.OFFER;
         return !each.now().stage().isAnswered()
                 ? Optional.empty()
                 : Optional.of(todo(
                         each,
-                        Letter.DECLINE,
+                        EmailType.DECLINE,
                         offer ? "Decline " + each.company() + "'s offer" : "Withdraw from " + each.company(),
                         "You signed with " + signed.company() + ".",
                         signed.since()));
     }
 
-    private FollowUp todo(Tracked each, Letter letter, String title, String why, LocalDate on) {
+    private FollowUp todo(TrackedApplication each, EmailType letter, String title, String why, LocalDate on) {
         return new FollowUp(
-                each, Letters.title(letter, each.now()), title, why, on, Optional.of(letter), !on.isAfter(today));
+                each, EmailWriter.title(letter, each.now()), title, why, on, Optional.of(letter), !on.isAfter(today));
     }
 }

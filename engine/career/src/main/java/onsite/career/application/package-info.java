@@ -1,5 +1,5 @@
-/// Job application tracking: when to follow up ([FollowUpRules]), which email to write ([Letters]), and the pass rate
-/// of each stage ([Odds]).
+/// Job application tracking: when to follow up ([FollowUpRules]), which email to write ([EmailWriter]), and the pass
+/// rate of each stage ([StagePassRate]).
 ///
 /// In: the change history of every application, and today's date.
 @NullMarked

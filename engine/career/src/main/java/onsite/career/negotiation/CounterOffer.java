@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.career.offer.Amounts;
 import onsite.career.offer.Money;
+import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Raise;
-import onsite.career.typed.Typed;
+import onsite.career.typed.InputParser;
 
 /// A counteroffer by email.
 ///
 /// @param setup what they offered
 /// @param top the upper end of each range that is asked for; otherwise the same as `wanted`
-public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details, Note note) {
-    /// Offer details that [Terms] doesn't cover.
+public record CounterOffer(Setup setup, OfferTerms wanted, OfferTerms top, Details details, Note note) {
+    /// Offer details that [OfferTerms] doesn't cover.
     ///
     /// @param stockYears the vesting period
     /// @param firstYearPercent how much of the stock vests in the first year
@@ -51,10 +51,10 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
 
     /// One warning for each pay component that exceeds the limit in [Raise].
     public List<String> warnings() {
-        Terms offered = setup.opening();
+        OfferTerms offered = setup.opening();
         Raise limit = Raise.limit(offered.base(), offered.stock());
         List<String> warnings = new ArrayList<>();
-        for (Part part : Part.values()) {
+        for (PayComponent part : PayComponent.values()) {
             Money more = switch (part) {
                 case BASE -> limit.base();
                 // Without a grant to start from, go by the base.
@@ -64,7 +64,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
             Money most = offered.get(part).plus(more);
             if (wanted.get(part).compareTo(most) > 0) {
                 warnings.add("Asking for %s is a big step. Without a strong reason, stay at or below %s."
-                        .formatted(Sentences.got(part, exact(wanted.get(part))), setup.words(most)));
+                        .formatted(DialogueWriter.got(part, exact(wanted.get(part))), setup.words(most)));
             }
         }
         return warnings;
@@ -72,11 +72,11 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
 
     public String text() {
         List<String> asks = new ArrayList<>();
-        ask(Part.BASE, "Base salary", "").ifPresent(asks::add);
-        ask(Part.STOCK, "Stock", over(details.stockYears())).ifPresent(asks::add);
-        ask(Part.SIGN_ON, "Sign-on bonus", "").ifPresent(asks::add);
+        ask(PayComponent.BASE, "Base salary", "").ifPresent(asks::add);
+        ask(PayComponent.STOCK, "Stock", over(details.stockYears())).ifPresent(asks::add);
+        ask(PayComponent.SIGN_ON, "Sign-on bonus", "").ifPresent(asks::add);
         note.perks().forEach(perk -> asks.add("- " + perk));
-        String to = Typed.firstName(note.to());
+        String to = InputParser.firstName(note.to());
         return """
         Hi%s,
 
@@ -124,7 +124,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
         return current + rival + (strength.isEmpty() ? "" : "I’d bring " + strength + " to the team. ");
     }
 
-    private Optional<String> ask(Part part, String name, String after) {
+    private Optional<String> ask(PayComponent part, String name, String after) {
         Money offered = setup.opening().get(part);
         if (top.get(part).equals(offered)) {
             return Optional.empty();
@@ -150,7 +150,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
         return (top.equals(wanted) ? "That comes to " : "At the low end, that comes to ")
                 + exact(year.total())
                 + " in the first year"
-                + (parts.size() > 1 ? ": " + Sentences.list(parts) : "")
+                + (parts.size() > 1 ? ": " + DialogueWriter.list(parts) : "")
                 + ".";
     }
 
@@ -160,6 +160,6 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
     }
 
     private String exact(Money money) {
-        return Amounts.exact(money, setup.currency());
+        return MoneyFormat.exact(money, setup.currency());
     }
 }

@@ -45,11 +45,11 @@ public record Move(Kind kind, Money amount, Money top) {
         }
 
         /// The pay component that this kind of move asks for.
-        public Optional<Part> part() {
+        public Optional<PayComponent> part() {
             return switch (this) {
-                case BASE -> Optional.of(Part.BASE);
-                case STOCK -> Optional.of(Part.STOCK);
-                case SIGN_ON -> Optional.of(Part.SIGN_ON);
+                case BASE -> Optional.of(PayComponent.BASE);
+                case STOCK -> Optional.of(PayComponent.STOCK);
+                case SIGN_ON -> Optional.of(PayComponent.SIGN_ON);
                 default -> Optional.empty();
             };
         }
@@ -59,7 +59,7 @@ public record Move(Kind kind, Money amount, Money top) {
         return new Move(kind, Money.ZERO);
     }
 
-    static Move ask(Part part, Money amount) {
+    static Move ask(PayComponent part, Money amount) {
         return new Move(Kind.valueOf(part.name()), amount);
     }
 }

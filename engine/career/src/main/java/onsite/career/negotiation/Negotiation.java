@@ -11,20 +11,20 @@ import onsite.career.offer.Money;
 /// A practice negotiation, with its moves so far. Immutable.
 public final class Negotiation {
     private final Setup setup;
-    private final Rules rules;
-    private final Sentences words;
+    private final RecruiterRules rules;
+    private final DialogueWriter words;
     private final List<Step> steps;
 
-    private Negotiation(Setup setup, Rules rules, List<Step> steps) {
+    private Negotiation(Setup setup, RecruiterRules rules, List<Step> steps) {
         this.setup = setup;
         this.rules = rules;
-        this.words = new Sentences(setup, rules.budget());
+        this.words = new DialogueWriter(setup, rules.budget());
         this.steps = List.copyOf(steps);
     }
 
     /// @param moves any after the negotiation ends are ignored
     public static Negotiation replay(Setup setup, List<Move> moves) {
-        var rules = new Rules(setup);
+        var rules = new RecruiterRules(setup);
         List<Step> steps = new ArrayList<>();
         State state = State.first(setup);
         for (Move move : moves) {
@@ -42,7 +42,7 @@ public final class Negotiation {
         if (!state.isOpen()) {
             return this;
         }
-        Move move = new Move(kind, Sentences.suggested(kind, state));
+        Move move = new Move(kind, DialogueWriter.suggested(kind, state));
         return new Negotiation(
                 setup,
                 rules,
@@ -62,12 +62,12 @@ public final class Negotiation {
         return steps;
     }
 
-    Sentences words() {
+    DialogueWriter words() {
         return words;
     }
 
     /// The company's maximum for each pay component, revealed at the end.
-    public Terms most() {
+    public OfferTerms most() {
         return rules.budget().most();
     }
 
@@ -76,17 +76,17 @@ public final class Negotiation {
         return rules.budget().reported();
     }
 
-    public List<Line> lines() {
-        List<Line> lines = new ArrayList<>();
+    public List<DialogueLine> lines() {
+        List<DialogueLine> lines = new ArrayList<>();
         State first = State.first(setup);
-        lines.add(new Line(0, false, words.answer(Answer.of(Reply.OPENING), first, Kind.SIGN)));
+        lines.add(new DialogueLine(0, false, words.answer(Answer.of(RecruiterReply.OPENING), first, Kind.SIGN)));
         for (Step step : steps) {
-            lines.add(new Line(step.before().day(), true, words.said(step)));
+            lines.add(new DialogueLine(step.before().day(), true, words.said(step)));
             for (Answer answer : step.answers()) {
                 String text = words.answer(answer, step.after(), step.move().kind());
-                lines.add(new Line(step.after().day(), false, text));
-                if (answer.reply() == Reply.PROOF) {
-                    lines.add(new Line(step.after().day(), true, "I’d rather not share it."));
+                lines.add(new DialogueLine(step.after().day(), false, text));
+                if (answer.reply() == RecruiterReply.PROOF) {
+                    lines.add(new DialogueLine(step.after().day(), true, "I’d rather not share it."));
                 }
             }
         }
@@ -101,7 +101,7 @@ public final class Negotiation {
     }
 
     /// The moves that the candidate can choose from now.
-    public List<Saying> sayings() {
+    public List<MoveOption> sayings() {
         State state = state();
         return Stream.of(Kind.values())
                 .filter(kind -> makesSense(kind, state))
@@ -116,10 +116,10 @@ public final class Negotiation {
         if (state.used().contains(Kind.RANGE) && setup.recruiter().temper().sharesRange()) {
             told.add("The base goes up to " + setup.words(most().base()) + ".");
         }
-        for (Part part : Part.values()) {
+        for (PayComponent part : PayComponent.values()) {
             if (state.agreed().contains(part)) {
                 told.add("You agreed on "
-                        + Sentences.got(part, setup.words(state.table().get(part)))
+                        + DialogueWriter.got(part, setup.words(state.table().get(part)))
                         + ".");
             } else if (state.refused().contains(part)) {
                 told.add("There’s no more room on " + part.words() + ".");
@@ -136,7 +136,7 @@ public final class Negotiation {
     /// The perks that the recruiter granted.
     public List<Perk> perks() {
         return steps.stream()
-                .filter(step -> step.reply() == Reply.PERK)
+                .filter(step -> step.reply() == RecruiterReply.PERK)
                 .flatMap(step -> step.move().kind().perk().stream())
                 .toList();
     }
@@ -148,7 +148,7 @@ public final class Negotiation {
         if (state.isFinal()) {
             return unknown;
         }
-        for (Part part : Part.values()) {
+        for (PayComponent part : PayComponent.values()) {
             if (!state.agreed().contains(part) && !state.refused().contains(part)) {
                 unknown.add("Is there more room on " + part.words() + "?");
             }
@@ -168,7 +168,7 @@ public final class Negotiation {
         return switch (kind) {
             case SIGN, WALK -> state.isOpen();
             case WRITING -> isTalking && isNew && state.day() == 0;
-            case RANGE -> isTalking && isNew && !state.refused().contains(Part.BASE);
+            case RANGE -> isTalking && isNew && !state.refused().contains(PayComponent.BASE);
             case TIME ->
                 isTalking
                         && state.deadline() - state.day() < 3
@@ -208,14 +208,14 @@ public final class Negotiation {
         if (!state.isOpen() || state.isFinal()) {
             return Optional.empty();
         }
-        List<Part> left = Stream.of(Part.values())
+        List<PayComponent> left = Stream.of(PayComponent.values())
                 .filter(part -> !state.agreed().contains(part))
                 .filter(part -> most().get(part).compareTo(state.table().get(part)) > 0)
                 .toList();
         if (left.isEmpty()) {
             return Optional.empty();
         }
-        boolean hasReason = Rules.hasReason(state);
+        boolean hasReason = RecruiterRules.hasReason(state);
         if (!hasReason && state.isLastDay()) {
             if (!state.used().contains(Kind.WRITING)) {
                 return Optional.of(Move.of(Kind.WRITING));
@@ -231,7 +231,7 @@ public final class Negotiation {
             return Optional.of(Move.of(Kind.BEST));
         }
         return left.stream()
-                .map(part -> Move.ask(part, rules.free(state, part)))
+                .map(part -> Move.ask(part, rules.unlocked(state, part)))
                 .filter(move -> move.amount()
                                 .compareTo(state.table().get(move.kind().part().orElseThrow()))
                         > 0)

@@ -18,7 +18,7 @@ public enum PracticeOffer implements Identified {
 
     private final String company;
     private final Recruiter recruiter;
-    private final Terms opening;
+    private final OfferTerms opening;
     private final Optional<Rival> rival;
 
     PracticeOffer(
@@ -31,7 +31,7 @@ public enum PracticeOffer implements Identified {
             Optional<Rival> rival) {
         this.company = company;
         this.recruiter = recruiter;
-        this.opening = new Terms(
+        this.opening = new OfferTerms(
                 Money.of(1_000 * base),
                 BigDecimal.valueOf(bonusPercent),
                 Money.of(1_000 * stock),

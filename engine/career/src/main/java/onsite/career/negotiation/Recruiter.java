@@ -12,25 +12,25 @@ public enum Recruiter implements Identified {
             "Sam",
             "An eager startup founder",
             new Reasons(50, 20, 30, 30),
-            new Room(3, 8, 20, 40, 0, 5),
+            new HeadroomRange(3, 8, 20, 40, 0, 5),
             new Temper(4, 1, 30, false)),
     PATIENT(
             "Maya",
             "A patient recruiter at a large company",
             new Reasons(30, 40, 50, 30),
-            new Room(5, 10, 10, 25, 5, 15),
+            new HeadroomRange(5, 10, 10, 25, 5, 15),
             new Temper(5, 1, 50, true)),
     POLICY(
             "Ingrid",
             "A recruiter who goes by the book",
             new Reasons(0, 60, 60, 40),
-            new Room(0, 3, 5, 15, 10, 20),
+            new HeadroomRange(0, 3, 5, 15, 10, 20),
             new Temper(4, 1, 80, true)),
     PUSHY(
             "Rick",
             "A recruiter who rushes you",
             new Reasons(0, 50, 60, 50),
-            new Room(5, 12, 10, 20, 5, 10),
+            new HeadroomRange(5, 12, 10, 20, 5, 10),
             new Temper(3, 2, 40, false));
 
     /// The percentage of the headroom that each reason unlocks. The sum is capped at 100.
@@ -41,9 +41,9 @@ public enum Recruiter implements Identified {
     /// @param best you ask whether this is the best offer
     record Reasons(int none, int data, int rival, int best) {}
 
-    /// The range of the headroom in each component, in percent of the opening amount; for the sign-on, in percent of
-    /// the base.
-    record Room(int baseMin, int baseMax, int stockMin, int stockMax, int signOnMin, int signOnMax) {}
+    /// The range of the headroom in each component, in percent of the opening amount; for the sign-on, in percent
+    /// of the base.
+    record HeadroomRange(int baseMin, int baseMax, int stockMin, int stockMax, int signOnMin, int signOnMax) {}
 
     /// @param patience how many requests can fail before the offer is final
     /// @param extendsAt which request for more time is granted
@@ -54,10 +54,10 @@ public enum Recruiter implements Identified {
     private final String person;
     private final String title;
     private final Reasons reasons;
-    private final Room room;
+    private final HeadroomRange room;
     private final Temper temper;
 
-    Recruiter(String person, String title, Reasons reasons, Room room, Temper temper) {
+    Recruiter(String person, String title, Reasons reasons, HeadroomRange room, Temper temper) {
         this.person = person;
         this.title = title;
         this.reasons = reasons;
@@ -77,7 +77,7 @@ public enum Recruiter implements Identified {
         return reasons;
     }
 
-    Room room() {
+    HeadroomRange room() {
         return room;
     }
 

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.career.offer.Amounts;
 import onsite.career.offer.Money;
+import onsite.career.offer.MoneyFormat;
 
 /// The starting conditions of a practice negotiation.
 ///
@@ -16,7 +16,7 @@ public record Setup(
         String company,
         Recruiter recruiter,
         Currency currency,
-        Terms opening,
+        OfferTerms opening,
         Optional<Rival> rival,
         Optional<Money> current,
         long seed) {
@@ -34,22 +34,22 @@ public record Setup(
         return new Setup(company, recruiter, currency, opening.withBonus(percent), rival, current, seed);
     }
 
-    /// Such as `$190K`; see [Amounts].
+    /// Such as `$190K`; see [MoneyFormat].
     public String words(Money money) {
-        return Amounts.words(money, currency);
+        return MoneyFormat.words(money, currency);
     }
 
     /// The first offer, such as `a $180K base with a 20% bonus, $280K in stock over four years, and
     /// a $50K sign-on bonus`.
     public String terms() {
-        return Sentences.list(Stream.of(Part.values())
-                .filter(part -> part == Part.BASE || opening.get(part).cents() > 0)
+        return DialogueWriter.list(Stream.of(PayComponent.values())
+                .filter(part -> part == PayComponent.BASE || opening.get(part).cents() > 0)
                 .map(this::part)
                 .toList());
     }
 
-    private String part(Part part) {
-        return Sentences.got(part, words(opening.get(part)))
+    private String part(PayComponent part) {
+        return DialogueWriter.got(part, words(opening.get(part)))
                 + switch (part) {
                     case BASE -> bonus();
                     case STOCK -> " over four years";
@@ -59,6 +59,6 @@ public record Setup(
 
     private String bonus() {
         BigDecimal percent = opening.bonusPercent().stripTrailingZeros();
-        return percent.signum() == 0 ? "" : " with " + Sentences.a(percent.toPlainString() + "%") + " bonus";
+        return percent.signum() == 0 ? "" : " with " + DialogueWriter.a(percent.toPlainString() + "%") + " bonus";
     }
 }

@@ -18,14 +18,14 @@ import onsite.career.negotiation.Move.Kind;
 /// @param agreed components for which the candidate named a number and got it
 /// @param refused components that the recruiter won't raise further
 public record State(
-        Terms table,
+        OfferTerms table,
         int day,
         int deadline,
         int patience,
         int timeAsked,
         Set<Kind> used,
-        Set<Part> agreed,
-        Set<Part> refused,
+        Set<PayComponent> agreed,
+        Set<PayComponent> refused,
         End end) {
 
     public enum End {
@@ -73,7 +73,7 @@ public record State(
         return (then / 5 > day / 5 ? "next " : "") + dayName(then);
     }
 
-    State offers(Terms terms) {
+    State offers(OfferTerms terms) {
         return new State(terms, day, deadline, patience, timeAsked, used, agreed, refused, end);
     }
 
@@ -97,12 +97,14 @@ public record State(
         return new State(table, day, deadline, patience, timeAsked, and(used, kind, Kind.class), agreed, refused, end);
     }
 
-    State agreedOn(Part part) {
-        return new State(table, day, deadline, patience, timeAsked, used, and(agreed, part, Part.class), refused, end);
+    State agreedOn(PayComponent part) {
+        return new State(
+                table, day, deadline, patience, timeAsked, used, and(agreed, part, PayComponent.class), refused, end);
     }
 
-    State refusing(Part part) {
-        return new State(table, day, deadline, patience, timeAsked, used, agreed, and(refused, part, Part.class), end);
+    State refusing(PayComponent part) {
+        return new State(
+                table, day, deadline, patience, timeAsked, used, agreed, and(refused, part, PayComponent.class), end);
     }
 
     State ended(End how) {

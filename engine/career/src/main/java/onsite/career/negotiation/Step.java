@@ -10,8 +10,8 @@ import onsite.career.offer.Money;
 record Step(State before, Move move, State after, List<Answer> answers) {
     /// @param part the pay component that the reply is about
     /// @param amount that component's amount
-    record Answer(Reply reply, Optional<Part> part, Money amount) {
-        static Answer of(Reply reply) {
+    record Answer(RecruiterReply reply, Optional<PayComponent> part, Money amount) {
+        static Answer of(RecruiterReply reply) {
             return new Answer(reply, Optional.empty(), Money.ZERO);
         }
     }
@@ -20,7 +20,7 @@ record Step(State before, Move move, State after, List<Answer> answers) {
         answers = List.copyOf(answers);
     }
 
-    Reply reply() {
+    RecruiterReply reply() {
         return answers.getFirst().reply();
     }
 

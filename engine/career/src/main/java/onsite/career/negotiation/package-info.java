@@ -1,11 +1,11 @@
 /// Salary negotiation practice against a simulated recruiter.
 ///
 /// In: an offer, a recruiter and a seed, then the candidate's moves. Out: the recruiter's replies, the current offer,
-/// and finally what each move gained or missed ([Hindsight]). The same seed and moves always give the same
+/// and finally what each move gained or missed ([NegotiationDebrief]). The same seed and moves always give the same
 /// conversation.
 ///
-/// [Rules] decides how recruiters react, and [Recruiter] has their parameters. [Sentences] builds the dialogue.
-/// [Outcomes] compares strategies for `docs/negotiation.md`.
+/// [RecruiterRules] decides how recruiters react, and [Recruiter] has their parameters. [DialogueWriter] builds the
+/// dialogue. [StrategyResult] compares strategies for `bench/results/negotiation.md`.
 @NullMarked
 package onsite.career.negotiation;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// @param pays in the order of the offers
 /// @param pricePercent the share price, as a percentage of today's
-public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
+public record Comparison(List<Compensation> pays, BigDecimal pricePercent, ExchangeRates rates) {
     public Comparison {
         pays = List.copyOf(pays);
         if (pays.isEmpty()) {
@@ -21,9 +21,13 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
         }
     }
 
-    public static Comparison of(List<Offer> offers, int years, BigDecimal pricePercent, Rates rates) {
+    public static Comparison of(List<Offer> offers, int years, BigDecimal pricePercent, ExchangeRates rates) {
         return new Comparison(
-                offers.stream().map(offer -> Pay.of(offer, years, pricePercent)).toList(), pricePercent, rates);
+                offers.stream()
+                        .map(offer -> Compensation.of(offer, years, pricePercent))
+                        .toList(),
+                pricePercent,
+                rates);
     }
 
     public boolean isInOneCurrency() {
@@ -36,71 +40,71 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
     }
 
     /// The currency of [#worth]: the base of the rates, or the offer's own if it has no rate.
-    private Currency unit(Pay pay) {
+    private Currency unit(Compensation pay) {
         Currency own = pay.offer().currency();
         return rates.price(own).isPresent() ? rates.base() : own;
     }
 
     /// Converts an amount of this offer to the common currency, without rounding.
-    public BigDecimal worth(Pay pay, Money money) {
+    public BigDecimal worth(Compensation pay, Money money) {
         return money.amount().multiply(rates.price(pay.offer().currency()).orElse(BigDecimal.ONE));
     }
 
-    private BigDecimal worth(Pay pay) {
+    private BigDecimal worth(Compensation pay) {
         return worth(pay, pay.total());
     }
 
     /// Highest pay first. Offers without an exchange rate follow, grouped by currency.
-    public List<Pay> ranked() {
+    public List<Compensation> ranked() {
         return pays.stream()
-                .sorted(Comparator.comparing((Pay pay) -> !unit(pay).equals(rates.base()))
+                .sorted(Comparator.comparing((Compensation pay) -> !unit(pay).equals(rates.base()))
                         .thenComparing(pay -> unit(pay).getCurrencyCode())
                         .thenComparing(pay -> worth(pay).negate()))
                 .toList();
     }
 
     /// The offer that pays the most over all years; the first one on a tie.
-    public Pay best() {
+    public Compensation best() {
         return ranked().getFirst();
     }
 
-    public boolean isBehind(Pay pay) {
+    public boolean isBehind(Compensation pay) {
         return worth(pay).compareTo(worth(best())) < 0;
     }
 
     /// The same as [#best] for the first year.
-    public Pay bestFirstYear() {
+    public Compensation bestFirstYear() {
         return pays.stream()
                 .reduce((a, b) -> firstYear(b).compareTo(firstYear(a)) > 0 ? b : a)
                 .orElseThrow();
     }
 
-    public boolean isBehindInFirstYear(Pay pay) {
+    public boolean isBehindInFirstYear(Compensation pay) {
         return firstYear(pay).compareTo(firstYear(bestFirstYear())) < 0;
     }
 
-    private BigDecimal firstYear(Pay pay) {
+    private BigDecimal firstYear(Compensation pay) {
         return worth(pay, pay.first().total());
     }
 
     /// The second-best offer, which is the easiest to bring up to the best; empty if all pay the
     /// same.
-    public Optional<Pay> next() {
+    public Optional<Compensation> next() {
         return ranked().stream().filter(this::isBehind).findFirst();
     }
 
     /// An amount of one offer, in the currency of another.
     ///
     /// @throws java.util.NoSuchElementException if a rate is missing
-    public Money convert(Money money, Pay from, Pay to) {
+    public Money convert(Money money, Compensation from, Compensation to) {
         return rates.convert(money, from.offer().currency(), to.offer().currency())
                 .orElseThrow();
     }
 
     /// The shortfall of an offer against the best one, in the offer's own currency.
-    public Gap gap(Pay less) {
-        Pay best = best();
-        return Gap.to(
+    public OfferGap gap(Compensation less) {
+        Compensation best = best();
+        return OfferGap.to(
                 less, convert(best.total(), best, less), convert(best.first().total(), best, less), pricePercent);
     }
 }

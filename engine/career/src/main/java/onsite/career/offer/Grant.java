@@ -8,7 +8,8 @@ import java.util.List;
 /// @param schedule the percentage that vests in each year of the grant; adds up to 100
 /// @param cliffMonths nothing vests before the cliff, and everything accrued by then vests on that day
 /// @param afterMonths months from the start date to the grant: 0 for the initial grant, 12 for a refresher after a year
-public record Grant(Stock stock, List<BigDecimal> schedule, int cliffMonths, Frequency frequency, int afterMonths) {
+public record Grant(
+        Stock stock, List<BigDecimal> schedule, int cliffMonths, VestingFrequency frequency, int afterMonths) {
 
     private static final BigDecimal ALL = BigDecimal.valueOf(100);
 
@@ -33,7 +34,11 @@ public record Grant(Stock stock, List<BigDecimal> schedule, int cliffMonths, Fre
     /// A grant that vests evenly over four years, every quarter.
     public static Grant even(Money value) {
         return new Grant(
-                new Stock.Value(value), List.of(year(25), year(25), year(25), year(25)), 0, Frequency.QUARTERLY, 0);
+                new Stock.Value(value),
+                List.of(year(25), year(25), year(25), year(25)),
+                0,
+                VestingFrequency.QUARTERLY,
+                0);
     }
 
     /// The same schedule for another amount.

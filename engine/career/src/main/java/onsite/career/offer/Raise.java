@@ -26,7 +26,7 @@ public record Raise(Money base, Money stock, Money signOn) {
     }
 
     /// In whole thousands, and never above the limit.
-    public static Raise toward(Gap gap, Offer offer) {
+    public static Raise toward(OfferGap gap, Offer offer) {
         Raise limit = limit(offer.base(), offer.stock());
         Money[] amounts = {Money.ZERO, Money.ZERO, Money.ZERO};
         Money[] closing = {gap.stock().orElse(Money.ZERO), gap.base(), gap.signOn()};
@@ -43,7 +43,7 @@ public record Raise(Money base, Money stock, Money signOn) {
     }
 
     /// Whether the three parts together make up for the whole gap.
-    public boolean closes(Gap gap) {
+    public boolean closes(OfferGap gap) {
         return share(stock, gap.stock().orElse(Money.ZERO)) + share(base, gap.base()) + share(signOn, gap.signOn())
                 >= 1 - 1e-6;
     }

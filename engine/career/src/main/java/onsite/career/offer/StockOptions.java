@@ -28,7 +28,7 @@ public record StockOptions(
         boolean participating,
         Optional<BigDecimal> cap,
         List<BigDecimal> dilution,
-        List<Exit> exits,
+        List<ExitScenario> exits,
         int vestingYears,
         int cliffMonths) {
 
@@ -59,7 +59,7 @@ public record StockOptions(
         if (cap.filter(multiple -> multiple.compareTo(BigDecimal.ONE) < 0).isPresent()) {
             throw new IllegalArgumentException("the cap must be at least 1 times the preferences");
         }
-        BigDecimal chances = exits.stream().map(Exit::percent).reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal chances = exits.stream().map(ExitScenario::percent).reduce(BigDecimal.ZERO, BigDecimal::add);
         if (chances.compareTo(BigDecimal.valueOf(100)) > 0) {
             throw new IllegalArgumentException("the chances of all exits add up to "
                     + chances.toPlainString()
@@ -76,8 +76,8 @@ public record StockOptions(
         return months < cliffMonths ? 0 : shares * months / (12L * vestingYears);
     }
 
-    /// Whether investors have preferences but their share count is unknown. Payouts then treat every share as common
-    /// stock, which is the worst case for you.
+    /// Whether investors have preferences but their share count is unknown. Payouts then treat every share as
+    /// common stock, which is the worst case for you.
     public boolean lacksInvestors() {
         return preferences.cents() > 0 && preferredShares == 0;
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param aloud how long it takes to tell at a normal pace
 /// @param we each "we" in the action that hides who did the work
 /// @param remarks what to fix, in section order; those about the whole story come last
-public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we, List<Remark> remarks) {
+public record Feedback(Map<StorySection, Integer> shares, Duration aloud, List<TextSpan> we, List<Remark> remarks) {
     /// People speak 130 to 150 words a minute when they tell a story.
     static final int WORDS_PER_MINUTE = 140;
 
@@ -31,7 +31,7 @@ public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we,
     private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\d]\\S*");
 
     /// @param part empty if it's about the whole story
-    public record Remark(Optional<Part> part, String text) {}
+    public record Remark(Optional<StorySection> part, String text) {}
 
     public Feedback {
         shares = Collections.unmodifiableMap(new EnumMap<>(shares));
@@ -40,32 +40,33 @@ public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we,
     }
 
     public static Feedback of(Story story) {
-        var words = new EnumMap<Part, Integer>(Part.class);
-        for (Part part : Part.values()) {
+        var words = new EnumMap<StorySection, Integer>(StorySection.class);
+        for (StorySection part : StorySection.values()) {
             words.put(part, (int) WORD.matcher(story.part(part)).results().count());
         }
         int all = words.values().stream().mapToInt(Integer::intValue).sum();
         Duration aloud = Duration.ofSeconds(Math.round(60.0 * all / WORDS_PER_MINUTE));
-        List<Span> we = TeamWords.in(story.part(Part.ACTION));
+        List<TextSpan> we = VagueWeDetector.in(story.part(StorySection.ACTION));
         return new Feedback(shares(words, all), aloud, we, remarks(story, words, aloud, we));
     }
 
-    private static List<Remark> remarks(Story story, Map<Part, Integer> words, Duration aloud, List<Span> we) {
+    private static List<Remark> remarks(
+            Story story, Map<StorySection, Integer> words, Duration aloud, List<TextSpan> we) {
         List<Remark> remarks = new ArrayList<>();
-        for (Part part : Part.values()) {
+        for (StorySection part : StorySection.values()) {
             if (count(words, part) == 0) {
                 remarks.add(new Remark(Optional.of(part), part.asks()));
-            } else if (part == Part.ACTION) {
+            } else if (part == StorySection.ACTION) {
                 action(words, we).forEach(text -> remarks.add(new Remark(Optional.of(part), text)));
-            } else if (part == Part.RESULT && !Numbers.areIn(story.part(part))) {
+            } else if (part == StorySection.RESULT && !MetricDetector.areIn(story.part(part))) {
                 remarks.add(new Remark(
                         Optional.of(part),
-                        Numbers.areIn(story.numbers())
+                        MetricDetector.areIn(story.numbers())
                                 ? "Use one of your numbers here."
                                 : "Can you add a number? How many, how much, or how fast?"));
             }
         }
-        boolean complete = Stream.of(Part.values()).allMatch(part -> count(words, part) > 0);
+        boolean complete = Stream.of(StorySection.values()).allMatch(part -> count(words, part) > 0);
         if (aloud.compareTo(TOO_LONG) > 0) {
             remarks.add(new Remark(
                     Optional.empty(), "Cut it to two minutes. Interviewers will ask for the details they want."));
@@ -75,14 +76,14 @@ public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we,
         return remarks;
     }
 
-    private static List<String> action(Map<Part, Integer> words, List<Span> we) {
+    private static List<String> action(Map<StorySection, Integer> words, List<TextSpan> we) {
         List<String> remarks = new ArrayList<>();
-        int longestOther = Stream.of(Part.values())
-                .filter(part -> part != Part.ACTION)
+        int longestOther = Stream.of(StorySection.values())
+                .filter(part -> part != StorySection.ACTION)
                 .mapToInt(part -> count(words, part))
                 .max()
                 .orElseThrow();
-        if (count(words, Part.ACTION) * 5 < longestOther * 4) { // a few words don't matter
+        if (count(words, StorySection.ACTION) * 5 < longestOther * 4) { // a few words don't matter
             remarks.add("Make this the longest part. It's what interviewers want to hear.");
         }
         if (!we.isEmpty()) {
@@ -91,18 +92,18 @@ public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we,
         return remarks;
     }
 
-    private static int count(Map<Part, Integer> words, Part part) {
+    private static int count(Map<StorySection, Integer> words, StorySection part) {
         return Objects.requireNonNull(words.get(part));
     }
 
     /// Rounds to percentages that add up to 100, by the largest remainder method.
-    private static Map<Part, Integer> shares(Map<Part, Integer> words, int all) {
-        var shares = new EnumMap<Part, Integer>(Part.class);
+    private static Map<StorySection, Integer> shares(Map<StorySection, Integer> words, int all) {
+        var shares = new EnumMap<StorySection, Integer>(StorySection.class);
         words.forEach((part, count) -> shares.put(part, all == 0 ? 0 : 100 * count / all));
         int missing = all == 0
                 ? 0
                 : 100 - shares.values().stream().mapToInt(Integer::intValue).sum();
-        Stream.of(Part.values())
+        Stream.of(StorySection.values())
                 .sorted(Comparator.comparingInt(part -> all == 0 ? 0 : -(100 * count(words, part) % all)))
                 .limit(missing)
                 .forEach(part -> shares.merge(part, 1, Integer::sum));

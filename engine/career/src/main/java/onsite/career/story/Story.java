@@ -15,17 +15,17 @@ import onsite.exercise.interview.RoundType;
 /// @param parts the STAR sections; may be empty strings while the story is unfinished
 /// @param numbers supporting metrics, for follow-up questions; may be empty
 /// @param answers the questions and principles that it fits: question slugs and theme ids
-public record Story(String title, Map<Part, String> parts, String numbers, SortedSet<String> answers) {
+public record Story(String title, Map<StorySection, String> parts, String numbers, SortedSet<String> answers) {
     public Story {
-        var copy = new EnumMap<Part, String>(Part.class);
-        for (Part part : Part.values()) {
+        var copy = new EnumMap<StorySection, String>(StorySection.class);
+        for (StorySection part : StorySection.values()) {
             copy.put(part, Objects.requireNonNullElse(parts.get(part), ""));
         }
         parts = Collections.unmodifiableMap(copy);
         answers = Collections.unmodifiableSortedSet(new TreeSet<>(answers));
     }
 
-    public String part(Part part) {
+    public String part(StorySection part) {
         return Objects.requireNonNull(parts.get(part));
     }
 

@@ -9,11 +9,11 @@ import java.util.Optional;
 /// @param currency empty if the text didn't name one
 public record Amount(BigDecimal number, Optional<Currency> currency) {
     /// Rejects an amount whose currency differs from the offer's.
-    public Reading<BigDecimal> in(Currency offer) {
+    public ParseResult<BigDecimal> in(Currency offer) {
         return currency.filter(named -> !named.equals(offer))
-                .map(named -> Reading.<BigDecimal>refuse(
+                .map(named -> ParseResult.<BigDecimal>refuse(
                         "This amount is in %s, but the offer is in %s. Convert it, or change the offer's currency."
                                 .formatted(named, offer)))
-                .orElse(Reading.of(number));
+                .orElse(ParseResult.of(number));
     }
 }

@@ -95,7 +95,7 @@ record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
 
     /// The error message for a text that isn't a number.
     static String whyNot(String text, String example) {
-        String quoted = Typed.quoted(text);
+        String quoted = InputParser.quoted(text);
         if (text.matches("[^0-9]{0,4}[-−–][^0-9]{0,4}[0-9].*")) {
             return quoted + " is negative. Enter a number such as " + example + ".";
         }

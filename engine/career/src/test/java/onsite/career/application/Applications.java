@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.career.application.Appointment.Kind;
-import onsite.career.application.Tracked.Change;
+import onsite.career.application.TrackedApplication.Change;
 
 /// Builds applications, day by day.
 final class Applications {
@@ -26,10 +26,10 @@ final class Applications {
         return new Applications(Application.to(company, ""), TODAY.minusDays(daysAgo));
     }
 
-    private void add(Application after, Optional<Letter> sent, LocalDate on) {
+    private void add(Application after, Optional<EmailType> sent, LocalDate on) {
         now = after;
         changes.add(new Change(
-                after, sent, on.atStartOfDay().toInstant(ZoneOffset.UTC), on, EventNumbers.byPosition(after)));
+                after, sent, on.atStartOfDay().toInstant(ZoneOffset.UTC), on, CalendarEventNumbers.byPosition(after)));
     }
 
     Applications at(Stage stage, int daysAgo) {
@@ -42,7 +42,7 @@ final class Applications {
         return this;
     }
 
-    Applications sent(Letter letter, int daysAgo) {
+    Applications sent(EmailType letter, int daysAgo) {
         LocalDate on = TODAY.minusDays(daysAgo);
         add(now.after(letter, on), Optional.of(letter), on);
         return this;
@@ -80,11 +80,12 @@ final class Applications {
         return this;
     }
 
-    Tracked tracked() {
-        return new Tracked(now.company(), changes);
+    TrackedApplication tracked() {
+        return new TrackedApplication(now.company(), changes);
     }
 
-    static Board board(Applications... all) {
-        return new Board(List.of(all).stream().map(Applications::tracked).toList(), TODAY);
+    static ApplicationBoard board(Applications... all) {
+        return new ApplicationBoard(
+                List.of(all).stream().map(Applications::tracked).toList(), TODAY);
     }
 }

@@ -10,14 +10,14 @@ import onsite.career.offer.Money;
 import org.junit.jupiter.api.Test;
 
 class CounterOfferTest {
-    private static final Terms OFFERED = terms(180, 280, 50);
+    private static final OfferTerms OFFERED = terms(180, 280, 50);
 
-    private static Terms terms(long base, long stock, long signOn) {
-        return new Terms(
+    private static OfferTerms terms(long base, long stock, long signOn) {
+        return new OfferTerms(
                 Money.of(1_000 * base), BigDecimal.valueOf(20), Money.of(1_000 * stock), Money.of(1_000 * signOn));
     }
 
-    private static CounterOffer letter(Terms wanted, double firstYearPercent) {
+    private static CounterOffer letter(OfferTerms wanted, double firstYearPercent) {
         var setup = new Setup(
                 "Google",
                 Recruiter.PATIENT,

@@ -52,7 +52,8 @@ class NegotiationTest {
         return IntStream.range(0, 3_000)
                 .mapToObj(seed -> {
                     boolean hasRival = random.nextBoolean();
-                    return Negotiation.replay(withCurrentPay(Outcomes.setup(seed, hasRival)), moves(random, hasRival));
+                    return Negotiation.replay(
+                            withCurrentPay(StrategyResult.setup(seed, hasRival)), moves(random, hasRival));
                 })
                 .toList();
     }
@@ -60,8 +61,8 @@ class NegotiationTest {
     @Test
     void nobodyGetsMoreThanTheBudget() {
         assertThat(GAMES).allSatisfy(game -> {
-            Terms table = game.state().table();
-            for (Part part : Part.values()) {
+            OfferTerms table = game.state().table();
+            for (PayComponent part : PayComponent.values()) {
                 assertThat(table.get(part)).isLessThanOrEqualTo(game.most().get(part));
             }
         });
@@ -81,9 +82,9 @@ class NegotiationTest {
     @Test
     void noSuggestedNumberIsAbsurd() {
         assertThat(GAMES).allSatisfy(game -> {
-            for (Saying saying : game.sayings()) {
-                Reply reply = game.say(saying.kind()).steps().getLast().reply();
-                assertThat(reply).isNotIn(Reply.ABSURD, Reply.ALREADY, Reply.OURS_IS_HIGHER);
+            for (MoveOption saying : game.sayings()) {
+                RecruiterReply reply = game.say(saying.kind()).steps().getLast().reply();
+                assertThat(reply).isNotIn(RecruiterReply.ABSURD, RecruiterReply.ALREADY, RecruiterReply.OURS_IS_HIGHER);
             }
         });
     }
@@ -99,12 +100,13 @@ class NegotiationTest {
     @Test
     void gainsAndMissesAddUp() {
         assertThat(GAMES).allSatisfy(game -> {
-            Hindsight debrief = Hindsight.of(game);
+            NegotiationDebrief debrief = NegotiationDebrief.of(game);
             Money opening = game.setup().opening().total();
             Money reached = game.state().table().total();
 
-            assertThat(Money.sum(
-                            debrief.rows().stream().map(Hindsight.Row::gained).toList()))
+            assertThat(Money.sum(debrief.rows().stream()
+                            .map(NegotiationDebrief.Row::gained)
+                            .toList()))
                     .isEqualTo(debrief.gained())
                     .isEqualTo(reached.minus(opening));
             assertThat(debrief.rows())
@@ -130,7 +132,7 @@ class NegotiationTest {
                 List.of(Kind.STOCK, Kind.BASE, Kind.DATA, Kind.RIVAL, Kind.BLUFF),
                 List.of(Kind.DATA, Kind.SIGN_ON, Kind.BASE, Kind.RIVAL, Kind.BLUFF));
         List<Negotiation> planned = IntStream.range(0, 400)
-                .mapToObj(seed -> Negotiation.replay(Outcomes.setup(seed, true), List.of()))
+                .mapToObj(seed -> Negotiation.replay(StrategyResult.setup(seed, true), List.of()))
                 .flatMap(start -> Stream.concat(
                         busy.stream().map(kinds -> kinds.stream().reduce(start, Negotiation::say, (a, _) -> a)),
                         Stream.of(
@@ -138,28 +140,28 @@ class NegotiationTest {
                                 Negotiation.replay(start.setup(), List.of(new Move(Kind.BLUFF, Money.of(300_000)))))))
                 .toList();
         for (Recruiter recruiter : Recruiter.values()) {
-            Set<Reply> heard = EnumSet.of(Reply.OPENING);
+            Set<RecruiterReply> heard = EnumSet.of(RecruiterReply.OPENING);
             Stream.concat(GAMES.stream(), planned.stream())
                     .filter(game -> game.setup().recruiter() == recruiter)
                     .flatMap(game -> game.steps().stream())
                     .flatMap(step -> step.answers().stream())
                     .forEach(answer -> heard.add(answer.reply()));
-            Set<Reply> missing = EnumSet.complementOf(EnumSet.copyOf(heard));
+            Set<RecruiterReply> missing = EnumSet.complementOf(EnumSet.copyOf(heard));
             if (recruiter.reasons().none() > 0) {
-                missing.remove(Reply.STANDARD); // they give something to everyone who asks
+                missing.remove(RecruiterReply.STANDARD); // they give something to everyone who asks
             }
             assertThat(missing).as(recruiter.person()).isEmpty();
         }
     }
 
     /// Gets everything from recruiters who hold nothing back, and then asks for more.
-    private static List<Move> exact(Terms most) {
+    private static List<Move> exact(OfferTerms most) {
         return List.of(
                 Move.of(Kind.DATA),
-                Move.ask(Part.BASE, most.base()),
-                Move.ask(Part.STOCK, most.stock()),
-                Move.ask(Part.SIGN_ON, most.signOn()),
-                Move.ask(Part.SIGN_ON, most.signOn().plus(Money.of(5_000))),
+                Move.ask(PayComponent.BASE, most.base()),
+                Move.ask(PayComponent.STOCK, most.stock()),
+                Move.ask(PayComponent.SIGN_ON, most.signOn()),
+                Move.ask(PayComponent.SIGN_ON, most.signOn().plus(Money.of(5_000))),
                 Move.of(Kind.BEST),
                 new Move(Kind.BLUFF, Money.of(390_000)));
     }
@@ -168,7 +170,7 @@ class NegotiationTest {
     void noSentenceHasAGap() {
         assertThat(GAMES.stream()
                         .flatMap(game -> game.lines().stream())
-                        .map(Line::text)
+                        .map(DialogueLine::text)
                         .distinct())
                 .allSatisfy(text -> assertThat(text)
                         .doesNotContain("{", "  ", " .", " ?", "$0")
@@ -179,7 +181,7 @@ class NegotiationTest {
     void aMissingSignOnBonusIsAddedAndNotRaised() {
         assertThat(PracticeOffer.STARTUP.setup(1).terms()).isEqualTo("a $150K base and $120K in stock over four years");
         assertThat(Negotiation.replay(PracticeOffer.STARTUP.setup(1), List.of()).sayings())
-                .extracting(Saying::before)
+                .extracting(MoveOption::before)
                 .contains("Could you add a sign-on bonus of", "Could you raise the stock grant to");
     }
 
@@ -187,9 +189,9 @@ class NegotiationTest {
     void aLowNumberIsGrantedAndCostsTheRest() {
         Setup setup = PracticeOffer.GOOGLE.setup(3);
         Negotiation practice =
-                Negotiation.replay(setup, List.of(Move.ask(Part.BASE, Money.of(181_000)), Move.of(Kind.SIGN)));
+                Negotiation.replay(setup, List.of(Move.ask(PayComponent.BASE, Money.of(181_000)), Move.of(Kind.SIGN)));
 
-        Hindsight debrief = Hindsight.of(practice);
+        NegotiationDebrief debrief = NegotiationDebrief.of(practice);
 
         Money left = practice.most().base().minus(Money.of(181_000));
         assertThat(debrief.rows().getFirst().gained()).isEqualTo(Money.of(4_800)); // with the bonus
@@ -217,10 +219,10 @@ class NegotiationTest {
     @Test
     void currentPayIsOnlyOfferedAsAReasonIfItIsHigher() {
         assertThat(Negotiation.replay(PracticeOffer.STARTUP.setup(1), List.of()).sayings())
-                .extracting(Saying::kind)
+                .extracting(MoveOption::kind)
                 .contains(Kind.CURRENT);
         assertThat(Negotiation.replay(PracticeOffer.GOOGLE.setup(1), List.of()).sayings())
-                .extracting(Saying::kind)
+                .extracting(MoveOption::kind)
                 .doesNotContain(Kind.CURRENT);
     }
 }

@@ -25,7 +25,7 @@ class ComparisonTest {
         for (int seed = 0; seed < 3000; seed++) {
             var random = new Random(seed);
             int currencies = 1 + random.nextInt(CURRENCIES.size());
-            Rates rates = rates(random);
+            ExchangeRates rates = rates(random);
             BigDecimal price = BigDecimal.valueOf(50 + random.nextInt(100));
             List<Offer> offers = IntStream.range(0, 2 + random.nextInt(4))
                     .mapToObj(i -> offer(random, "Offer " + i, currencies))
@@ -33,8 +33,10 @@ class ComparisonTest {
             List<Offer> more = new ArrayList<>(offers);
             more.add(random.nextInt(offers.size() + 1), offer(random, "New", CURRENCIES.size()));
 
-            List<Pay> before = Comparison.of(offers, Pay.YEARS, price, rates).ranked();
-            List<Pay> after = Comparison.of(more, Pay.YEARS, price, rates).ranked();
+            List<Compensation> before =
+                    Comparison.of(offers, Compensation.YEARS, price, rates).ranked();
+            List<Compensation> after =
+                    Comparison.of(more, Compensation.YEARS, price, rates).ranked();
 
             assertThat(after.stream().filter(pay -> !pay.offer().company().equals("New")))
                     .as("seed %s", seed)
@@ -48,7 +50,7 @@ class ComparisonTest {
         Offer euros = plain("B", 1, 100_000, List.of());
         List<Offer> both = List.of(dollars, euros);
 
-        assertThat(Comparison.of(both, 4, Examples.FLAT, Rates.NONE).isComparable())
+        assertThat(Comparison.of(both, 4, Examples.FLAT, ExchangeRates.NONE).isComparable())
                 .isFalse();
         Comparison strong = Comparison.of(both, 4, Examples.FLAT, euro("1.25"));
         assertThat(strong.best().offer()).isEqualTo(euros);
@@ -58,21 +60,23 @@ class ComparisonTest {
         assertThat(weak.gap(weak.next().orElseThrow()).base()).isEqualTo(Money.of(50_000));
     }
 
-    private static Rates euro(String price) {
-        return new Rates(
-                Examples.DOLLARS, Map.of(CURRENCIES.get(1), new Rates.Rate(new BigDecimal(price), LocalDate.EPOCH)));
+    private static ExchangeRates euro(String price) {
+        return new ExchangeRates(
+                Examples.DOLLARS,
+                Map.of(CURRENCIES.get(1), new ExchangeRates.Rate(new BigDecimal(price), LocalDate.EPOCH)));
     }
 
     /// Some are missing.
-    private static Rates rates(Random random) {
+    private static ExchangeRates rates(Random random) {
         Currency base = CURRENCIES.get(random.nextInt(CURRENCIES.size()));
-        Map<Currency, Rates.Rate> rates = new HashMap<>();
+        Map<Currency, ExchangeRates.Rate> rates = new HashMap<>();
         for (Currency each : CURRENCIES) {
             if (!each.equals(base) && random.nextInt(4) > 0) {
-                rates.put(each, new Rates.Rate(BigDecimal.valueOf(1 + random.nextInt(200), 2), LocalDate.EPOCH));
+                rates.put(
+                        each, new ExchangeRates.Rate(BigDecimal.valueOf(1 + random.nextInt(200), 2), LocalDate.EPOCH));
             }
         }
-        return new Rates(base, rates);
+        return new ExchangeRates(base, rates);
     }
 
     /// Round numbers, so that some offers tie.

@@ -18,7 +18,12 @@ final class Examples {
             175_000,
             20,
             List.of(),
-            new Grant(new Stock.Value(Money.of(500_000)), schedule("5", "15", "40", "40"), 12, Frequency.YEARLY, 0));
+            new Grant(
+                    new Stock.Value(Money.of(500_000)),
+                    schedule("5", "15", "40", "40"),
+                    12,
+                    VestingFrequency.YEARLY,
+                    0));
 
     private Examples() {}
 
@@ -36,8 +41,8 @@ final class Examples {
                 Money.ZERO);
     }
 
-    static Frequency frequency(Random random) {
-        return List.of(Frequency.values()).get(random.nextInt(Frequency.values().length));
+    static VestingFrequency frequency(Random random) {
+        return List.of(VestingFrequency.values()).get(random.nextInt(VestingFrequency.values().length));
     }
 
     static List<BigDecimal> schedule(String... percents) {

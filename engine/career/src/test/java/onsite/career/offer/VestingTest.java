@@ -55,7 +55,11 @@ class VestingTest {
     @Test
     void cliffHoldsBackWhatWouldHaveVested() {
         var grant = new Grant(
-                new Stock.Shares(4800, BigDecimal.TEN), schedule("25", "25", "25", "25"), 12, Frequency.MONTHLY, 0);
+                new Stock.Shares(4800, BigDecimal.TEN),
+                schedule("25", "25", "25", "25"),
+                12,
+                VestingFrequency.MONTHLY,
+                0);
 
         assertThat(new Vesting(grant).tranches()).hasSize(37).startsWith(new Tranche(12, 1200), new Tranche(13, 100));
     }
@@ -63,7 +67,7 @@ class VestingTest {
     @Test
     void fractionsOfAShareWaitForTheNextDate() {
         var grant = new Grant(
-                new Stock.Shares(10, BigDecimal.ONE), schedule("33", "33", "22", "12"), 0, Frequency.YEARLY, 0);
+                new Stock.Shares(10, BigDecimal.ONE), schedule("33", "33", "22", "12"), 0, VestingFrequency.YEARLY, 0);
 
         assertThat(new Vesting(grant).tranches())
                 .containsExactly(new Tranche(12, 3), new Tranche(24, 3), new Tranche(36, 2), new Tranche(48, 2));
@@ -71,7 +75,8 @@ class VestingTest {
 
     @Test
     void scheduleMustAddUp() {
-        assertThatThrownBy(() -> new Grant(new Stock.Value(Money.of(1)), schedule("50", "40"), 0, Frequency.YEARLY, 0))
+        assertThatThrownBy(() ->
+                        new Grant(new Stock.Value(Money.of(1)), schedule("50", "40"), 0, VestingFrequency.YEARLY, 0))
                 .hasMessage("the schedule adds up to 90%: change it so that it adds up to 100%");
     }
 }

@@ -31,7 +31,7 @@ class FeedbackTest {
 
     @Test
     void weIsMarkedWhereItHidesWork() {
-        String action = Told.STALE_PRICES.story().part(Part.ACTION);
+        String action = Told.STALE_PRICES.story().part(StorySection.ACTION);
 
         assertThat(Feedback.of(Told.STALE_PRICES.story()).we())
                 .extracting(span -> action.substring(span.start(), span.end() + 6))
@@ -71,7 +71,7 @@ class FeedbackTest {
                 "Tens of customers wrote to thank me."
             })
     void numbersAreRecognized(String result) {
-        assertThat(Numbers.areIn(result)).isTrue();
+        assertThat(MetricDetector.areIn(result)).isTrue();
     }
 
     @ParameterizedTest
@@ -93,7 +93,7 @@ class FeedbackTest {
                 "It survived COVID-19."
             })
     void namesAreNoNumbers(String result) {
-        assertThat(Numbers.areIn(result)).isFalse();
+        assertThat(MetricDetector.areIn(result)).isFalse();
     }
 
     @ParameterizedTest
@@ -110,19 +110,19 @@ class FeedbackTest {
                 "I drew the plan. I split the work. I wrote the importer. We tested it, and we shipped it."
             })
     void teamworkMayBeCalledWe(String action) {
-        assertThat(TeamWords.in(action)).isEmpty();
+        assertThat(VagueWeDetector.in(action)).isEmpty();
     }
 
     @Test
     void anUnfinishedStoryIsAskedForItsParts() {
-        var story = new Story("Later", Map.of(Part.TASK, "I was on call."), "", new TreeSet<>());
+        var story = new Story("Later", Map.of(StorySection.TASK, "I was on call."), "", new TreeSet<>());
 
         Feedback feedback = Feedback.of(story);
 
         assertThat(feedback.remarks())
                 .extracting(Feedback.Remark::text)
-                .containsExactly(Part.SITUATION.asks(), Part.ACTION.asks(), Part.RESULT.asks());
-        assertThat(feedback.shares()).containsEntry(Part.TASK, 100);
+                .containsExactly(StorySection.SITUATION.asks(), StorySection.ACTION.asks(), StorySection.RESULT.asks());
+        assertThat(feedback.shares()).containsEntry(StorySection.TASK, 100);
     }
 
     @Test
@@ -147,7 +147,7 @@ class FeedbackTest {
     void aMinuteHas140Words() {
         String words = String.join(" ", Stream.generate(() -> "word").limit(140).toList());
 
-        assertThat(Feedback.of(new Story("", Map.of(Part.ACTION, words), "", new TreeSet<>())))
+        assertThat(Feedback.of(new Story("", Map.of(StorySection.ACTION, words), "", new TreeSet<>())))
                 .extracting(Feedback::aloud)
                 .isEqualTo(Duration.ofMinutes(1));
     }

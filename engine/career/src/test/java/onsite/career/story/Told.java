@@ -189,10 +189,10 @@ enum Told {
         this.story = new Story(
                 name(),
                 Map.of(
-                        Part.SITUATION, situation,
-                        Part.TASK, task,
-                        Part.ACTION, action,
-                        Part.RESULT, result),
+                        StorySection.SITUATION, situation,
+                        StorySection.TASK, task,
+                        StorySection.ACTION, action,
+                        StorySection.RESULT, result),
                 "",
                 new TreeSet<>());
         this.advice = List.of(advice);

@@ -3,9 +3,9 @@ package onsite.catalog.guide;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.Slug;
 
 /// The schema and validation of `companies/tags.yaml`.
@@ -15,17 +15,17 @@ record CompanyTagsFile(List<Company> companies) {
 
     private record Indication(String about, String chapter, List<Slug> topics, List<Slug> problems) {}
 
-    static Optional<List<CompanyTags>> read(String text, KnownProblems known, Mistakes mistakes) {
-        return new Binder(mistakes)
-                .usual("topics", List.of())
-                .usual("problems", List.of())
+    static Optional<List<CompanyTags>> read(String text, KnownProblems known, ErrorSink mistakes) {
+        return new YamlBinder(mistakes)
+                .defaultValue("topics", List.of())
+                .defaultValue("problems", List.of())
                 .check(Indication.class, (indication, at) -> check(indication, known, at))
                 .read(text, CompanyTagsFile.class)
                 .map(file ->
                         file.companies.stream().map(each -> tags(each, known)).toList());
     }
 
-    private static void check(Indication indication, KnownProblems known, Lines lines) {
+    private static void check(Indication indication, KnownProblems known, YamlLocations lines) {
         known.requireKnown(indication, indication.problems, lines);
         if (known.isWhole() && problems(indication, known).isEmpty()) {
             lines.of(indication).mistake("no problem is about this: name other topics or problems, or remove it");

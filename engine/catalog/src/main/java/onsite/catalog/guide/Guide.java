@@ -8,7 +8,7 @@ import java.util.Optional;
 /// @param roadmap empty if its file is missing or invalid
 /// @param companies in file order; empty if their file is missing or invalid
 /// @param coverage empty if its file is missing or invalid
-public record Guide(Optional<Roadmap> roadmap, List<CompanyTags> companies, Optional<Coverage> coverage) {
+public record Guide(Optional<Roadmap> roadmap, List<CompanyTags> companies, Optional<GuideCoverage> coverage) {
     public static final Guide NONE = new Guide(Optional.empty(), List.of(), Optional.empty());
 
     public Guide {

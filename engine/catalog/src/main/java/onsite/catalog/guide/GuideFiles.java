@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
@@ -26,43 +26,43 @@ public final class GuideFiles {
     /// @param folders the names of all packages, broken ones included
     /// @param mistakes gives the error sink for a file, by its path in the content folder
     public static Guide read(
-            Folder content,
+            UntrustedFolder content,
             SortedMap<Slug, Problem> problems,
             Collection<String> folders,
-            Function<String, Mistakes> mistakes) {
+            Function<String, ErrorSink> mistakes) {
         var known = new KnownProblems(problems, folders);
         return new Guide(
                 read(content, ROADMAP, mistakes, (t, m) -> RoadmapFile.read(t, known, m)),
                 companies(content, mistakes, known),
-                read(content, COVERAGE, mistakes, (t, m) -> new Binder(m).read(t, Coverage.class)));
+                read(content, COVERAGE, mistakes, (t, m) -> new YamlBinder(m).read(t, GuideCoverage.class)));
     }
 
     private static List<CompanyTags> companies(
-            Folder content, Function<String, Mistakes> mistakes, KnownProblems known) {
+            UntrustedFolder content, Function<String, ErrorSink> mistakes, KnownProblems known) {
         if (!content.has(COMPANIES)) {
             return List.of();
         }
-        Function<String, Mistakes> inside = name -> mistakes.apply(COMPANIES + "/" + name);
+        Function<String, ErrorSink> inside = name -> mistakes.apply(COMPANIES + "/" + name);
         try {
             return read(content.folder(COMPANIES), TAGS, inside, (t, m) -> CompanyTagsFile.read(t, known, m))
                     .orElse(List.of());
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             mistakes.apply(COMPANIES).at(e.line(), e.sentence());
             return List.of();
         }
     }
 
     private static <T> Optional<T> read(
-            Folder folder,
+            UntrustedFolder folder,
             String name,
-            Function<String, Mistakes> mistakes,
-            BiFunction<String, Mistakes, Optional<T>> reader) {
+            Function<String, ErrorSink> mistakes,
+            BiFunction<String, ErrorSink, Optional<T>> reader) {
         if (!folder.has(name)) {
             return Optional.empty();
         }
         try {
             return reader.apply(folder.read(name), mistakes.apply(name));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             mistakes.apply(name).at(e.line(), e.sentence());
             return Optional.empty();
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import onsite.catalog.yaml.Lines;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 
@@ -21,7 +21,7 @@ record KnownProblems(Map<Slug, Problem> problems, Collection<String> folders) {
     }
 
     /// Reports unknown problems under a record's `problems` key.
-    void requireKnown(Record record, List<Slug> named, Lines lines) {
+    void requireKnown(Record record, List<Slug> named, YamlLocations lines) {
         lines.requireKnown(record, "problems", named, folders, "problem");
     }
 

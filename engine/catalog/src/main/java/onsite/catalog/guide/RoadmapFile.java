@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Problem;
@@ -43,8 +43,8 @@ record RoadmapFile(
         }
     }
 
-    static Optional<Roadmap> read(String text, KnownProblems known, Mistakes mistakes) {
-        return new Binder(mistakes)
+    static Optional<Roadmap> read(String text, KnownProblems known, ErrorSink mistakes) {
+        return new YamlBinder(mistakes)
                 .range("problems", 1, 9999)
                 .range("percent", 1, 100)
                 .check(Topic.class, (topic, at) -> check(topic, known, at))
@@ -53,14 +53,14 @@ record RoadmapFile(
                 .map(file -> file.roadmap(known));
     }
 
-    private static void check(Topic topic, KnownProblems known, Lines lines) {
+    private static void check(Topic topic, KnownProblems known, YamlLocations lines) {
         known.requireKnown(topic, topic.named(), lines);
         if (topic.name.length() > NAME_MAX) {
             lines.of(topic, "name").mustBe("at most " + NAME_MAX + " characters long");
         }
     }
 
-    private void check(KnownProblems known, Lines lines) {
+    private void check(KnownProblems known, YamlLocations lines) {
         int sum = present(percent).values().stream().mapToInt(Integer::intValue).sum();
         if (sum != 100) {
             lines.of(this, "percent").mistake("the percentages add up to " + sum + ": make it 100");
@@ -81,7 +81,7 @@ record RoadmapFile(
     }
 
     /// @param left topics that each depend on another one in this list
-    private static void reportCycle(List<Topic> left, Lines lines) {
+    private static void reportCycle(List<Topic> left, YamlLocations lines) {
         List<Topic> path = new ArrayList<>();
         Topic next = left.getFirst();
         while (!path.contains(next)) {
@@ -99,7 +99,7 @@ record RoadmapFile(
                         + "; remove one of them");
     }
 
-    private void requireProblems(KnownProblems known, Lines lines) {
+    private void requireProblems(KnownProblems known, YamlLocations lines) {
         Map<String, SortedSet<Slug>> problems = problemsByTopic(known);
         for (Topic topic : topics) {
             if (!problems.containsKey(topic.id)) {
@@ -122,7 +122,7 @@ record RoadmapFile(
                                 topic.before(),
                                 problemsByTopic.getOrDefault(topic.id, new TreeSet<>())))
                         .toList(),
-                new Targets(present(problems), present(percent)));
+                new PracticeTargets(present(problems), present(percent)));
     }
 
     private static <K> Map<K, Integer> present(Map<K, Optional<Integer>> numbers) {

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import onsite.catalog.Catalog;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Company.Basis;
 import onsite.exercise.interview.Company.Fact;
+import onsite.exercise.interview.Company.Favorites;
 import onsite.exercise.interview.Company.Trait;
-import onsite.exercise.interview.Company.Typical;
 import onsite.exercise.interview.Phase;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
@@ -31,7 +31,7 @@ record CompanyFile(
         Basis basis,
         List<Rounds> rounds,
         List<String> tips,
-        Optional<Typical> typical,
+        Optional<Favorites> typical,
         List<Trait> culture,
         List<Fact> facts) {
 
@@ -69,22 +69,22 @@ record CompanyFile(
     }
 
     /// Reports unknown exercises but keeps the company, because the exercise may just be broken.
-    static Optional<Company> read(Slug slug, String text, Mistakes mistakes, Catalog catalog, Questions questions) {
-        var binder = new Binder(mistakes)
+    static Optional<Company> read(Slug slug, String text, ErrorSink mistakes, Catalog catalog, QuestionBank questions) {
+        var binder = new YamlBinder(mistakes)
                 .key("source", "rounds")
                 .range("minutes", Round.MINUTES.least(), Round.MINUTES.most())
                 .range("questions", Round.QUESTIONS.least(), Round.QUESTIONS.most())
                 .range("times", 1, 4)
-                .usual("also", Set.of())
-                .usual("times", 1)
-                .usual("difficulty", EnumSet.allOf(Difficulty.class))
-                .usual("veto", false)
-                .usual("topics", Set.of())
-                .usual("problems", Set.of())
-                .usual("themes", Set.of())
-                .usual("questions", Set.of())
-                .usual("culture", List.of())
-                .usual("facts", List.of())
+                .defaultValue("also", Set.of())
+                .defaultValue("times", 1)
+                .defaultValue("difficulty", EnumSet.allOf(Difficulty.class))
+                .defaultValue("veto", false)
+                .defaultValue("topics", Set.of())
+                .defaultValue("problems", Set.of())
+                .defaultValue("themes", Set.of())
+                .defaultValue("questions", Set.of())
+                .defaultValue("culture", List.of())
+                .defaultValue("facts", List.of())
                 .range("year", 2000, 2100)
                 .check(Rounds.class, CompanyFile::checkAlso);
         Optional<CompanyFile> file = binder.read(text, CompanyFile.class);
@@ -103,12 +103,12 @@ record CompanyFile(
                 basis,
                 rounds.stream().flatMap(each -> each.all().stream()).toList(),
                 tips,
-                typical.orElse(new Typical(Set.of(), Set.of(), Set.of(), Set.of())),
+                typical.orElse(new Favorites(Set.of(), Set.of(), Set.of(), Set.of())),
                 culture,
                 facts);
     }
 
-    private static void checkAlso(Rounds round, Lines lines) {
+    private static void checkAlso(Rounds round, YamlLocations lines) {
         if (round.also.contains(round.type)) {
             lines.of(round, "also")
                     .mistake(round.type.id()
@@ -117,7 +117,8 @@ record CompanyFile(
         }
     }
 
-    private static void requireKnown(Typical typical, Lines lines, Collection<Problem> problems, Questions questions) {
+    private static void requireKnown(
+            Favorites typical, YamlLocations lines, Collection<Problem> problems, QuestionBank questions) {
         lines.requireKnown(
                 typical,
                 "topics",

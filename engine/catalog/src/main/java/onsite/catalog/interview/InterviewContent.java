@@ -11,9 +11,9 @@ import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
-import onsite.exercise.interview.Day;
-import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.HiringProcess;
+import onsite.exercise.interview.InterviewDayGuide;
+import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
 
@@ -26,11 +26,11 @@ import onsite.exercise.interview.Rubric;
 /// @param diagnostics sorted by file and line
 public record InterviewContent(
         SortedMap<Slug, Company> companies,
-        Map<RoundType, Frame> frames,
+        Map<RoundType, RoundOutline> frames,
         Map<RoundType, Rubric> rubrics,
-        Questions questions,
+        QuestionBank questions,
         Optional<HiringProcess> process,
-        Optional<Day> day,
+        Optional<InterviewDayGuide> day,
         List<Diagnostic> diagnostics) {
 
     public InterviewContent {

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
-import onsite.exercise.interview.Day;
-import onsite.exercise.interview.Frame;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.interview.HiringProcess;
 import onsite.exercise.interview.HiringProcess.FunnelStep;
 import onsite.exercise.interview.HiringProcess.ProcessStage;
+import onsite.exercise.interview.InterviewDayGuide;
+import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Span;
@@ -21,20 +21,20 @@ import onsite.exercise.interview.Span;
 final class InterviewFiles {
     private InterviewFiles() {}
 
-    private record Frames(List<Frame> frames) {}
+    private record Frames(List<RoundOutline> frames) {}
 
     private record Rubrics(List<Rubric> rubrics) {}
 
-    static Optional<Map<RoundType, Frame>> frames(String text, Mistakes mistakes) {
-        return new Binder(mistakes)
+    static Optional<Map<RoundType, RoundOutline>> frames(String text, ErrorSink mistakes) {
+        return new YamlBinder(mistakes)
                 .range("minutes", 1, 240)
-                .check(Frame.class, InterviewFiles::requireStagesToFit)
+                .check(RoundOutline.class, InterviewFiles::requireStagesToFit)
                 .check(Frames.class, (file, at) -> at.requireDistinct(file.frames(), "round"))
                 .read(text, Frames.class)
-                .map(file -> byRound(file.frames(), Frame::round));
+                .map(file -> byRound(file.frames(), RoundOutline::round));
     }
 
-    private static void requireStagesToFit(Frame frame, Lines lines) {
+    private static void requireStagesToFit(RoundOutline frame, YamlLocations lines) {
         Span sum = frame.minutesOfStages();
         if (sum.least() > frame.minutes().most() || sum.most() < frame.minutes().least()) {
             lines.of(frame, "minutes")
@@ -46,8 +46,8 @@ final class InterviewFiles {
         }
     }
 
-    static Optional<Map<RoundType, Rubric>> rubrics(String text, Mistakes mistakes) {
-        return new Binder(mistakes)
+    static Optional<Map<RoundType, Rubric>> rubrics(String text, ErrorSink mistakes) {
+        return new YamlBinder(mistakes)
                 .check(Rubrics.class, (file, at) -> at.requireDistinct(file.rubrics(), "round"))
                 .read(text, Rubrics.class)
                 .map(file -> byRound(file.rubrics(), Rubric::round));
@@ -57,8 +57,8 @@ final class InterviewFiles {
         return all.stream().collect(Collectors.toMap(round, each -> each));
     }
 
-    static Optional<HiringProcess> process(String text, Mistakes mistakes) {
-        return new Binder(mistakes)
+    static Optional<HiringProcess> process(String text, ErrorSink mistakes) {
+        return new YamlBinder(mistakes)
                 .range("weeks", 1, 104)
                 .range("rounds", 1, 12)
                 .range("minutes", 5, 480)
@@ -69,7 +69,7 @@ final class InterviewFiles {
                 .read(text, HiringProcess.class);
     }
 
-    private static void checkFunnel(HiringProcess process, Lines lines) {
+    private static void checkFunnel(HiringProcess process, YamlLocations lines) {
         List<String> stages = process.stages().stream().map(ProcessStage::id).toList();
         int before = Integer.MAX_VALUE;
         for (FunnelStep step : process.funnel()) {
@@ -86,14 +86,14 @@ final class InterviewFiles {
         }
     }
 
-    static Optional<Day> day(String text, Mistakes mistakes) {
-        return new Binder(mistakes)
-                .usual("donts", List.of())
+    static Optional<InterviewDayGuide> day(String text, ErrorSink mistakes) {
+        return new YamlBinder(mistakes)
+                .defaultValue("donts", List.of())
                 .range("in", 1, 60)
                 .range("hold", 0, 60)
                 .range("out", 1, 60)
                 .range("holdEmpty", 0, 60)
                 .range("rounds", 1, 60)
-                .read(text, Day.class);
+                .read(text, InterviewDayGuide.class);
     }
 }

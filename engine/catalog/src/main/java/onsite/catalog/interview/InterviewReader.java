@@ -11,17 +11,17 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Ids;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.file.UnreadableFileException;
+import onsite.catalog.file.UntrustedFolder;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.UniqueIdCheck;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
-import onsite.exercise.interview.Day;
-import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.HiringProcess;
+import onsite.exercise.interview.InterviewDayGuide;
 import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Theme;
@@ -53,60 +53,60 @@ final class InterviewReader {
     }
 
     InterviewContent read() {
-        Map<RoundType, Frame> frames = Map.of();
+        Map<RoundType, RoundOutline> frames = Map.of();
         Map<RoundType, Rubric> rubrics = Map.of();
-        var questions = new Questions(List.of(), new TreeMap<>());
+        var questions = new QuestionBank(List.of(), new TreeMap<>());
         Optional<HiringProcess> process = Optional.empty();
-        Optional<Day> day = Optional.empty();
+        Optional<InterviewDayGuide> day = Optional.empty();
         Path shown = Path.of(INTERVIEW);
         try {
-            Folder folder = Folder.open(contentRoot).folder(INTERVIEW);
-            refuseStrangers(folder, shown);
+            UntrustedFolder folder = UntrustedFolder.open(contentRoot).folder(INTERVIEW);
+            reportUnknownFiles(folder, shown);
             frames = file(folder, shown, "frame.yaml", InterviewFiles::frames).orElse(Map.of());
             rubrics =
                     file(folder, shown, "rubric.yaml", InterviewFiles::rubrics).orElse(Map.of());
             process = file(folder, shown, "process.yaml", InterviewFiles::process);
             day = file(folder, shown, "day.yaml", InterviewFiles::day);
             questions = questions(folder, shown.resolve(QUESTIONS));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown, e);
         }
         SortedMap<Slug, Company> companies = companies(questions);
         return new InterviewContent(companies, frames, rubrics, questions, process, day, diagnostics.all());
     }
 
-    private void refuseStrangers(Folder folder, Path shown) throws UnreadableException {
+    private void reportUnknownFiles(UntrustedFolder folder, Path shown) throws UnreadableFileException {
         for (String name : folder.names()) {
             if (!FILES.contains(name)) {
                 diagnostics.add(
                         shown.resolve(name),
                         0,
-                        Wording.quoted(name)
+                        ErrorText.quoted(name)
                                 + " does not belong here, where there are "
                                 + String.join(", ", FILES)
-                                + Wording.suggestion(name, FILES));
+                                + ErrorText.suggestion(name, FILES));
             }
         }
     }
 
     private <T> Optional<T> file(
-            Folder folder, Path shown, String name, BiFunction<String, Mistakes, Optional<T>> reader) {
+            UntrustedFolder folder, Path shown, String name, BiFunction<String, ErrorSink, Optional<T>> reader) {
         Path file = shown.resolve(name);
         try {
             return reader.apply(folder.read(name), diagnostics.in(file));
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(file, e);
             return Optional.empty();
         }
     }
 
-    private Questions questions(Folder interview, Path shown) {
+    private QuestionBank questions(UntrustedFolder interview, Path shown) {
         List<Theme> themes = new ArrayList<>();
         var questions = new TreeMap<Slug, Question>();
-        var themeIds = new Ids();
-        var slugs = new Ids();
+        var themeIds = new UniqueIdCheck();
+        var slugs = new UniqueIdCheck();
         try {
-            Folder folder = interview.folder(QUESTIONS);
+            UntrustedFolder folder = interview.folder(QUESTIONS);
             for (String name : folder.names()) {
                 Optional<RoundType> type = QUESTION_FILES.contains(name)
                         ? RoundType.of(name.substring(0, name.length() - YAML.length()))
@@ -115,10 +115,10 @@ final class InterviewReader {
                     diagnostics.add(
                             shown.resolve(name),
                             0,
-                            Wording.quoted(name)
+                            ErrorText.quoted(name)
                                     + " is not named after a type of round that asks questions: write "
                                     + String.join(", ", QUESTION_FILES)
-                                    + Wording.suggestion(name, QUESTION_FILES));
+                                    + ErrorText.suggestion(name, QUESTION_FILES));
                     continue;
                 }
                 file(
@@ -136,36 +136,36 @@ final class InterviewReader {
                             file.questions().forEach(q -> questions.put(q.slug(), q));
                         });
             }
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown, e);
         }
-        return new Questions(themes, questions);
+        return new QuestionBank(themes, questions);
     }
 
-    private SortedMap<Slug, Company> companies(Questions questions) {
+    private SortedMap<Slug, Company> companies(QuestionBank questions) {
         var companies = new TreeMap<Slug, Company>();
         Path shown = Path.of(COMPANIES);
         try {
-            Folder folder = Folder.open(contentRoot).folder(COMPANIES);
+            UntrustedFolder folder = UntrustedFolder.open(contentRoot).folder(COMPANIES);
             for (String name : folder.names()) {
                 if (!name.equals(TAGS)) {
                     company(folder, shown, name, questions)
                             .ifPresent(company -> companies.put(company.slug(), company));
                 }
             }
-        } catch (UnreadableException e) {
+        } catch (UnreadableFileException e) {
             diagnostics.add(shown, e);
         }
         return companies;
     }
 
-    private Optional<Company> company(Folder folder, Path shown, String name, Questions questions) {
+    private Optional<Company> company(UntrustedFolder folder, Path shown, String name, QuestionBank questions) {
         String slug = name.endsWith(YAML) ? name.substring(0, name.length() - YAML.length()) : "";
         if (!Slug.isSlug(slug)) {
             diagnostics.add(
                     shown.resolve(name),
                     0,
-                    Wording.quoted(name)
+                    ErrorText.quoted(name)
                             + " is not named like a company: write lower-case words joined by hyphens and .yaml, like stripe.yaml");
             return Optional.empty();
         }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
@@ -20,14 +20,14 @@ record QuestionsFile(List<Theme> themes, List<Question> questions) {
     static Optional<QuestionsFile> read(
             RoundType round,
             String text,
-            Mistakes mistakes,
+            ErrorSink mistakes,
             Consumer<YamlValue> themes,
             Consumer<YamlValue> questions) {
-        return new Binder(mistakes)
-                .given("round", round)
+        return new YamlBinder(mistakes)
+                .fixedValue("round", round)
                 .key("frequencies", "frequency")
-                .usual("frequencies", Map.of())
-                .usual("followUps", List.of())
+                .defaultValue("frequencies", Map.of())
+                .defaultValue("followUps", List.of())
                 .check(Theme.class, (theme, at) -> themes.accept(at.of(theme, "id")))
                 .check(Question.class, (question, at) -> {
                     questions.accept(at.of(question, "slug"));
@@ -37,13 +37,13 @@ record QuestionsFile(List<Theme> themes, List<Question> questions) {
                 .read(text, QuestionsFile.class);
     }
 
-    private static void requireCode(Question question, Lines lines) {
+    private static void requireCode(Question question, YamlLocations lines) {
         if (question.round() == RoundType.CODE_REVIEW && question.code().isEmpty()) {
             lines.of(question).mistake("code is missing: write code: | and the class to review below it");
         }
     }
 
-    private static void checkThemes(QuestionsFile file, Lines lines) {
+    private static void checkThemes(QuestionsFile file, YamlLocations lines) {
         List<String> themes = file.themes.stream().map(Theme::id).toList();
         List<String> used = file.questions.stream().map(Question::theme).toList();
         for (Question question : file.questions) {

@@ -14,7 +14,7 @@ import onsite.catalog.interview.InterviewContent;
 ///
 /// @param snapshot its on-disk cache, if any
 public record Content(
-        Path root, Catalog catalog, Decks decks, InterviewContent interview, Optional<Snapshot> snapshot) {
+        Path root, Catalog catalog, Decks decks, InterviewContent interview, Optional<ContentSnapshot> snapshot) {
 
     /// Parses the folder, bypassing the cache. Never throws on bad content: an author's error becomes a diagnostic.
     public static Content read(Path root) {
@@ -22,12 +22,12 @@ public record Content(
         return new Content(root, catalog, Decks.read(root), InterviewContent.read(root, catalog), Optional.empty());
     }
 
-    Content in(Snapshot kept) {
+    Content in(ContentSnapshot kept) {
         return new Content(root, catalog, decks, interview, Optional.of(kept));
     }
 
-    /// Computes an expensive value that depends only on the folder, and caches it next to the snapshot until the folder
-    /// changes.
+    /// Computes an expensive value that depends only on the folder, and caches it next to the snapshot until the
+    /// folder changes.
     ///
     /// @param name the suffix of the cache file's name
     public <R extends Record> R extract(String name, Class<R> type, Supplier<R> make) {

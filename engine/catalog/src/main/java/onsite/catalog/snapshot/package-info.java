@@ -1,5 +1,5 @@
 /// Caches the parsed content folder on disk, so that startup doesn't have to read thousands of files. Start with
-/// [Snapshot].
+/// [ContentSnapshot].
 ///
 /// If the name, size or modification time of any file has changed, or the snapshot is corrupt, Onsite rereads the
 /// folder. `onsite content check` always reads it.

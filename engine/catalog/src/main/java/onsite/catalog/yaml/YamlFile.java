@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -24,8 +24,8 @@ public final class YamlFile {
 
     private YamlFile() {}
 
-    /// Cleans up text pasted from a web page or a document: replaces non-breaking spaces where YAML needs plain ones,
-    /// and drops a trailing `---`. Preserves line numbers.
+    /// Cleans up text pasted from a web page or a document: replaces non-breaking spaces where YAML needs plain
+    /// ones, and drops a trailing `---`. Preserves line numbers.
     public static String tidied(String text) {
         String spaced = SYNTAX_SPACES
                 .matcher(text)
@@ -39,7 +39,7 @@ public final class YamlFile {
     /// @param known the allowed keys; empty to allow any
     /// @return empty if the text isn't a mapping, after reporting the error
     public static Optional<Map<String, YamlValue>> read(
-            String text, String name, List<String> known, Mistakes mistakes) {
+            String text, String name, List<String> known, ErrorSink mistakes) {
         return read(text, name, mistakes).flatMap(file -> file.entries(file.isNothing() ? List.of() : known));
     }
 
@@ -47,7 +47,7 @@ public final class YamlFile {
     ///
     /// @param name the file's name in error messages
     /// @return empty if the text isn't YAML, after reporting the error
-    static Optional<YamlValue> read(String text, String name, Mistakes mistakes) {
+    static Optional<YamlValue> read(String text, String name, ErrorSink mistakes) {
         if (text.length() > CHARACTERS_MAX) {
             mistakes.at(
                     0,
@@ -62,7 +62,7 @@ public final class YamlFile {
             Node root = new Yaml(new SafeConstructor(options())).compose(new StringReader(tidied(text)));
             return Optional.of(new YamlValue(root, name, mistakes));
         } catch (MarkedYAMLException e) {
-            SyntaxMistake.report(e, tidied(text), mistakes);
+            YamlSyntaxErrors.report(e, tidied(text), mistakes);
         } catch (YAMLException e) {
             mistakes.at(0, refusal(String.valueOf(e.getMessage())));
         }
@@ -86,6 +86,6 @@ public final class YamlFile {
         if (message.contains("esting")) {
             return "lists and mappings are nested deeper than " + NESTING_MAX + " levels: no file needs that";
         }
-        return "this is not YAML: " + Wording.shortened(message);
+        return "this is not YAML: " + ErrorText.shortened(message);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -23,11 +23,11 @@ public final class YamlValue {
 
     private final @Nullable Node node;
     private final String name;
-    private final Mistakes mistakes;
+    private final ErrorSink mistakes;
 
     /// @param node null for an empty file
     /// @param name for messages, such as `element 2 of hints`
-    YamlValue(@Nullable Node node, String name, Mistakes mistakes) {
+    YamlValue(@Nullable Node node, String name, ErrorSink mistakes) {
         this.node = node;
         this.name = name;
         this.mistakes = mistakes;
@@ -73,13 +73,13 @@ public final class YamlValue {
         mistake("there is no "
                 + what
                 + " "
-                + Wording.quoted(word)
-                + Wording.nearest(word, known)
+                + ErrorText.quoted(word)
+                + ErrorText.nearest(word, known)
                         .map(near -> ": did you mean " + near + "?")
                         .orElse(
                                 known.size() > LISTED_MAX
                                         ? ": add it first, or remove it here"
-                                        : ": use " + Wording.either(List.copyOf(known))));
+                                        : ": use " + ErrorText.either(List.copyOf(known))));
     }
 
     /// Runs a factory, and reports its validation error at this value's line.
@@ -99,8 +99,8 @@ public final class YamlValue {
         return node == null || node.getTag().equals(Tag.NULL);
     }
 
-    /// The string, without trailing newlines. Numbers and words such as `yes` count as strings; a blank string is an
-    /// error.
+    /// The string, without trailing newlines. Numbers and words such as `yes` count as strings; a blank string is
+    /// an error.
     public Optional<String> text() {
         Optional<String> stripped = emptiableText();
         if (stripped.filter(String::isEmpty).isPresent()) {
@@ -217,10 +217,10 @@ public final class YamlValue {
     }
 
     private String unknown(String key, List<String> known) {
-        return Wording.quoted(key)
+        return ErrorText.quoted(key)
                 + " is not a key of "
                 + name
-                + Wording.nearest(key, known)
+                + ErrorText.nearest(key, known)
                         .map(near -> ": did you mean " + near + "?")
                         .orElse(": use " + String.join(", ", known));
     }
@@ -243,7 +243,7 @@ public final class YamlValue {
         }
         mistake(name
                 + " has the tag "
-                + Wording.quoted(tagged.getTag().getValue())
+                + ErrorText.quoted(tagged.getTag().getValue())
                 + ": tags are not allowed, remove it");
         return false;
     }
@@ -254,7 +254,7 @@ public final class YamlValue {
         return switch (node) {
             case MappingNode mapping -> "a mapping";
             case SequenceNode sequence -> "a list";
-            case ScalarNode scalar when !scalar.getValue().isBlank() -> Wording.quoted(scalar.getValue());
+            case ScalarNode scalar when !scalar.getValue().isBlank() -> ErrorText.quoted(scalar.getValue());
             case null, default -> "";
         };
     }

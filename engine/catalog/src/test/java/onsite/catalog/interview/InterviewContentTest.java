@@ -19,11 +19,11 @@ import javax.tools.ToolProvider;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Company.Basis;
-import onsite.exercise.interview.Frame;
 import onsite.exercise.interview.HiringProcess;
 import onsite.exercise.interview.Phase;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.Round;
+import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric.Criterion;
 import onsite.exercise.interview.Span;
@@ -177,24 +177,24 @@ class InterviewContentTest {
     class Frames {
         @Test
         void codingIsFiveStagesWithinFortyFiveMinutes() {
-            Frame frame = frame(RoundType.CODING);
+            RoundOutline frame = frame(RoundType.CODING);
             assertThat(frame.stages())
-                    .extracting(Frame.Stage::minutes)
+                    .extracting(RoundOutline.Stage::minutes)
                     .containsExactly(new Span(2, 3), new Span(5, 7), new Span(20, 25), new Span(5, 7), new Span(2, 3));
             assertThat(frame.minutes()).isEqualTo(frame.minutesOfStages());
         }
 
         @Test
         void designIsFiveStagesWithinAnHour() {
-            Frame frame = frame(RoundType.DESIGN);
+            RoundOutline frame = frame(RoundType.DESIGN);
             assertThat(frame.stages())
-                    .extracting(Frame.Stage::minutes)
+                    .extracting(RoundOutline.Stage::minutes)
                     .containsExactly(
                             new Span(5, 7), new Span(5, 5), new Span(10, 10), new Span(20, 25), new Span(5, 5));
             assertThat(frame.minutesOfStages().most()).isLessThanOrEqualTo(60);
         }
 
-        private static Frame frame(RoundType type) {
+        private static RoundOutline frame(RoundType type) {
             return Objects.requireNonNull(CONTENT.frames().get(type), type.id());
         }
     }

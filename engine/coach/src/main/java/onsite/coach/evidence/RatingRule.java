@@ -22,7 +22,7 @@ public final class RatingRule {
 
     private RatingRule() {}
 
-    public static RatedAttempt rate(Evidence evidence) {
+    public static RatedAttempt rate(AttemptEvidence evidence) {
         return again(evidence)
                 .or(() -> hard(evidence))
                 .or(() -> easy(evidence))
@@ -35,7 +35,7 @@ public final class RatingRule {
                                 + "."));
     }
 
-    private static Optional<RatedAttempt> again(Evidence evidence) {
+    private static Optional<RatedAttempt> again(AttemptEvidence evidence) {
         if (!evidence.accepted()) {
             return Optional.of(rated(
                     Rating.AGAIN,
@@ -50,7 +50,7 @@ public final class RatingRule {
         return Optional.empty();
     }
 
-    private static Optional<RatedAttempt> hard(Evidence evidence) {
+    private static Optional<RatedAttempt> hard(AttemptEvidence evidence) {
         List<String> needed = new ArrayList<>();
         if (evidence.hints() > 0) {
             needed.add(counted(evidence.hints(), "hint"));
@@ -73,7 +73,7 @@ public final class RatingRule {
                 : Optional.of(rated(Rating.HARD, "Hard: " + String.join(", and ", reasons) + "."));
     }
 
-    private static Optional<RatedAttempt> easy(Evidence evidence) {
+    private static Optional<RatedAttempt> easy(AttemptEvidence evidence) {
         boolean quick = evidence.pace().filter(pace -> pace <= QUICK).isPresent();
         return quick && evidence.submissions() == 1
                 ? Optional.of(rated(
@@ -90,7 +90,7 @@ public final class RatingRule {
         return new RatedAttempt(rating, reason);
     }
 
-    private static String minutes(Duration time, Evidence evidence) {
+    private static String minutes(Duration time, AttemptEvidence evidence) {
         return time.toMinutes() + " minutes (expected: " + evidence.expected().toMinutes() + ")";
     }
 

@@ -1,4 +1,4 @@
-/// Decides how a solved problem is rated, from Again to Easy: [RatingRule] turns [Evidence] such as
+/// Decides how a solved problem is rated, from Again to Easy: [RatingRule] turns [AttemptEvidence] such as
 /// hints, time and failed submissions into a [RatedAttempt] with a reason. The candidate can change
 /// the rating.
 @NullMarked

@@ -1,14 +1,14 @@
 package onsite.coach.mastery;
 
-import onsite.coach.memory.Memory;
 import onsite.coach.memory.Rating;
+import onsite.coach.memory.ReviewState;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 
 /// An exercise that was practiced.
 ///
 /// @param last how the last attempt was rated
-public record PracticedExercise(Exercise exercise, Memory memory, Rating last) {
+public record PracticedExercise(Exercise exercise, ReviewState memory, Rating last) {
 
     /// The weight of this observation.
     double weight() {

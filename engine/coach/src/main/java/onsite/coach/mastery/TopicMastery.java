@@ -9,7 +9,7 @@ import onsite.exercise.ExerciseId;
 /// @param refreshed the posterior if all fading exercises were reviewed today
 /// @param practiced the number of practiced exercises on this topic
 /// @param fading exercises whose recall probability is below 80%, lowest first
-public record TopicMastery(Beta now, Beta refreshed, int practiced, List<ExerciseId> fading) {
+public record TopicMastery(BetaDistribution now, BetaDistribution refreshed, int practiced, List<ExerciseId> fading) {
 
     public TopicMastery {
         fading = List.copyOf(fading);

@@ -6,10 +6,10 @@ package onsite.coach.memory;
 /// @param difficulty 1 (easy) to 10
 public record MemoryState(double stability, double difficulty) {
     public MemoryState {
-        if (!(stability >= MemoryModel.STABILITY_MIN && stability < Double.POSITIVE_INFINITY)) {
+        if (!(stability >= FsrsModel.STABILITY_MIN && stability < Double.POSITIVE_INFINITY)) {
             throw new IllegalArgumentException("a stability of " + stability + " days");
         }
-        if (!(difficulty >= MemoryModel.DIFFICULTY_MIN && difficulty <= MemoryModel.DIFFICULTY_MAX)) {
+        if (!(difficulty >= FsrsModel.DIFFICULTY_MIN && difficulty <= FsrsModel.DIFFICULTY_MAX)) {
             throw new IllegalArgumentException("a difficulty of " + difficulty + ": it lies between 1 and 10");
         }
     }

@@ -17,7 +17,7 @@ import onsite.exercise.Verdict;
 /// @param readSolution whether they opened the solution just before, or during the round
 public record CodingEvidence(
         Difficulty difficulty,
-        TimeGoal goal,
+        ComplexityGoal goal,
         Duration used,
         boolean early,
         Questioned asked,
@@ -43,7 +43,7 @@ public record CodingEvidence(
         RIGHT
     }
 
-    /// @param named whether it names a technique or a step ([ApproachWords])
+    /// @param named whether it names a technique or a step ([ApproachAnalysis])
     /// @param clear whether it also stays on topic
     /// @param time empty if they didn't say
     public record Plan(Duration at, boolean named, boolean clear, Optional<Growth> time) {}

@@ -11,7 +11,7 @@ import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.CodingEvidence.Plan;
 import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.coach.mock.CodingEvidence.Tested;
-import onsite.coach.mock.Score.Mark;
+import onsite.coach.mock.Scorecard.Mark;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Growth;
 import onsite.exercise.Verdict;
@@ -51,16 +51,16 @@ public final class CodingScore {
         this.growth = best.growth(round.expected());
     }
 
-    public static Score of(CodingEvidence round) {
+    public static Scorecard of(CodingEvidence round) {
         boolean telling = !round.early() || round.attempts().stream().anyMatch(Attempt::ran);
         return round.best()
                 .map(best -> new CodingScore(round, best).score())
                 .orElseGet(() -> stopped(round, unsolved(round), telling));
     }
 
-    private static Score stopped(CodingEvidence round, Mark solution, boolean telling) {
+    private static Scorecard stopped(CodingEvidence round, Mark solution, boolean telling) {
         List<Mark> marks = List.of(solution, question(round), test(round));
-        return new Score(
+        return new Scorecard(
                 marks,
                 Optional.of(Grade.STRONG_NO).filter(_ -> telling),
                 List.of(solution.flaw()),
@@ -93,7 +93,7 @@ public final class CodingScore {
         return new Mark("Solution", points, 4, at, said, flaw, advice);
     }
 
-    private Score score() {
+    private Scorecard score() {
         if (round.readSolution()) {
             String said = "Accepted, but you had just opened the solution.";
             String flaw = "You had seen the solution.";
@@ -115,7 +115,7 @@ public final class CodingScore {
         return table();
     }
 
-    private Score table() {
+    private Scorecard table() {
         Mark complexity = complexity();
         Mark solved = solved();
         // No hire unless the candidate explains their code, if only afterward.
@@ -132,12 +132,12 @@ public final class CodingScore {
                 : wasSlow()
                         ? "You made slow code fast."
                         : best.measured().isPresent() ? "Your code is right and fast." : "Your code is right.";
-        return new Score(
+        return new Scorecard(
                 marks,
-                Optional.of(Score.vote(points, lacks.isEmpty())),
+                Optional.of(Scorecard.vote(points, lacks.isEmpty())),
                 List.of(worked, weakest.map(Mark::flaw).orElse("You got every point.")),
                 weakest,
-                Score.withheld(points, lacks));
+                Scorecard.withheld(points, lacks));
     }
 
     /// A follow-up about speed costs its points under Complexity.

@@ -3,7 +3,7 @@ package onsite.coach.mock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import onsite.coach.mock.Decision.Outcome;
+import onsite.coach.mock.HiringDecision.Outcome;
 import onsite.coach.mock.MockLoop.LoopRound;
 
 /// Makes the decision for a finished loop. Only rounds that Onsite measured or another person graded have a vote, and a
@@ -14,7 +14,7 @@ public final class LoopDecision {
     /// @param votes of the graded rounds, in order
     /// @param unheard discussion rounds that had no human interviewer
     /// @param uncounted how many rounds have too little evidence, and can be repeated
-    public static Decision of(List<RoundVote> votes, List<LoopRound> unheard, int uncounted) {
+    public static HiringDecision of(List<RoundVote> votes, List<LoopRound> unheard, int uncounted) {
         List<String> reasons = new ArrayList<>();
         if (uncounted > 0) {
             int all = votes.size() + unheard.size() + uncounted;
@@ -22,7 +22,7 @@ public final class LoopDecision {
         }
         Outcome outcome = Outcome.UNDECIDED;
         if (!votes.isEmpty()) {
-            Decision committee = Committee.decide(votes);
+            HiringDecision committee = HiringCommittee.decide(votes);
             boolean hire = committee.outcome() == Outcome.HIRE;
             boolean partial = uncounted > 0 || !unheard.isEmpty();
             if (uncounted == 0) {
@@ -39,6 +39,6 @@ public final class LoopDecision {
                     + unheard.stream().map(LoopRound::title).collect(Collectors.joining(", "))
                     + ". For a full decision, try again with a friend as your interviewer.");
         }
-        return new Decision(outcome, reasons);
+        return new HiringDecision(outcome, reasons);
     }
 }

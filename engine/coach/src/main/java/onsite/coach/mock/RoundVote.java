@@ -12,8 +12,8 @@ public record RoundVote(LoopRound round, Optional<Grade> grade) {
     private static final double STRONG = 1.5;
 
     /// Combines the grades of all criteria:
-    /// 1. Average their points (−2, −1, 1, 2). At least 1.5 is a strong yes, above 0 a yes, above −1.5 a no, and the
-    ///    rest a strong no. Exactly 0 is a no.
+    /// 1. Average their points (−2, −1, 1, 2). At least 1.5 is a strong yes, above 0 a yes, above −1.5 a no, and
+    ///    the rest a strong no. Exactly 0 is a no.
     /// 2. One strong no caps the vote at yes, and two cap it at no.
     ///
     /// @param grades not empty

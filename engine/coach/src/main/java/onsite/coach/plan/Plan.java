@@ -9,7 +9,12 @@ import java.util.List;
 /// @param planned problem counts, including those already solved
 /// @param gaveWay what didn't fit, in sentences
 public record Plan(
-        Target target, LocalDate from, List<PlanDay> days, Counts planned, Standing standing, List<String> gaveWay)
+        InterviewTarget target,
+        LocalDate from,
+        List<PlanDay> days,
+        DifficultyCounts planned,
+        PlanProgress standing,
+        List<String> gaveWay)
         implements PlanOutcome {
 
     public Plan {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// @param doneMinutes already practiced on that day, before the plan was made
 /// @param sessions in the order in which they are done
-public record PlanDay(LocalDate date, StudyPhase phase, int doneMinutes, List<Session> sessions) {
+public record PlanDay(LocalDate date, StudyPhase phase, int doneMinutes, List<StudySession> sessions) {
 
     public PlanDay {
         sessions = List.copyOf(sessions);
@@ -13,6 +13,6 @@ public record PlanDay(LocalDate date, StudyPhase phase, int doneMinutes, List<Se
 
     /// The total minutes of all sessions.
     public int minutes() {
-        return sessions.stream().mapToInt(Session::minutes).sum();
+        return sessions.stream().mapToInt(StudySession::minutes).sum();
     }
 }

@@ -15,7 +15,7 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company;
-import onsite.exercise.interview.Company.Typical;
+import onsite.exercise.interview.Company.Favorites;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.RoundType;
 
@@ -32,40 +32,41 @@ public final class Planner {
     private static final Set<String> CORE_STORIES =
             Set.of("conflict-with-coworker", "learnt-from-failure", "greatest-impact", "why-this-mission");
 
-    private static final Typical NOTHING_TYPICAL = new Typical(Set.of(), Set.of(), Set.of(), Set.of());
+    private static final Favorites NOTHING_TYPICAL = new Favorites(Set.of(), Set.of(), Set.of(), Set.of());
 
-    private final Target target;
+    private final InterviewTarget target;
     private final PlanCatalog catalog;
-    private final History history;
+    private final StudyHistory history;
     private final LocalDate today;
-    private final Timeline timeline;
-    private final Shares shares;
-    private final Typical typical;
-    private final Mocks mocks;
+    private final StudyCalendar timeline;
+    private final TimeAllocation shares;
+    private final Favorites typical;
+    private final MockSchedule mocks;
     private final List<Exercise> reading;
 
     /// The review queue as of today. Each trial plan gets a copy.
-    private final Reviews reviews;
+    private final ReviewQueue reviews;
 
-    private Planner(Target target, PlanCatalog catalog, History history, LocalDate today) {
+    private Planner(InterviewTarget target, PlanCatalog catalog, StudyHistory history, LocalDate today) {
         this.target = target;
         this.catalog = catalog;
         this.history = history;
         this.today = today;
         // If the clock was set back, the plan starts today.
-        this.timeline = new Timeline(target, history.startedOn().isAfter(today) ? today : history.startedOn());
-        this.shares = Shares.of(target, timeline.isShort());
+        this.timeline = new StudyCalendar(target, history.startedOn().isAfter(today) ? today : history.startedOn());
+        this.shares = TimeAllocation.of(target, timeline.isShort());
         this.typical = target.company().map(Company::typical).orElse(NOTHING_TYPICAL);
-        this.mocks = new Mocks(shares.rounds(), timeline.size(), timeline.isShort());
-        this.reading = catalog.exercises().stream().filter(Minutes::isReading).toList();
-        this.reviews = new Reviews(
+        this.mocks = new MockSchedule(shares.rounds(), timeline.size(), timeline.isShort());
+        this.reading =
+                catalog.exercises().stream().filter(TimeEstimates::isCodeReview).toList();
+        this.reviews = new ReviewQueue(
                 catalog.exercises().stream()
-                        .filter(each -> !Minutes.isReading(each))
+                        .filter(each -> !TimeEstimates.isCodeReview(each))
                         .toList(),
                 history.past());
     }
 
-    public static PlanOutcome plan(Target target, PlanCatalog catalog, History history, LocalDate today) {
+    public static PlanOutcome plan(InterviewTarget target, PlanCatalog catalog, StudyHistory history, LocalDate today) {
         Optional<String> complaint = TargetCheck.complaint(target, today);
         return complaint.isPresent()
                 ? new PlanOutcome.Refused(complaint.get())
@@ -74,7 +75,7 @@ public final class Planner {
 
     private Plan plan() {
         List<Exercise> coding =
-                catalog.exercises().stream().filter(Minutes::isCoding).toList();
+                catalog.exercises().stream().filter(TimeEstimates::isCoding).toList();
         boolean withHard = target.level() != Level.JUNIOR && !timeline.isShort();
         List<Exercise> problems = coding.stream()
                 .filter(each -> withHard
@@ -87,20 +88,20 @@ public final class Planner {
         List<Exercise> questions = questions();
         List<Exercise> cards = cards();
         Map<RoundType, Double> owed = owed();
-        var syllabus = new Syllabus(catalog, problems, typical, history);
+        var selector = new ProblemSelector(catalog, problems, typical, history);
         IntFunction<List<Exercise>> choose =
-                isBroad() ? new Breadth(catalog, problems, syllabus, history)::choose : syllabus::choose;
+                isBroad() ? new BroadProblemSelector(catalog, problems, selector, history)::choose : selector::choose;
         // Juniors and broad plans get more from a new problem than from a second review. Days of
         // less than two hours have no room for second reviews anyway.
         boolean prefersMore = isBroad() || target.level() == Level.JUNIOR || target.minutesADay() < 120;
         int fits = 0;
-        int all = choose.apply(new Limits(target.minutesADay()).problems()
+        int all = choose.apply(new DailyLimits(target.minutesADay()).problems()
                         * timeline.from(today).size())
                 .size();
         int most = all + 1;
         while (most - fits > 1) {
             int count = (fits + most) / 2;
-            Days days = days(choose.apply(count), false, questions, cards, owed);
+            DayScheduler days = days(choose.apply(count), false, questions, cards, owed);
             fill(days);
             if (days.left() == 0 && (prefersMore || days.keepsUp())) {
                 fits = count;
@@ -116,25 +117,25 @@ public final class Planner {
         return timeline.isLong() || !catalog.list().isEmpty();
     }
 
-    private Days days(
+    private DayScheduler days(
             List<Exercise> problems,
             boolean hasPlenty,
             List<Exercise> questions,
             List<Exercise> cards,
             Map<RoundType, Double> owed) {
-        return new Days(
+        return new DayScheduler(
                 timeline,
                 shares,
                 mocks,
-                new Reviews(reviews),
-                new Reading(reading, history.past()),
-                new NewProblems(problems, timeline, timeline.before(today).size(), isBroad(), hasPlenty),
+                new ReviewQueue(reviews),
+                new CodeReviewRotation(reading, history.past()),
+                new NewProblemQueue(problems, timeline, timeline.before(today).size(), isBroad(), hasPlenty),
                 questions,
                 cards,
                 owed);
     }
 
-    private List<PlanDay> fill(Days days) {
+    private List<PlanDay> fill(DayScheduler days) {
         List<PlanDay> filled = new ArrayList<>();
         int number = timeline.before(today).size();
         for (LocalDate date : timeline.from(today)) {
@@ -154,7 +155,7 @@ public final class Planner {
         Map<ExerciseId, Double> scores = new HashMap<>();
         Map<String, Integer> turns = new HashMap<>();
         List<Exercise> questions = catalog.exercises().stream()
-                .filter(each -> !Minutes.isCoding(each) && !Minutes.isReading(each))
+                .filter(each -> !TimeEstimates.isCoding(each) && !TimeEstimates.isCodeReview(each))
                 .filter(each -> !isProgramInAnotherLanguage(each))
                 .filter(each -> !history.past().containsKey(each.id()))
                 .sorted(Comparator.comparing(Exercise::difficulty))
@@ -194,25 +195,27 @@ public final class Planner {
                         card.language().map(target.languages()::contains).orElse(true))
                 .sorted(Comparator.comparing(
                         card -> Optional.ofNullable(history.past().get(card.id()))
-                                .map(History.Past::on)
+                                .map(StudyHistory.Past::on)
                                 .orElse(LocalDate.MIN)))
                 .toList();
     }
 
-    /// Each round type's time deficit: the minutes it should have had by today, minus those it got. Clamped to half a
-    /// day, so that missed days don't crowd the next ones.
+    /// Each round type's time deficit: the minutes it should have had by today, minus those it got. Clamped to half
+    /// a day, so that missed days don't crowd the next ones.
     private Map<RoundType, Double> owed() {
         int past = timeline.before(today).size();
         Map<RoundType, Double> owed = new EnumMap<>(RoundType.class);
         shares.parts().forEach((type, part) -> owed.put(type, part * past * target.minutesADay()));
         for (int day = 0; day < past; day++) {
             mocks.on(day)
-                    .ifPresent(type -> owed.merge(type, (double) -shares.minutes(type) - Minutes.AGAIN, Double::sum));
+                    .ifPresent(type ->
+                            owed.merge(type, (double) -shares.minutes(type) - TimeEstimates.AGAIN, Double::sum));
         }
         for (Exercise each : catalog.exercises()) {
-            History.Past done = history.past().get(each.id());
-            if (done != null && !Minutes.isReading(each)) {
-                int minutes = Minutes.of(each, timeline.isShort()) + (done.times() - 1) * Minutes.again(each);
+            StudyHistory.Past done = history.past().get(each.id());
+            if (done != null && !TimeEstimates.isCodeReview(each)) {
+                int minutes =
+                        TimeEstimates.of(each, timeline.isShort()) + (done.times() - 1) * TimeEstimates.again(each);
                 owed.merge(each.rounds().getFirst(), (double) -minutes, Double::sum);
             }
         }
@@ -228,20 +231,20 @@ public final class Planner {
         days.forEach(day -> day.sessions().forEach(session -> met.addAll(session.items())));
         List<Exercise> planned =
                 coding.stream().filter(each -> met.contains(each.id())).toList();
-        Standing standing = standing(planned.size(), solved);
-        var gaveWay = new GaveWay();
-        gaveWay.missed(standing, target.minutesADay());
+        PlanProgress standing = standing(planned.size(), solved);
+        var shortfalls = new PlanShortfalls();
+        shortfalls.missed(standing, target.minutesADay());
         Set<String> touched = new HashSet<>();
         planned.forEach(exercise -> touched.addAll(exercise.topics()));
-        gaveWay.topics(coding, touched);
-        gaveWay.list(
+        shortfalls.topics(coding, touched);
+        shortfalls.list(
                 (int) catalog.list().stream().filter(id -> !met.contains(id)).count());
-        return new Plan(target, today, days, Counts.of(planned), standing, gaveWay.sentences());
+        return new Plan(target, today, days, DifficultyCounts.of(planned), standing, shortfalls.sentences());
     }
 
-    private Standing standing(int planned, int solved) {
+    private PlanProgress standing(int planned, int solved) {
         List<LocalDate> past = timeline.before(today);
-        return new Standing(
+        return new PlanProgress(
                 past.size(),
                 (int) past.stream().filter(day -> history.minutesOn(day) == 0).count(),
                 past.size() * target.minutesADay(),

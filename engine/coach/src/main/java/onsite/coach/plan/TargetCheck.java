@@ -13,7 +13,7 @@ public final class TargetCheck {
     private TargetCheck() {}
 
     /// @return empty when nothing is wrong
-    public static Optional<String> complaint(Target target, LocalDate today) {
+    public static Optional<String> complaint(InterviewTarget target, LocalDate today) {
         return ofTime(target.minutesADay()).or(() -> ofDate(target, today));
     }
 
@@ -35,7 +35,7 @@ public final class TargetCheck {
         return Optional.empty();
     }
 
-    private static Optional<String> ofDate(Target target, LocalDate today) {
+    private static Optional<String> ofDate(InterviewTarget target, LocalDate today) {
         LocalDate date = target.date();
         if (date.isBefore(today)) {
             return Optional.of(

@@ -27,7 +27,7 @@ record Calibration(double shift, double variance) {
             curvature = 1 / PRIOR_VARIANCE;
             for (MockResult mock : mocks) {
                 double weight = weight(mock, now);
-                double chance = Odds.chance(Odds.log(mock.predicted()) + shift);
+                double chance = LogOdds.chance(LogOdds.log(mock.predicted()) + shift);
                 slope += weight * (mock.outcome() - chance);
                 curvature += weight * chance * (1 - chance);
             }

@@ -21,7 +21,7 @@ public record RoundReadiness(
         int practiced,
         int mocks,
         String reason,
-        List<Raise> raises) {
+        List<ReadinessTip> raises) {
 
     public RoundReadiness {
         raises = List.copyOf(raises);

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class RatingRuleTest {
     private static final Duration MEDIUM = ExpectedTime.of(Difficulty.MEDIUM);
 
-    private static Evidence solved(int submissions, int hints, long minutes) {
-        return new Evidence(
+    private static AttemptEvidence solved(int submissions, int hints, long minutes) {
+        return new AttemptEvidence(
                 true, submissions, hints, false, Optional.of(Duration.ofMinutes(minutes)), MEDIUM, Optional.empty());
     }
 
-    private static RatedAttempt rated(Evidence evidence) {
+    private static RatedAttempt rated(AttemptEvidence evidence) {
         return RatingRule.rate(evidence);
     }
 
@@ -37,7 +37,8 @@ class RatingRuleTest {
 
     @Test
     void everyTroubleMakesItHardAndIsNamed() {
-        var troubled = new Evidence(true, 5, 1, false, Optional.of(Duration.ofMinutes(80)), MEDIUM, Optional.of(false));
+        var troubled =
+                new AttemptEvidence(true, 5, 1, false, Optional.of(Duration.ofMinutes(80)), MEDIUM, Optional.of(false));
 
         RatedAttempt attempt = rated(troubled);
 
@@ -52,15 +53,16 @@ class RatingRuleTest {
 
     @Test
     void aWrongComplexityIsHardHoweverQuick() {
-        var quick = new Evidence(true, 1, 0, false, Optional.of(Duration.ofMinutes(5)), MEDIUM, Optional.of(false));
+        var quick =
+                new AttemptEvidence(true, 1, 0, false, Optional.of(Duration.ofMinutes(5)), MEDIUM, Optional.of(false));
 
         assertThat(rated(quick).rating()).isEqualTo(Rating.HARD);
     }
 
     @Test
     void unsolvedOrReadOffIsAgain() {
-        var unsolved = new Evidence(false, 4, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
-        var readOff = new Evidence(true, 1, 0, true, Optional.empty(), MEDIUM, Optional.of(true));
+        var unsolved = new AttemptEvidence(false, 4, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
+        var readOff = new AttemptEvidence(true, 1, 0, true, Optional.empty(), MEDIUM, Optional.of(true));
 
         assertThat(rated(unsolved).rating()).isEqualTo(Rating.AGAIN);
         assertThat(rated(unsolved).reason()).isEqualTo("Again: you haven't solved it after 4 submissions.");
@@ -70,7 +72,7 @@ class RatingRuleTest {
 
     @Test
     void withoutAClockNothingIsEasy() {
-        var untimed = new Evidence(true, 1, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
+        var untimed = new AttemptEvidence(true, 1, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
 
         assertThat(rated(untimed).rating()).isEqualTo(Rating.GOOD);
         assertThat(rated(untimed).reason()).isEqualTo("Good: you solved it without hints.");

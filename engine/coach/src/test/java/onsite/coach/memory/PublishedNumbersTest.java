@@ -50,25 +50,25 @@ class PublishedNumbersTest {
             0.0,
             0.5);
     private static final List<Double> SAME_DAY_FROZEN = Stream.concat(
-                    Weights.DEFAULT.values().stream().limit(17),
-                    Stream.of(0.0, 0.0, 0.0, Weights.DEFAULT.values().getLast()))
+                    FsrsWeights.DEFAULT.values().stream().limit(17),
+                    Stream.of(0.0, 0.0, 0.0, FsrsWeights.DEFAULT.values().getLast()))
             .toList();
     private static final List<Double> TS_FSRS_SET = List.of(
             0.4197, 1.1869, 3.0412, 15.2441, 7.1434, 0.6477, 1.0007, 0.0674, 1.6597, 0.1712, 1.1178, 2.0225, 0.0904,
             0.3025, 2.1214, 0.2498, 2.9466, 0.0, 0.0, 0.0, 0.5);
 
     /// Sets of 19 weights are FSRS-5's: as FSRS-6 they have w19 = 0 and a decay of 0.5.
-    private static final Map<String, Weights> SETS = Map.of(
+    private static final Map<String, FsrsWeights> SETS = Map.of(
             "default",
-            Weights.DEFAULT,
+            FsrsWeights.DEFAULT,
             "default, same-day frozen",
-            new Weights(SAME_DAY_FROZEN),
+            new FsrsWeights(SAME_DAY_FROZEN),
             "default, decay 0.2",
-            SchedulerTest.weights(20, 0.2),
+            ReviewSchedulerTest.weights(20, 0.2),
             "0.6845422 set of 19",
-            new Weights(RS_FSRS_SET),
+            new FsrsWeights(RS_FSRS_SET),
             "0.4197 set of 19, same-day frozen",
-            new Weights(TS_FSRS_SET));
+            new FsrsWeights(TS_FSRS_SET));
 
     record Published(String source, String test, String weights, String quantity, String given, double expected) {
         /// A number that is given by its name.
@@ -131,9 +131,9 @@ class PublishedNumbersTest {
     }
 
     private static double ours(Published given) {
-        Weights weights = Objects.requireNonNull(SETS.get(given.weights()));
-        Schedule schedule = schedule(weights, Schedule.DEFAULT.maximumIntervalDays());
-        var model = new MemoryModel(weights);
+        FsrsWeights weights = Objects.requireNonNull(SETS.get(given.weights()));
+        SchedulerSettings schedule = schedule(weights, SchedulerSettings.DEFAULT.maximumIntervalDays());
+        var model = new FsrsModel(weights);
         return switch (given.quantity()) {
             case "stability" -> last(schedule, given).memory().state().stability();
             case "difficulty" -> last(schedule, given).memory().state().difficulty();
@@ -157,31 +157,32 @@ class PublishedNumbersTest {
             case "same-day stability" -> model.sameDayStability(given.number("stability"), given.rating());
             case "unrounded interval" -> model.interval(given.number("stability"), given.number("retention"));
             case "interval for retention" ->
-                new Scheduler(schedule(weights, Integer.MAX_VALUE).withRetention(given.number("retention")))
+                new ReviewScheduler(schedule(weights, Integer.MAX_VALUE).withRetention(given.number("retention")))
                         .intervalDays(given.number("stability"));
-            case "interval up to 365" -> new Scheduler(schedule(weights, 365)).intervalDays(given.number("stability"));
+            case "interval up to 365" ->
+                new ReviewScheduler(schedule(weights, 365)).intervalDays(given.number("stability"));
             default -> throw new IllegalArgumentException(given.quantity());
         };
     }
 
-    private static Schedule schedule(Weights weights, int maximumIntervalDays) {
-        Schedule usual = Schedule.DEFAULT;
-        return new Schedule(
+    private static SchedulerSettings schedule(FsrsWeights weights, int maximumIntervalDays) {
+        SchedulerSettings usual = SchedulerSettings.DEFAULT;
+        return new SchedulerSettings(
                 weights, usual.desiredRetention(), usual.learningSteps(), usual.relearningSteps(), maximumIntervalDays);
     }
 
-    private static Replay.Step last(Schedule schedule, Published given) {
+    private static ReviewReplay.Step last(SchedulerSettings schedule, Published given) {
         List<Double> days = given.numbers("days");
-        List<Replay.Review> reviews = new ArrayList<>();
+        List<ReviewReplay.Review> reviews = new ArrayList<>();
         for (Rating rating : given.ratings()) {
-            reviews.add(new Replay.Review(rating, days.get(reviews.size())));
+            reviews.add(new ReviewReplay.Review(rating, days.get(reviews.size())));
         }
-        return Replay.of(schedule, reviews).getLast();
+        return ReviewReplay.of(schedule, reviews).getLast();
     }
 
-    private static Memory whenDue(Schedule schedule, List<Rating> ratings) {
-        var scheduler = new Scheduler(schedule);
-        Memory memory = scheduler.review(Optional.empty(), ratings.getFirst(), Instant.EPOCH);
+    private static ReviewState whenDue(SchedulerSettings schedule, List<Rating> ratings) {
+        var scheduler = new ReviewScheduler(schedule);
+        ReviewState memory = scheduler.review(Optional.empty(), ratings.getFirst(), Instant.EPOCH);
         for (Rating rating : ratings.subList(1, ratings.size())) {
             assertThat(memory.interval()).isGreaterThan(Duration.ZERO);
             memory = scheduler.review(Optional.of(memory), rating, memory.due());

@@ -56,7 +56,7 @@ class CodingScoreTest {
         }
 
         Interview plans(int at, String text, Growth time) {
-            boolean clear = new ApproachWords(text).isClear();
+            boolean clear = new ApproachAnalysis(text).isClear();
             plans.add(new Plan(Duration.ofMinutes(at), clear, clear, Optional.of(time)));
             return this;
         }
@@ -85,12 +85,12 @@ class CodingScoreTest {
             return this;
         }
 
-        Score ends(int at) {
+        Scorecard ends(int at) {
             Duration used = Duration.ofMinutes(at);
-            boolean early = Score.isEarly(used, Duration.ofMinutes(45));
+            boolean early = Scorecard.isEarly(used, Duration.ofMinutes(45));
             return CodingScore.of(new CodingEvidence(
                     difficulty,
-                    new TimeGoal(expected, perCall),
+                    new ComplexityGoal(expected, perCall),
                     used,
                     early,
                     asked,
@@ -110,15 +110,15 @@ class CodingScoreTest {
         return medium().plans(3, "One pass with a hash map.", LINEAR);
     }
 
-    private static void is(Score score, int points, Grade vote, String weakest) {
+    private static void is(Scorecard score, int points, Grade vote, String weakest) {
         assertThat(score.points()).isEqualTo(points);
         assertThat(score.vote()).contains(vote);
-        assertThat(score.weakest().map(Score.Mark::measured).orElse("")).isEqualTo(weakest);
+        assertThat(score.weakest().map(Scorecard.Mark::measured).orElse("")).isEqualTo(weakest);
     }
 
     @Test
     void aHardProblemInOneGoIsAStrongYesEvenWithoutAQuestion() {
-        Score score = new Interview(Difficulty.HARD, LINEAR)
+        Scorecard score = new Interview(Difficulty.HARD, LINEAR)
                 .plans(7, "Two pointers. The lower side knows its water level.", LINEAR)
                 .solves(34, LINEAR)
                 .ends(36);
@@ -128,14 +128,14 @@ class CodingScoreTest {
 
     @Test
     void anOpenFollowUpIsNoStrongYes() {
-        Score score = planned().leavesOpen(15, "What if it's empty?", false).ends(20);
+        Scorecard score = planned().leavesOpen(15, "What if it's empty?", false).ends(20);
 
         is(score, 19, Grade.YES, "Accepted, with a follow-up left open: What if it's empty?");
     }
 
     @Test
     void aFollowUpThatWasSolvedCostsNothing() {
-        Score score = planned()
+        Scorecard score = planned()
                 .leavesOpen(15, "What if it's empty?", false)
                 .solves(18, LINEAR)
                 .ends(20);
@@ -145,14 +145,15 @@ class CodingScoreTest {
 
     @Test
     void slowCodeLosesPointsEvenIfItsGrowthIsUnclear() {
-        Score score = planned().leavesOpen(15, "Can you do it in O(n)?", true).ends(20);
+        Scorecard score =
+                planned().leavesOpen(15, "Can you do it in O(n)?", true).ends(20);
 
         is(score, 17, Grade.YES, "It's too slow for larger inputs. Aim for O(n).");
     }
 
     @Test
     void aBruteForceThatWasImprovedLosesOnePoint() {
-        Score score = new Interview(Difficulty.EASY, LINEAR)
+        Scorecard score = new Interview(Difficulty.EASY, LINEAR)
                 .asks()
                 .plans(3, "Compare every pair of days.", QUADRATIC)
                 .fails(8, Verdict.TIME_LIMIT_EXCEEDED, 103, 113, "")
@@ -167,7 +168,7 @@ class CodingScoreTest {
 
     @Test
     void oneHintCostsTheStrongYes() {
-        Score score = medium().plans(6, "Try every word at the start, and recurse.", EXPONENTIAL)
+        Scorecard score = medium().plans(6, "Try every word at the start, and recurse.", EXPONENTIAL)
                 .takesHint(12)
                 .plans(15, "Remember for each position whether it can be split.", LINEAR)
                 .solves(33, LINEAR)
@@ -178,7 +179,7 @@ class CodingScoreTest {
 
     @Test
     void anHourForRightCodeIsStillAYes() {
-        Score score = medium().plans(9, "Dynamic programming: the fewest coins for each amount.", LINEAR)
+        Scorecard score = medium().plans(9, "Dynamic programming: the fewest coins for each amount.", LINEAR)
                 .fails(41, Verdict.WRONG_ANSWER, 96, 127, "")
                 .solves(58, LINEAR)
                 .ends(60);
@@ -189,7 +190,7 @@ class CodingScoreTest {
 
     @Test
     void returningZeroEarnsNothing() {
-        Score score = new Interview(Difficulty.MEDIUM, QUADRATIC)
+        Scorecard score = new Interview(Difficulty.MEDIUM, QUADRATIC)
                 .plans(1, "asdf", LINEAR)
                 .tests(Tested.EXAMPLE)
                 .fails(16, Verdict.WRONG_ANSWER, 0, 140, "")
@@ -200,7 +201,7 @@ class CodingScoreTest {
 
     @Test
     void codeThatBreaksABanEarnsNothingThoughItPassesEveryTest() {
-        Score score = new Interview(Difficulty.MEDIUM, CONSTANT)
+        Scorecard score = new Interview(Difficulty.MEDIUM, CONSTANT)
                 .asks()
                 .plans(2, "Bit manipulation with XOR and a carry.", CONSTANT)
                 .fails(4, Verdict.WRONG_ANSWER, 99, 99, "Line 3 uses +.")
@@ -232,7 +233,7 @@ class CodingScoreTest {
                 4,
                 Grade.STRONG_NO,
                 "Accepted, but only after 3 hints.");
-        Score copied = planned().readsTheSolution().solves(9, LINEAR).ends(30);
+        Scorecard copied = planned().readsTheSolution().solves(9, LINEAR).ends(30);
         assertThat(copied.points()).isEqualTo(4);
         assertThat(copied.vote()).isEmpty();
     }
@@ -276,7 +277,7 @@ class CodingScoreTest {
 
     @Test
     void wordsAndHintsAfterTheVerdictChangeNothing() {
-        Score score = medium().plans(2, "One pass.", CONSTANT)
+        Scorecard score = medium().plans(2, "One pass.", CONSTANT)
                 .solves(5, LINEAR)
                 .plans(6, "One pass.", LINEAR)
                 .takesHint(7)
@@ -313,11 +314,11 @@ class CodingScoreTest {
         for (Growth stated : List.of(CONSTANT, LINEAR, LINEARITHMIC)) {
             Interview interview = medium().plans(1, "A map and a linked list.", stated);
             interview.perCall = true;
-            Score score = interview.solves(9, LINEAR).ends(10);
+            Scorecard score = interview.solves(9, LINEAR).ends(10);
 
             assertThat(score.points()).isEqualTo(stated == LINEARITHMIC ? 19 : 20);
             assertThat(score.marks())
-                    .extracting(Score.Mark::measured)
+                    .extracting(Scorecard.Mark::measured)
                     .contains("It takes O(1) per call, as it should.");
         }
     }

@@ -3,7 +3,7 @@ package onsite.coach.mock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import onsite.coach.mock.Decision.Outcome;
+import onsite.coach.mock.HiringDecision.Outcome;
 import onsite.coach.mock.MockLoop.LoopRound;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class LoopDecisionTest {
     void aHireNeedsAVoteForEveryRound() {
         assertThat(LoopDecision.of(PASSED, List.of(), 0).outcome()).isEqualTo(Outcome.HIRE);
 
-        Decision partial = LoopDecision.of(PASSED, TALK, 0);
+        HiringDecision partial = LoopDecision.of(PASSED, TALK, 0);
 
         assertThat(partial.outcome()).isEqualTo(Outcome.PASSED_SO_FAR);
         assertThat(partial.reasons().getLast()).startsWith("Nobody graded Round 1 (Behavioral).");
@@ -36,7 +36,7 @@ class LoopDecisionTest {
 
     @Test
     void roundsThatDontCountLeaveItOpen() {
-        Decision decision = LoopDecision.of(PASSED, List.of(), 1);
+        HiringDecision decision = LoopDecision.of(PASSED, List.of(), 1);
 
         assertThat(decision.outcome()).isEqualTo(Outcome.UNDECIDED);
         assertThat(decision.reasons()).containsExactly("1 of 3 rounds doesn't count.", "Every graded round was a yes.");

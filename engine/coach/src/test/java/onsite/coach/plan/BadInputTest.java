@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 class BadInputTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 3, 2);
 
-    private static String refusal(Target target) {
+    private static String refusal(InterviewTarget target) {
         PlanOutcome outcome = Planner.plan(target, Catalogs.usual(), Catalogs.nothingDone(TODAY), TODAY);
         assertThat(outcome).isInstanceOf(PlanOutcome.Refused.class);
         return ((PlanOutcome.Refused) outcome).sentence();
     }
 
-    private Target with(LocalDate date, int minutes, Set<DayOfWeek> daysOff) {
-        return new Target(Optional.empty(), Level.SENIOR, date, minutes, daysOff, Set.of(), Set.of());
+    private InterviewTarget with(LocalDate date, int minutes, Set<DayOfWeek> daysOff) {
+        return new InterviewTarget(Optional.empty(), Level.SENIOR, date, minutes, daysOff, Set.of(), Set.of());
     }
 
     @Test

@@ -100,7 +100,7 @@ final class Catalogs {
         return new PlanCatalog(exercises, cards, places);
     }
 
-    static History nothingDone(LocalDate today) {
-        return new History(today, Map.of(), Map.of(), Map.of());
+    static StudyHistory nothingDone(LocalDate today) {
+        return new StudyHistory(today, Map.of(), Map.of(), Map.of());
     }
 }

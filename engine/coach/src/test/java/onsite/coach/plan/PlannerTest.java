@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import onsite.coach.Made;
-import onsite.coach.plan.History.Past;
-import onsite.coach.plan.Session.Kind;
+import onsite.coach.plan.StudyHistory.Past;
+import onsite.coach.plan.StudySession.Kind;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -26,8 +26,8 @@ class PlannerTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 3, 2);
     private static final ExerciseId EASY = ExerciseId.problem(new Slug("easy-0"));
 
-    private static Target target(int days, int minutes) {
-        return new Target(
+    private static InterviewTarget target(int days, int minutes) {
+        return new InterviewTarget(
                 Optional.empty(),
                 Level.SENIOR,
                 TODAY.plusDays(days),
@@ -37,15 +37,15 @@ class PlannerTest {
                 Set.of(Language.JAVA));
     }
 
-    private static Plan plan(int days, int minutes, History history) {
+    private static Plan plan(int days, int minutes, StudyHistory history) {
         return (Plan) Planner.plan(target(days, minutes), Catalogs.usual(), history, TODAY);
     }
 
-    private static History past(LocalDate start, Map<ExerciseId, Past> past) {
-        return new History(start, past, Map.of(), Map.of());
+    private static StudyHistory past(LocalDate start, Map<ExerciseId, Past> past) {
+        return new StudyHistory(start, past, Map.of(), Map.of());
     }
 
-    private static List<Session> sessions(Plan plan, Kind kind) {
+    private static List<StudySession> sessions(Plan plan, Kind kind) {
         return plan.days().stream()
                 .flatMap(day -> day.sessions().stream())
                 .filter(session -> session.kind() == kind)
@@ -60,7 +60,7 @@ class PlannerTest {
 
         assertThat(plan.days().getFirst().sessions())
                 .noneMatch(session -> session.items().contains(EASY));
-        Session first = plan.days().get(1).sessions().getFirst();
+        StudySession first = plan.days().get(1).sessions().getFirst();
         assertThat(first.kind()).isEqualTo(Kind.RETRY);
         assertThat(first.items()).containsExactly(EASY);
     }
@@ -99,11 +99,11 @@ class PlannerTest {
             places.put(exercises.getLast().id(), i % 2);
         }
         var catalog = new PlanCatalog(exercises, List.of(), places);
-        var history = new History(TODAY, Map.of(), Map.of(), Map.of("strong", 0.9, "weak", 0.1));
+        var history = new StudyHistory(TODAY, Map.of(), Map.of(), Map.of("strong", 0.9, "weak", 0.1));
 
         Plan plan = (Plan) Planner.plan(target(21, 60), catalog, history, TODAY);
 
-        List<Session> fresh = sessions(plan, Kind.NEW);
+        List<StudySession> fresh = sessions(plan, Kind.NEW);
         long weak =
                 fresh.stream().filter(each -> each.title().startsWith("weak")).count();
         assertThat(weak).isGreaterThan(fresh.size() * 6L / 10);
@@ -125,7 +125,7 @@ class PlannerTest {
 
     @Test
     void aDayThatIsHalfDoneGetsTheOtherHalf() {
-        var history = new History(TODAY, Map.of(), Map.of(TODAY, 100), Map.of());
+        var history = new StudyHistory(TODAY, Map.of(), Map.of(TODAY, 100), Map.of());
 
         PlanDay today = plan(9, 180, history).days().getFirst();
 
@@ -156,6 +156,6 @@ class PlannerTest {
 
         Plan plan = (Plan) Planner.plan(target(9, 60), catalog, Catalogs.nothingDone(TODAY), TODAY);
 
-        assertThat(sessions(plan, Kind.NEW)).extracting(Session::link).containsExactly(link);
+        assertThat(sessions(plan, Kind.NEW)).extracting(StudySession::link).containsExactly(link);
     }
 }

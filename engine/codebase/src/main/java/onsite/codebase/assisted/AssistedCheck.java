@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.CheckDepth;
-import onsite.exercise.Progress;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
+import onsite.exercise.JudgingListener;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
 
 /// Content check: verifies an assisted exercise's stages, proposals and questions by running its tests.
 public final class AssistedCheck {
-    private final Assisted exercise;
+    private final AssistedExercise exercise;
     private final List<String> mistakes = new ArrayList<>();
     private final List<String> proved = new ArrayList<>();
 
@@ -29,18 +29,19 @@ public final class AssistedCheck {
     /// @param proved a line for each stage, proposal and question
     public record Proof(List<String> mistakes, List<String> proved) {}
 
-    private AssistedCheck(Assisted exercise) {
+    private AssistedCheck(AssistedExercise exercise) {
         this.exercise = exercise;
     }
 
     /// @param depth for `SOLUTIONS`, only the reference solution of each stage runs
-    public static Proof of(Assisted exercise, Workshop workshop, CheckDepth depth) throws InterruptedException {
+    public static Proof of(AssistedExercise exercise, ProgramRunner programRunner, CheckDepth depth)
+            throws InterruptedException {
         var check = new AssistedCheck(exercise);
         check.read();
         if (check.mistakes.isEmpty()) {
-            try (Workplace place = workshop.enter(Progress.NONE)) {
-                place.stepAside();
-                var tester = new Tester(exercise, place);
+            try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+                slot.moveToUntimedPool();
+                var tester = new AssistedTestRunner(exercise, slot);
                 switch (depth) {
                     case SOLUTIONS -> check.runSolutions(tester);
                     case PROOF -> check.run(tester);
@@ -56,10 +57,10 @@ public final class AssistedCheck {
     private void read() {
         var names = new HashSet<String>();
         Stream.concat(exercise.tests().values().stream(), exercise.hidden().values().stream())
-                .flatMap(file -> Dialect.tests(file).stream())
+                .flatMap(file -> TestConventions.tests(file).stream())
                 .filter(name -> !names.add(name))
                 .forEach(name -> mistakes.add("Two tests are called '" + name + "'. Rename one."));
-        for (Explanation each : exercise.about().explanations()) {
+        for (MethodExplanation each : exercise.about().explanations()) {
             require(
                     each.in(exercise.program().getOrDefault(each.file(), "")).isPresent(),
                     "Exactly one line of %s has to contain '%s'.".formatted(each.file(), each.at()));
@@ -109,14 +110,14 @@ public final class AssistedCheck {
         }
     }
 
-    private void runSolutions(Tester tester) throws IOException, InterruptedException {
+    private void runSolutions(AssistedTestRunner tester) throws IOException, InterruptedException {
         for (int stage = 1; stage <= exercise.stages(); stage++) {
             TestRun run = all(tester, exercise.solved(stage), stage);
             claim(run.allPassed(), "stage " + stage + ": the reference solution passes", run);
         }
     }
 
-    private void run(Tester tester) throws IOException, InterruptedException {
+    private void run(AssistedTestRunner tester) throws IOException, InterruptedException {
         for (int stage = 1; stage <= exercise.stages(); stage++) {
             TestRun given = all(tester, exercise.solved(stage - 1), stage);
             int visible = given.failed(Source.VISIBLE).size();
@@ -131,13 +132,13 @@ public final class AssistedCheck {
                 }
             }
         }
-        for (Assisted.Question question : exercise.about().questions()) {
+        for (AssistedExercise.Question question : exercise.about().questions()) {
             Result answer = tester.answer(exercise.solved(exercise.stages()), question);
             (answer.passed() ? proved : mistakes).add(question.ask() + " " + answer.message());
         }
     }
 
-    private void prove(Tester tester, Proposal proposal) throws IOException, InterruptedException {
+    private void prove(AssistedTestRunner tester, Proposal proposal) throws IOException, InterruptedException {
         int stage = proposal.stage();
         String id = proposal.id() + ": ";
         if (proposal.isTest()) {
@@ -179,7 +180,8 @@ public final class AssistedCheck {
         }
     }
 
-    private TestRun all(Tester tester, Map<String, String> files, int stage) throws IOException, InterruptedException {
+    private TestRun all(AssistedTestRunner tester, Map<String, String> files, int stage)
+            throws IOException, InterruptedException {
         TestRun run = runs.get(List.of(files, stage));
         if (run == null) {
             run = tester.all(files, stage);

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.codebase.Edit;
-import onsite.codebase.assisted.Assisted.Code;
+import onsite.codebase.LinePatch;
+import onsite.codebase.assisted.AssistedExercise.Code;
 
 /// A change that the assistant proposes. Only the debrief may show `id`, `breaks`, `lines` and `because`: they give
 /// away whether it's correct.
@@ -36,14 +36,14 @@ public record Proposal(
     /// @param replace empty to append to the file
     /// @param or other versions of those lines, as other proposals leave them
     public record Replacement(String file, Code replace, List<Code> or, Code with) {
-        public Edit asWritten() {
-            return new Edit(file, replace.text(), with.text());
+        public LinePatch asWritten() {
+            return new LinePatch(file, replace.text(), with.text());
         }
 
-        private Edit fittedTo(String text) {
+        private LinePatch fittedTo(String text) {
             for (Code other : or) {
                 try {
-                    return new Edit(file, other.text(), with.text()).fittedTo(text);
+                    return new LinePatch(file, other.text(), with.text()).fittedTo(text);
                 } catch (IllegalArgumentException _) {
                     // Try the next alternative.
                 }
@@ -65,7 +65,7 @@ public record Proposal(
     }
 
     /// Returns the edits as they apply to these files, or empty if the lines to replace have changed.
-    public Optional<List<Edit>> fittedTo(Map<String, String> files) {
+    public Optional<List<LinePatch>> fittedTo(Map<String, String> files) {
         try {
             return Optional.of(apply(new TreeMap<>(files)));
         } catch (IllegalArgumentException _) {
@@ -80,11 +80,11 @@ public record Proposal(
         return changed;
     }
 
-    private List<Edit> apply(Map<String, String> files) {
-        var applied = new ArrayList<Edit>();
+    private List<LinePatch> apply(Map<String, String> files) {
+        var applied = new ArrayList<LinePatch>();
         for (Replacement each : edits) {
             String text = files.getOrDefault(each.file(), "");
-            Edit edit = each.fittedTo(text);
+            LinePatch edit = each.fittedTo(text);
             files.put(each.file(), edit.applyTo(text));
             applied.add(edit);
         }

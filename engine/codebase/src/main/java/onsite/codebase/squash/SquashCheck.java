@@ -7,14 +7,14 @@ import java.util.function.Supplier;
 import onsite.codebase.Codebase;
 import onsite.codebase.TextTest;
 import onsite.exercise.Judgement;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workshop;
+import onsite.workshop.ProgramRunner;
 
 /// Content check: verifies that a bug squash is fair by grading its program and its sample fixes as submissions.
-public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
+public record SquashCheck(BugSquash squash, Supplier<ProgramRunner> workshop) {
     private static final int WRONG_REPAIRS_MIN = 3;
 
     /// Returns sentences that tell the author what to fix.
@@ -28,7 +28,7 @@ public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
             mistakes.add("The program passes the first hidden test. Put the case from the report there.");
         }
         boolean tempting = false;
-        for (Squash.Repair repair : squash.repairs()) {
+        for (BugSquash.Repair repair : squash.repairs()) {
             Judgement judged = judge(repair.program());
             boolean accepted = judged.verdict() == Verdict.ACCEPTED;
             String name = "The repair '" + repair.about() + "' ";
@@ -62,7 +62,7 @@ public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
 
     private Judgement judge(Codebase code) throws InterruptedException {
         var submission = new Submission(squash.id(), code.language(), code.files(), Optional.empty());
-        return new SquashGrader(squash, workshop).grade(submission, new Scope.All(), Progress.NONE);
+        return new SquashGrader(squash, workshop).grade(submission, new TestScope.All(), JudgingListener.NONE);
     }
 
     private static String why(Judgement judgement) {

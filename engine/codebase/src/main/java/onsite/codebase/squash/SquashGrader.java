@@ -6,34 +6,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import onsite.codebase.Build;
-import onsite.codebase.Build.Tested;
 import onsite.codebase.Codebase;
+import onsite.codebase.CompiledCodebase;
+import onsite.codebase.CompiledCodebase.TestResult;
 import onsite.codebase.TextTest;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Failure;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.sandbox.MachineTrouble;
+import onsite.workshop.sandbox.HostFailure;
 
 /// Grades fixes for one bug squash.
 ///
-/// - [Scope.All] runs the examples and the hidden tests, up to the first failure. The judgement reveals only a hidden
-///   test's name. The candidate's own tests follow, and don't count.
-/// - [Scope.Samples] runs the candidate's own tests.
-/// - [Scope.Custom] runs inputs, and shows their output.
+/// - [TestScope.All] runs the examples and the hidden tests, up to the first failure. The judgement reveals only a
+///   hidden test's name. The candidate's own tests follow, and don't count.
+/// - [TestScope.Samples] runs the candidate's own tests.
+/// - [TestScope.Custom] runs inputs, and shows their output.
 ///
 /// The judgement's cases include only tests that candidates may see.
-public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implements Grader {
+public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) implements Grader {
     private static final int OWN_TESTS_MAX = 50;
 
     @Override
@@ -42,32 +42,33 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
     }
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
         var judging = new Judging(submission, progress);
         Language language = squash.about().language();
         if (submission.language() != language) {
             return judging.refused(
                     Verdict.COMPILE_ERROR, "This program is in " + language.label() + ", so your fix has to be, too.");
         }
-        try (Workplace place = workshop.get().enter(progress)) {
-            place.stepAside();
+        try (Slot slot = workshop.get().acquire(progress)) {
+            slot.moveToUntimedPool();
             progress.compiling();
-            return switch (Build.of(place, new Codebase(language, submission.files()))) {
-                case Compilation.Rejected<Build>(var messages) -> judging.rejected(messages);
-                case Compilation.Done<Build>(Build build) -> {
+            return switch (CompiledCodebase.of(slot, new Codebase(language, submission.files()))) {
+                case Compilation.Rejected<CompiledCodebase>(var messages) -> judging.rejected(messages);
+                case Compilation.Done<CompiledCodebase>(CompiledCodebase build) -> {
                     try (build) {
                         yield judging.run(build, scope);
                     }
                 }
             };
         } catch (IOException e) {
-            return judging.refused(Verdict.JUDGE_ERROR, MachineTrouble.explain(e, submission));
+            return judging.refused(Verdict.JUDGE_ERROR, HostFailure.explain(e, submission));
         }
     }
 
     private final class Judging {
         private final Submission submission;
-        private final Progress progress;
+        private final JudgingListener progress;
         private final long began = System.nanoTime();
         private final List<CaseResult> shown = new ArrayList<>();
         private List<CompilerMessage> messages = List.of();
@@ -75,18 +76,18 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
         private int passed;
         private int total;
 
-        Judging(Submission submission, Progress progress) {
+        Judging(Submission submission, JudgingListener progress) {
             this.submission = submission;
             this.progress = progress;
         }
 
-        Judgement run(Build build, Scope scope) throws IOException, InterruptedException {
+        Judgement run(CompiledCodebase build, TestScope scope) throws IOException, InterruptedException {
             compiling = elapsed();
-            List<TextTest> own = TextTest.parse(submission.files().getOrDefault(Squash.TESTS, ""));
+            List<TextTest> own = TextTest.parse(submission.files().getOrDefault(BugSquash.TESTS, ""));
             return switch (scope) {
-                case Scope.All _ -> all(build, own);
-                case Scope.Samples _ -> visible(build, own.isEmpty() ? TextTest.parse(squash.examples()) : own);
-                case Scope.Custom(List<String> inputs) ->
+                case TestScope.All _ -> all(build, own);
+                case TestScope.Samples _ -> visible(build, own.isEmpty() ? TextTest.parse(squash.examples()) : own);
+                case TestScope.Custom(List<String> inputs) ->
                     visible(
                             build,
                             inputs.stream()
@@ -95,13 +96,13 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
             };
         }
 
-        private Judgement all(Build build, List<TextTest> own) throws IOException, InterruptedException {
+        private Judgement all(CompiledCodebase build, List<TextTest> own) throws IOException, InterruptedException {
             List<TextTest> examples = TextTest.parse(squash.examples());
             var tests = new ArrayList<>(examples);
             tests.addAll(squash.hidden());
             total = tests.size();
             progress.running(total);
-            Optional<Tested> failed = Optional.empty();
+            Optional<TestResult> failed = Optional.empty();
             while (failed.isEmpty() && passed < total) {
                 failed = Optional.of(build.run(tests.get(passed))).filter(each -> !each.passed());
                 passed += failed.isEmpty() ? 1 : 0;
@@ -124,25 +125,27 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
             return test.input().strip() + "\n---\n" + test.expected().orElse("").strip();
         }
 
-        private Judgement visible(Build build, List<TextTest> tests) throws IOException, InterruptedException {
+        private Judgement visible(CompiledCodebase build, List<TextTest> tests)
+                throws IOException, InterruptedException {
             if (tests.size() > OWN_TESTS_MAX) {
                 return refused(
                         Verdict.COMPILE_ERROR,
                         "%s has %s tests, and Onsite runs at most %s."
-                                .formatted(Squash.TESTS, tests.size(), OWN_TESTS_MAX));
+                                .formatted(BugSquash.TESTS, tests.size(), OWN_TESTS_MAX));
             }
             total = tests.size();
             progress.running(total);
-            List<Tested> results = show(build, tests);
-            passed = (int) results.stream().filter(Tested::passed).count();
+            List<TestResult> results = show(build, tests);
+            passed = (int) results.stream().filter(TestResult::passed).count();
             return concluded(results.stream().filter(each -> !each.passed()).findFirst());
         }
 
         /// Stops after a test that runs out of time, because the others probably would, too.
-        private List<Tested> show(Build build, List<TextTest> tests) throws IOException, InterruptedException {
-            var results = new ArrayList<Tested>();
+        private List<TestResult> show(CompiledCodebase build, List<TextTest> tests)
+                throws IOException, InterruptedException {
+            var results = new ArrayList<TestResult>();
             for (TextTest test : tests.subList(0, Math.min(tests.size(), OWN_TESTS_MAX))) {
-                Tested tested = build.run(test);
+                TestResult tested = build.run(test);
                 results.add(tested);
                 shown.add(tested.result());
                 if (tested.result().verdict() == Verdict.TIME_LIMIT_EXCEEDED) {
@@ -152,9 +155,9 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
             return results;
         }
 
-        private Judgement concluded(Optional<Tested> failed) {
-            messages = failed.flatMap(Tested::crashedAt).stream().toList();
-            Optional<CaseResult> result = failed.map(Tested::result);
+        private Judgement concluded(Optional<TestResult> failed) {
+            messages = failed.flatMap(TestResult::crashedAt).stream().toList();
+            Optional<CaseResult> result = failed.map(TestResult::result);
             return judgement(result.map(CaseResult::verdict).orElse(Verdict.ACCEPTED), result.map(Judging::failure));
         }
 
@@ -202,6 +205,4 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
                     workshop.get().sandbox());
         }
     }
-
-
 }

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.codebase.Build;
 import onsite.codebase.Codebase;
+import onsite.codebase.CompiledCodebase;
 import onsite.codebase.TextTest;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
-import onsite.workshop.WorkshopSettings;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +37,7 @@ final class SquashGraderTest {
     private static final String RIGHT = repair("right", "2 * n");
     private static final String WRONG = repair("wrong", "4") + repair("wrong", "n + 2");
 
-    private static Workshop workshop;
+    private static ProgramRunner programRunner;
 
     @TempDir
     private Path content;
@@ -46,13 +46,13 @@ final class SquashGraderTest {
     static void open() throws IOException {
         Path cache = Path.of("target/workshop").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
-        workshop = Workshop.open(
-                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.PYTHON));
+        programRunner = ProgramRunner.open(
+                ProgramRunnerSettings.in(cache).withToolchains(toolchains).forOneIn(Language.PYTHON));
     }
 
     @AfterAll
     static void close() {
-        workshop.close();
+        programRunner.close();
     }
 
     @BeforeEach
@@ -83,27 +83,27 @@ final class SquashGraderTest {
         Files.writeString(folder.resolve(name), text);
     }
 
-    private Squash squash() {
-        return Squashes.read(content).all().getFirst();
+    private BugSquash squash() {
+        return SquashCatalog.read(content).all().getFirst();
     }
 
-    private Judgement grade(String result, String tests, Scope scope) throws InterruptedException {
-        var files = Map.of("main.py", MAIN, "calc.py", calc(result), Squash.TESTS, tests);
-        return new SquashGrader(squash(), () -> workshop)
+    private Judgement grade(String result, String tests, TestScope scope) throws InterruptedException {
+        var files = Map.of("main.py", MAIN, "calc.py", calc(result), BugSquash.TESTS, tests);
+        return new SquashGrader(squash(), () -> programRunner)
                 .grade(
                         new Submission(squash().id(), Language.PYTHON, new TreeMap<>(files), Optional.empty()),
                         scope,
-                        Progress.NONE);
+                        JudgingListener.NONE);
     }
 
     private List<String> mistakes() throws InterruptedException {
-        return new SquashCheck(squash(), () -> workshop).mistakes();
+        return new SquashCheck(squash(), () -> programRunner).mistakes();
     }
 
     @Test
     void aJudgementNamesAHiddenTestAndTellsNothingOfItsText() throws InterruptedException {
         String loud = "print('input', n, file=__import__('sys').stderr) or min(n * n, 6)";
-        Judgement judged = grade(loud, "", new Scope.All());
+        Judgement judged = grade(loud, "", new TestScope.All());
 
         assertThat(judged.verdict()).isEqualTo(Verdict.WRONG_ANSWER);
         assertThat(judged.failure().orElseThrow().test()).isEqualTo("large");
@@ -113,18 +113,18 @@ final class SquashGraderTest {
     @Test
     void ownTestsDecideARunButNotASubmission() throws InterruptedException {
         String mistaken = "=== mine\n5\n--- expected\n11\n=== look\n7\n";
-        Judgement submitted = grade("2 * n", mistaken, new Scope.All());
+        Judgement submitted = grade("2 * n", mistaken, new TestScope.All());
 
         assertThat(submitted.verdict()).isEqualTo(Verdict.ACCEPTED);
         assertThat(submitted.cases())
                 .extracting(CaseResult::verdict)
                 .containsExactly(Verdict.WRONG_ANSWER, Verdict.ACCEPTED);
-        assertThat(grade("2 * n", mistaken, new Scope.Samples()).verdict()).isEqualTo(Verdict.WRONG_ANSWER);
+        assertThat(grade("2 * n", mistaken, new TestScope.Samples()).verdict()).isEqualTo(Verdict.WRONG_ANSWER);
     }
 
     @Test
     void changingTheExampleDoesNotChangeWhatIsExpected() throws InterruptedException {
-        Judgement judged = grade("5", "=== two\n2\n--- expected\n5\n", new Scope.All());
+        Judgement judged = grade("5", "=== two\n2\n--- expected\n5\n", new TestScope.All());
 
         assertThat(judged.testsPassed()).isZero();
         assertThat(judged.cases().getFirst().expected()).contains("4");
@@ -132,7 +132,7 @@ final class SquashGraderTest {
 
     @Test
     void aCrashNamesItsInnermostFileAndLine() throws InterruptedException {
-        Judgement judged = grade("n // 0", "", new Scope.Custom(List.of("1")));
+        Judgement judged = grade("n // 0", "", new TestScope.Custom(List.of("1")));
 
         assertThat(judged.verdict()).isEqualTo(Verdict.RUN_TIME_ERROR);
         assertThat(judged.diagnostics().getFirst().file()).isEqualTo("calc.py");
@@ -143,9 +143,9 @@ final class SquashGraderTest {
     @Test
     void aCrashInJavaNamesTheProgramsLineAndNotTheLibrarys() throws Exception {
         var files = Map.of("Main.java", "void main() {\n  Integer.parseInt(\"x\");\n}\n");
-        try (Workplace place = workshop.enter(Progress.NONE)) {
-            var compiled = Build.of(place, new Codebase(Language.JAVA, new TreeMap<>(files)));
-            try (Build build = ((Compilation.Done<Build>) compiled).program()) {
+        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+            var compiled = CompiledCodebase.of(slot, new Codebase(Language.JAVA, new TreeMap<>(files)));
+            try (CompiledCodebase build = ((Compilation.Done<CompiledCodebase>) compiled).program()) {
                 var crash = build.run(new TextTest("", "", Optional.empty()))
                         .crashedAt()
                         .orElseThrow();
@@ -185,7 +185,7 @@ final class SquashGraderTest {
     void anAuthorsMistakeHasItsFileAndLine() throws IOException {
         write("hidden.txt", "\n=== reported\n3\n");
         write("repairs.txt", RIGHT + "=== wrong: lost\n@@ calc.py\n-    return n ** 2\n");
-        Squashes read = Squashes.read(content);
+        SquashCatalog read = SquashCatalog.read(content);
 
         assertThat(read.all()).isEmpty();
         assertThat(read.diagnostics())

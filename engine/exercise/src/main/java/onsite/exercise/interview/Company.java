@@ -25,7 +25,7 @@ public record Company(
         Basis basis,
         List<Round> rounds,
         List<String> tips,
-        Typical typical,
+        Favorites typical,
         List<Trait> culture,
         List<Fact> facts) {
 
@@ -74,8 +74,8 @@ public record Company(
     /// @param problems in the catalog
     /// @param themes of questions
     /// @param questions of any type
-    public record Typical(Set<String> topics, Set<Slug> problems, Set<String> themes, Set<Slug> questions) {
-        public Typical {
+    public record Favorites(Set<String> topics, Set<Slug> problems, Set<String> themes, Set<Slug> questions) {
+        public Favorites {
             topics = Set.copyOf(topics);
             problems = Set.copyOf(problems);
             themes = Set.copyOf(themes);

@@ -41,8 +41,8 @@ public enum RoundType implements Identified {
         return questionsUsual;
     }
 
-    /// Whether its exercises are programs that Onsite tests: written in a coding round, fixed in a debugging round, or
-    /// changed with an assistant. All other types use questions.
+    /// Whether its exercises are programs that Onsite tests: written in a coding round, fixed in a debugging round,
+    /// or changed with an assistant. All other types use questions.
     public boolean takesProblems() {
         return this == CODING || this == DEBUGGING || this == ASSISTED;
     }

@@ -17,7 +17,7 @@ public final class FutureStandIns {
     private FutureStandIns() {}
 
     private static Executor threads() {
-        return task -> Execution.current.threads.pooled(task).start();
+        return task -> ControlledExecution.current.threads.pooled(task).start();
     }
 
     static <T> CompletableFuture<T> supplyAsync(Supplier<T> task) {
@@ -38,7 +38,7 @@ public final class FutureStandIns {
     }
 
     private static <T> CompletableFuture<T> late(CompletableFuture<T> future, long nanos, Runnable end) {
-        Threads threads = Execution.current.threads;
+        ThreadOperations threads = ControlledExecution.current.threads;
         threads.later(nanos, future::isDone, end);
         return future;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source locations are written `BoundedQueue.java:12`.
 public final class Hooks {
-    private static @Nullable Access access;
+    private static @Nullable MemoryAccess access;
 
     private Hooks() {}
 
@@ -18,17 +18,17 @@ public final class Hooks {
     ///
     /// @param owner the class's name for a static field
     public static void field(Object owner, String name, boolean isVolatile, boolean writes, String where) {
-        Execution run = Execution.current;
-        Worker me = run.running;
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
         if (me == null || owner == null) {
             return; // the access itself throws the NullPointerException
         }
-        var location = new Location(owner, name);
-        var kind = isVolatile ? Access.Kind.SHARED : Access.Kind.PLAIN;
-        var reached = new Access(location, name, kind, writes, where);
+        var location = new MemoryLocation(owner, name);
+        var kind = isVolatile ? MemoryAccess.Kind.SHARED : MemoryAccess.Kind.PLAIN;
+        var reached = new MemoryAccess(location, name, kind, writes, where);
         run.reach(me, reached);
         if (isVolatile) {
-            Clock clock = run.clock(location);
+            VectorClock clock = run.clock(location);
             me.clock.learn(clock);
             run.tell(me, clock);
         }
@@ -39,31 +39,31 @@ public final class Hooks {
     ///
     /// @return the value that the thread sees, which may be stale
     public static @Nullable Object read(@Nullable Object value) {
-        Execution run = Execution.current;
-        Worker me = run.running;
-        Access reached = access;
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
+        MemoryAccess reached = access;
         if (me == null || reached == null) {
             return value;
         }
         access = null;
-        Memory.Read read = new Memory.Read(value, "");
-        if (reached.kind() == Access.Kind.PLAIN) {
+        StaleReadSimulator.Read read = new StaleReadSimulator.Read(value, "");
+        if (reached.kind() == MemoryAccess.Kind.PLAIN) {
             read = run.memory.read(me, reached, value);
         }
         if (run.trace != null) {
-            String text = Values.shown(read.value());
+            String text = ValueFormatter.shown(read.value());
             String old = read.missed().isEmpty()
                     ? ""
                     : ", an old value: it may not see the write in line "
                             + read.missed().substring(read.missed().indexOf(':') + 1);
             String name = run.trace.field(reached);
-            run.trace.add(new Trace.Event(
+            run.trace.add(new ExecutionTrace.Event(
                     me,
                     reached.where(),
                     "reads " + name + ": " + text + old,
                     name,
                     text,
-                    Trace.Effect.READ,
+                    ExecutionTrace.Effect.READ,
                     reached.location()));
         }
         return read.value();
@@ -71,41 +71,41 @@ public final class Hooks {
 
     /// Just before a field is written.
     public static void write(@Nullable Object old, @Nullable Object value) {
-        Execution run = Execution.current;
-        Worker me = run.running;
-        Access reached = access;
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
+        MemoryAccess reached = access;
         if (me == null || reached == null) {
             return;
         }
         access = null;
         run.changed();
         run.acts(me, reached.name(), value);
-        if (reached.kind() == Access.Kind.PLAIN) {
+        if (reached.kind() == MemoryAccess.Kind.PLAIN) {
             run.memory.write(me, reached, old, value);
         }
         if (run.trace != null) {
-            String text = Values.shown(value);
+            String text = ValueFormatter.shown(value);
             String name = run.trace.field(reached);
-            run.trace.add(new Trace.Event(
+            run.trace.add(new ExecutionTrace.Event(
                     me,
                     reached.where(),
                     "writes " + name + ": " + text,
                     name,
                     text,
-                    Trace.Effect.WRITE,
+                    ExecutionTrace.Effect.WRITE,
                     reached.location()));
         }
     }
 
     /// Before an element of an array is read or written.
     public static void element(Object array, int index, boolean writes, String where) {
-        Execution run = Execution.current;
-        Worker me = run.running;
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
         if (me == null || array == null) {
             return;
         }
-        var location = new Location(array, Integer.toString(index));
-        run.reach(me, new Access(location, "[" + index + "]", Access.Kind.SHARED, writes, where));
+        var location = new MemoryLocation(array, Integer.toString(index));
+        run.reach(me, new MemoryAccess(location, "[" + index + "]", MemoryAccess.Kind.SHARED, writes, where));
         run.acts(me, where, index);
         if (writes) {
             run.changed();
@@ -117,28 +117,28 @@ public final class Hooks {
 
     /// The value that was read from an element, or that is about to be written.
     public static void value(@Nullable Object value) {
-        Execution run = Execution.current;
-        Access reached = access;
+        ControlledExecution run = ControlledExecution.current;
+        MemoryAccess reached = access;
         access = null;
         if (run.trace == null || run.running == null || reached == null) {
             return;
         }
         boolean isBoolean = reached.location().owner() instanceof boolean[];
-        String text = Values.shown(isBoolean ? Byte.valueOf((byte) 1).equals(value) : value);
+        String text = ValueFormatter.shown(isBoolean ? Byte.valueOf((byte) 1).equals(value) : value);
         run.trace.name(value, reached.name());
-        run.trace.add(new Trace.Event(
+        run.trace.add(new ExecutionTrace.Event(
                 run.running,
                 reached.where(),
                 (reached.writes() ? "writes " : "reads ") + reached.name() + ": " + text,
                 reached.name(),
                 text,
-                reached.writes() ? Trace.Effect.WRITE : Trace.Effect.READ,
+                reached.writes() ? ExecutionTrace.Effect.WRITE : ExecutionTrace.Effect.READ,
                 reached.location()));
     }
 
     /// After a reference was read from a final field.
     public static void named(@Nullable Object value, String field) {
-        Trace trace = Execution.current.trace;
+        ExecutionTrace trace = ControlledExecution.current.trace;
         if (trace != null) {
             trace.name(value, field);
         }
@@ -148,20 +148,20 @@ public final class Hooks {
     ///
     /// @param argument the first one, null if there is none
     public static void call(Object object, String method, @Nullable Object argument, String where) {
-        Execution run = Execution.current;
-        Worker me = run.running;
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
         if (me == null || object == null) {
             return;
         }
         me.where = where;
-        Use use = Use.of(object);
-        if (use == Use.IRRELEVANT) {
+        ThreadSafety use = ThreadSafety.of(object);
+        if (use == ThreadSafety.IRRELEVANT) {
             return;
         }
-        boolean writes = Use.writes(object, method);
-        Location location = Handles.location(object, argument);
-        var kind = use == Use.UNSAFE ? Access.Kind.UNSAFE : Access.Kind.SHARED;
-        run.reach(me, new Access(location, method, kind, writes, where));
+        boolean writes = ThreadSafety.writes(object, method);
+        MemoryLocation location = VarHandleFields.location(object, argument);
+        var kind = use == ThreadSafety.UNSAFE ? MemoryAccess.Kind.UNSAFE : MemoryAccess.Kind.SHARED;
+        run.reach(me, new MemoryAccess(location, method, kind, writes, where));
         me.target = object;
         me.action = method;
         switch (use) {
@@ -199,12 +199,12 @@ public final class Hooks {
             String method,
             @Nullable Object argument,
             String where) {
-        Execution run = Execution.current;
-        Worker me = run.running;
-        if (me == null || object == null || Use.of(object) == Use.IRRELEVANT) {
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
+        if (me == null || object == null || ThreadSafety.of(object) == ThreadSafety.IRRELEVANT) {
             return;
         }
-        boolean writes = Use.writes(object, method);
+        boolean writes = ThreadSafety.writes(object, method);
         run.acts(me, method, value);
         if (writes && (isVoid || value != null && !value.equals(false))) {
             run.changed();
@@ -217,9 +217,9 @@ public final class Hooks {
         }
     }
 
-    private static Trace.Event event(
-            Trace trace,
-            Worker me,
+    private static ExecutionTrace.Event event(
+            ExecutionTrace trace,
+            SimulatedThread me,
             @Nullable Object value,
             boolean isVoid,
             Object object,
@@ -227,54 +227,56 @@ public final class Hooks {
             @Nullable Object argument,
             String where) {
         String name = trace.name(object);
-        String call = method + "(" + (argument == null ? "" : Values.shown(argument)) + ")";
+        String call = method + "(" + (argument == null ? "" : ValueFormatter.shown(argument)) + ")";
         String full = name.isEmpty() ? call : name + "." + call;
-        String result = Values.shown(value);
-        boolean atomic = Use.of(object) == Use.ATOMIC;
+        String result = ValueFormatter.shown(value);
+        boolean atomic = ThreadSafety.of(object) == ThreadSafety.ATOMIC;
         String what = atomic && method.equals("get") && argument == null
                 ? "reads " + (name.isEmpty() ? "" : name + ": ") + result
                 : atomic && method.equals("set")
-                        ? "writes " + (name.isEmpty() ? "" : name + ": ") + Values.shown(argument)
+                        ? "writes " + (name.isEmpty() ? "" : name + ": ") + ValueFormatter.shown(argument)
                         : isVoid || method.startsWith("add") ? "calls " + full : "gets " + result + " from " + full;
-        Trace.Effect effect = !Use.writes(object, method)
-                ? Trace.Effect.READ
-                : method.equals("set") || method.startsWith("put") ? Trace.Effect.WRITE : Trace.Effect.UPDATE;
-        return new Trace.Event(
+        ExecutionTrace.Effect effect = !ThreadSafety.writes(object, method)
+                ? ExecutionTrace.Effect.READ
+                : method.equals("set") || method.startsWith("put")
+                        ? ExecutionTrace.Effect.WRITE
+                        : ExecutionTrace.Effect.UPDATE;
+        return new ExecutionTrace.Event(
                 me,
                 where,
                 what,
                 atomic ? name : "",
-                atomic ? Values.shown(object) : "",
+                atomic ? ValueFormatter.shown(object) : "",
                 effect,
-                Handles.location(object, argument));
+                VarHandleFields.location(object, argument));
     }
 
     /// After a `ThreadPoolExecutor` is created; installs our thread factory.
     public static void controlThreads(Object pool) {
-        ((ThreadPoolExecutor) pool).setThreadFactory(Execution.current.threads::pooled);
+        ((ThreadPoolExecutor) pool).setThreadFactory(ControlledExecution.current.threads::pooled);
     }
 
     public static void enter(Object object, String where) {
-        Execution run = Execution.current;
+        ControlledExecution run = ControlledExecution.current;
         if (object == null) {
             throw new NullPointerException();
         }
         if (run.running != null) {
             run.running.where = where;
-            Locks.enter(run, run.running, object, where);
+            MonitorOperations.enter(run, run.running, object, where);
         }
     }
 
     public static void exit(Object object) {
-        Execution run = Execution.current;
+        ControlledExecution run = ControlledExecution.current;
         if (run.running != null) {
-            Locks.exit(run, run.running, object);
+            MonitorOperations.exit(run, run.running, object);
         }
     }
 
     /// Before a call that a method of [StandIns] replaces.
     public static void at(String where) {
-        Worker me = Execution.current.running;
+        SimulatedThread me = ControlledExecution.current.running;
         if (me != null) {
             me.where = where;
         }
@@ -282,7 +284,7 @@ public final class Hooks {
 
     /// Around the initialization of a class.
     public static void initializing(boolean begins) {
-        Worker me = Execution.current.running;
+        SimulatedThread me = ControlledExecution.current.running;
         if (me != null) {
             me.initializing += begins ? 1 : -1;
         }

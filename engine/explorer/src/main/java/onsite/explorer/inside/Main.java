@@ -31,7 +31,7 @@ public final class Main {
     /// @param depth the name of a `Kata.Depth`
     /// @param early whether timeouts may fire while threads are still runnable
     /// @param interrupts whether the sequences interrupt blocked calls
-    /// @param sequences see [Sequences#explore(String)]
+    /// @param sequences see [SequentialTester#explore(String)]
     private record Task(
             Optional<Pattern> prints,
             boolean sequential,
@@ -83,7 +83,7 @@ public final class Main {
         } catch (Unsupported e) {
             main.print("unsupported", String.valueOf(e.getMessage()));
         } catch (RuntimeException | LinkageError e) {
-            return "own fault\t" + Values.text(e) + "\n";
+            return "own fault\t" + ValueFormatter.text(e) + "\n";
         }
         return main.text.toString();
     }
@@ -97,32 +97,34 @@ public final class Main {
     }
 
     private void explore(Path submission, Path solution, List<Task> tasks, int seed) throws IOException {
-        var reference = new Classes(solution);
+        var reference = new InstrumentedClasses(solution);
         reference.weave();
-        var submitted = new Classes(submission);
+        var submitted = new InstrumentedClasses(submission);
         submitted.weave();
         int broken = 0;
-        Optional<Sequences.BrokenRule> rule = Optional.empty();
+        Optional<SequentialTester.BrokenRule> rule = Optional.empty();
         for (int i = 0; i < tasks.size() && rule.isEmpty(); i++) {
             Task task = tasks.get(i);
-            var sequences = new Sequences(new Program(submitted, i), new Program(reference, i), task.interrupts);
+            var sequences =
+                    new SequentialTester(new TestProgram(submitted, i), new TestProgram(reference, i), task.interrupts);
             rule = sequences.explore(task.sequences);
             broken = i;
         }
-        var explorations = new LinkedHashMap<Integer, Exploration>();
-        var picked = new LinkedHashMap<Integer, Exploration>();
-        var large = new LinkedHashMap<Integer, Exploration>();
+        var explorations = new LinkedHashMap<Integer, InterleavingExplorer>();
+        var picked = new LinkedHashMap<Integer, InterleavingExplorer>();
+        var large = new LinkedHashMap<Integer, InterleavingExplorer>();
         for (int i = 0; i < tasks.size(); i++) {
             if (!tasks.get(i).sequential) {
-                var specification = new Specification(new Program(reference, i));
-                var diagnosis = new Diagnosis(specification, tasks.get(i).prints.orElse(null));
-                var program = new Program(submitted, i);
+                var specification = new SequentialSpecification(new TestProgram(reference, i));
+                var diagnosis =
+                        new BugClassifier(specification, tasks.get(i).prints.orElse(null));
+                var program = new TestProgram(submitted, i);
                 var alike = switch (tasks.get(i).depth) {
                     case "PICKED" -> picked;
                     case "LARGE" -> large;
                     default -> explorations;
                 };
-                alike.put(i, new Exploration(program, diagnosis, tasks.get(i).early, seed));
+                alike.put(i, new InterleavingExplorer(program, diagnosis, tasks.get(i).early, seed));
             }
         }
         try {
@@ -141,7 +143,7 @@ public final class Main {
         }
     }
 
-    private void print(int program, Sequences.BrokenRule rule) {
+    private void print(int program, SequentialTester.BrokenRule rule) {
         print("broken rule", "" + program, rule.name(), rule.sentence());
         rule.facts().forEach(this::print);
         for (int i = 0; i < rule.calls().size(); i++) {
@@ -150,32 +152,34 @@ public final class Main {
     }
 
     /// Searches level by level, trying simple interleavings of all programs before harder ones of any.
-    private boolean findsBug(Map<Integer, Exploration> programs) {
-        for (int i = 0; i < Exploration.LEVELS; i++) {
+    private boolean findsBug(Map<Integer, InterleavingExplorer> programs) {
+        for (int i = 0; i < InterleavingExplorer.LEVELS; i++) {
             int level = i;
             // Stale reads come last, and most submissions have none.
-            boolean oldValues = level > Limits.DEVIATIONS;
-            int levels = (oldValues ? Exploration.LEVELS : Limits.DEVIATIONS + 1) - level;
+            boolean oldValues = level > SearchLimits.DEVIATIONS;
+            int levels = (oldValues ? InterleavingExplorer.LEVELS : SearchLimits.DEVIATIONS + 1) - level;
             int[] searches = {levels * programs.size()};
-            Function<Exploration, Optional<Finding>> search = program -> {
-                int left = Limits.ALL_RUNS - runs(programs);
-                return program.explore(level, Math.max(Limits.RUNS_MIN, left / searches[0]--));
+            Function<InterleavingExplorer, Optional<ConcurrencyBug>> search = program -> {
+                int left = SearchLimits.ALL_RUNS - runs(programs);
+                return program.explore(level, Math.max(SearchLimits.RUNS_MIN, left / searches[0]--));
             };
             // A wrong result explains more than a data race, so it gets a chance first.
-            if (finds(programs, search) || level > 0 && finds(programs, Exploration::race)) {
+            if (finds(programs, search) || level > 0 && finds(programs, InterleavingExplorer::race)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static int runs(Map<Integer, Exploration> programs) {
-        return programs.values().stream().mapToInt(Exploration::runs).sum();
+    private static int runs(Map<Integer, InterleavingExplorer> programs) {
+        return programs.values().stream().mapToInt(InterleavingExplorer::runs).sum();
     }
 
-    private boolean finds(Map<Integer, Exploration> programs, Function<Exploration, Optional<Finding>> search) {
+    private boolean finds(
+            Map<Integer, InterleavingExplorer> programs,
+            Function<InterleavingExplorer, Optional<ConcurrencyBug>> search) {
         for (var program : programs.entrySet()) {
-            Optional<Finding> finding = search.apply(program.getValue());
+            Optional<ConcurrencyBug> finding = search.apply(program.getValue());
             if (finding.isPresent()) {
                 print(program.getKey(), finding.get());
                 return true;
@@ -184,17 +188,17 @@ public final class Main {
         return false;
     }
 
-    private void print(int program, Finding finding) {
+    private void print(int program, ConcurrencyBug finding) {
         print("failed", "" + program, finding.name(), finding.sentence());
         finding.facts().forEach(this::print);
-        Execution run = finding.run().execution();
+        ControlledExecution run = finding.run().execution();
         if (run.trace != null) {
-            for (Trace.Event event : run.trace.relevant(finding.stuck())) {
+            for (ExecutionTrace.Event event : run.trace.relevant(finding.stuck())) {
                 print("step", event.thread().name, event.where(), event.what(), event.variable(), event.value());
             }
         }
-        for (Worker worker : finding.stuck()) {
-            Worker holder = Locks.holder(run, worker);
+        for (SimulatedThread worker : finding.stuck()) {
+            SimulatedThread holder = MonitorOperations.holder(run, worker);
             print(
                     "stuck",
                     worker.name,
@@ -206,7 +210,7 @@ public final class Main {
     }
 
     /// Returns the source name of the lock that a thread is waiting for.
-    private static String lock(Execution run, Worker waiting) {
+    private static String lock(ControlledExecution run, SimulatedThread waiting) {
         Object target = waiting.target;
         String name = target == null || run.trace == null ? "" : run.trace.name(target);
         return name.isEmpty() ? "this" : name;

@@ -36,7 +36,7 @@ final class MethodWeaver implements CodeTransform {
     private static final String POOL = "java/util/concurrent/ThreadPoolExecutor";
     private static final ClassDesc HOOKS = ClassDesc.of(Hooks.class.getName());
 
-    private final Classes classes;
+    private final InstrumentedClasses classes;
     private final ClassModel type;
     private final String file;
     private final boolean initializer;
@@ -53,7 +53,7 @@ final class MethodWeaver implements CodeTransform {
 
     private @Nullable Label begin;
 
-    MethodWeaver(Classes classes, ClassModel type, MethodModel method, String file) {
+    MethodWeaver(InstrumentedClasses classes, ClassModel type, MethodModel method, String file) {
         this.classes = classes;
         this.type = type;
         this.file = file;
@@ -132,7 +132,7 @@ final class MethodWeaver implements CodeTransform {
                 code.with(end);
             }
             case NewObjectInstruction created -> {
-                Allowed.check(created.className().asInternalName(), "<init>", "", where());
+                JdkAllowlist.check(created.className().asInternalName(), "<init>", "", where());
                 unfinished++;
                 code.with(created);
             }
@@ -155,7 +155,7 @@ final class MethodWeaver implements CodeTransform {
                 } else {
                     code.dup2();
                 }
-                Boxes.box(code, load.typeKind());
+                BoxingBytecode.box(code, load.typeKind());
                 hook(code, "value", CD_void, CD_Object);
             }
             case ArrayStoreInstruction store
@@ -164,7 +164,7 @@ final class MethodWeaver implements CodeTransform {
                 code.dup2();
                 element(code, true);
                 code.loadLocal(store.typeKind(), free);
-                Boxes.box(code, store.typeKind());
+                BoxingBytecode.box(code, store.typeKind());
                 hook(code, "value", CD_void, CD_Object);
                 code.loadLocal(store.typeKind(), free);
                 code.with(store);
@@ -218,16 +218,16 @@ final class MethodWeaver implements CodeTransform {
             } else {
                 code.dup().getfield(access.field());
             }
-            Boxes.box(code, kind);
+            BoxingBytecode.box(code, kind);
             code.loadLocal(kind, free);
-            Boxes.box(code, kind);
+            BoxingBytecode.box(code, kind);
             hook(code, "write", CD_void, CD_Object, CD_Object);
             code.loadLocal(kind, free).with(access);
         } else {
             code.with(access);
-            Boxes.box(code, kind);
+            BoxingBytecode.box(code, kind);
             hook(code, "read", CD_Object, CD_Object);
-            Boxes.unbox(code, type);
+            BoxingBytecode.unbox(code, type);
         }
     }
 
@@ -248,15 +248,15 @@ final class MethodWeaver implements CodeTransform {
         }
         Optional<String> owner = classes.foreignOwner(declaring, name, types);
         boolean isStatic = call.opcode() == Opcode.INVOKESTATIC;
-        Optional<Replacements.Replacement> standIn =
-                Replacements.find(owner.orElse(declaring), name, call.typeSymbol(), isStatic);
-        if (standIn.isPresent() && (owner.isPresent() || declaring.equals(Program.CLASS))) {
+        Optional<StandInLookup.Replacement> standIn =
+                StandInLookup.find(owner.orElse(declaring), name, call.typeSymbol(), isStatic);
+        if (standIn.isPresent() && (owner.isPresent() || declaring.equals(TestProgram.CLASS))) {
             code.loadConstant(where());
             hook(code, "at", CD_void, CD_String);
             code.invokestatic(standIn.get().owner(), name, standIn.get().types());
             return;
         }
-        owner.ifPresent(foreign -> Allowed.check(foreign, name, types, where()));
+        owner.ifPresent(foreign -> JdkAllowlist.check(foreign, name, types, where()));
         if (owner.isEmpty() || isStatic || !constructed || declaring.startsWith("[")) {
             code.with(call);
         } else {
@@ -301,7 +301,7 @@ final class MethodWeaver implements CodeTransform {
             case 1 -> code.dup();
             default -> code.dup2();
         }
-        Boxes.box(code, result);
+        BoxingBytecode.box(code, result);
         code.loadConstant(result == TypeKind.VOID ? 1 : 0).aload(free);
         describeArguments(code, types, name, slots);
         hook(code, "returned", CD_void, CD_Object, CD_boolean, CD_Object, CD_String, CD_Object, CD_String);
@@ -319,7 +319,7 @@ final class MethodWeaver implements CodeTransform {
         } else {
             TypeKind first = TypeKind.from(types.parameterType(0));
             code.loadLocal(first, slots[1]);
-            Boxes.box(code, first);
+            BoxingBytecode.box(code, first);
         }
         code.loadConstant(where());
     }

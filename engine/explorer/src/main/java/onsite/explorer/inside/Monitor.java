@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /// A simulated intrinsic lock, with the threads that wait for a `notify`.
 final class Monitor {
     final Object object;
-    final Clock clock = new Clock();
-    final List<Worker> waiting = new ArrayList<>();
+    final VectorClock clock = new VectorClock();
+    final List<SimulatedThread> waiting = new ArrayList<>();
 
     @Nullable
-    Worker owner;
+    SimulatedThread owner;
 
     int depth;
 

@@ -33,12 +33,12 @@ final class ScheduledPool extends AbstractExecutorService implements ScheduledEx
         Scheduled(Callable<T> task, long delayNanos, long periodNanos) {
             super(task);
             this.periodNanos = periodNanos;
-            this.at = Execution.current.nanos + delayNanos;
+            this.at = ControlledExecution.current.nanos + delayNanos;
         }
 
         @Override
         public long getDelay(TimeUnit unit) {
-            return unit.convert(at - Execution.current.nanos, TimeUnit.NANOSECONDS);
+            return unit.convert(at - ControlledExecution.current.nanos, TimeUnit.NANOSECONDS);
         }
 
         @Override
@@ -52,7 +52,7 @@ final class ScheduledPool extends AbstractExecutorService implements ScheduledEx
 
         private Scheduled<T> start() {
             coming++;
-            Execution.current.threads.later(at - Execution.current.nanos, this::isObsolete, () -> {
+            ControlledExecution.current.threads.later(at - ControlledExecution.current.nanos, this::isObsolete, () -> {
                 pool.execute(this::runWhenDue);
                 arrived();
             });

@@ -34,23 +34,23 @@ public final class StandIns {
     private StandIns() {}
 
     public static void wait(Object object) throws InterruptedException {
-        Locks.await(Execution.current, me(), object, 0);
+        MonitorOperations.await(ControlledExecution.current, me(), object, 0);
     }
 
     public static void wait(Object object, long millis) throws InterruptedException {
-        Locks.await(Execution.current, me(), object, TimeUnit.MILLISECONDS.toNanos(millis));
+        MonitorOperations.await(ControlledExecution.current, me(), object, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     public static void notify(Object object) {
-        Locks.signal(Execution.current, object, false);
+        MonitorOperations.signal(ControlledExecution.current, object, false);
     }
 
     public static void notifyAll(Object object) {
-        Locks.signal(Execution.current, object, true);
+        MonitorOperations.signal(ControlledExecution.current, object, true);
     }
 
     public static void start(Thread thread) {
-        Execution run = Execution.current;
+        ControlledExecution run = ControlledExecution.current;
         run.threads.start(run.running, thread);
     }
 
@@ -60,42 +60,42 @@ public final class StandIns {
         return thread;
     }
 
-    /// Creates a platform thread instead, because a [Worker] can't run a virtual thread's task.
+    /// Creates a platform thread instead, because a [SimulatedThread] can't run a virtual thread's task.
     public static Thread unstarted(Thread.Builder builder, Runnable task) {
         return Thread.ofPlatform().name(builder.unstarted(task).getName()).unstarted(task);
     }
 
     public static ThreadFactory factory(Thread.Builder builder) {
-        return Execution.current.threads::pooled;
+        return ControlledExecution.current.threads::pooled;
     }
 
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
-        Execution.current.threads.sleep(Duration.ofNanos(unit.toNanos(time)));
+        ControlledExecution.current.threads.sleep(Duration.ofNanos(unit.toNanos(time)));
     }
 
     public static void join(Thread thread) throws InterruptedException {
-        Execution.current.threads.join(me(), thread, 0);
+        ControlledExecution.current.threads.join(me(), thread, 0);
     }
 
     public static void join(Thread thread, long millis) throws InterruptedException {
-        Execution.current.threads.join(me(), thread, TimeUnit.MILLISECONDS.toNanos(millis));
+        ControlledExecution.current.threads.join(me(), thread, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     public static boolean join(Thread thread, Duration time) throws InterruptedException {
-        Execution.current.threads.join(me(), thread, Math.max(1, time.toNanos()));
+        ControlledExecution.current.threads.join(me(), thread, Math.max(1, time.toNanos()));
         return !isAlive(thread);
     }
 
     public static void interrupt(Thread thread) {
-        Execution.current.threads.interrupt(me(), thread);
+        ControlledExecution.current.threads.interrupt(me(), thread);
     }
 
     public static boolean isInterrupted(Thread thread) {
-        return Execution.current.threads.real(thread).isInterrupted();
+        return ControlledExecution.current.threads.real(thread).isInterrupted();
     }
 
     public static boolean isAlive(Thread thread) {
-        return Execution.current.threads.isAlive(me(), thread);
+        return ControlledExecution.current.threads.isAlive(me(), thread);
     }
 
     public static boolean tryLock(Lock lock, long time, TimeUnit unit) throws InterruptedException {
@@ -125,9 +125,9 @@ public final class StandIns {
 
     @SuppressWarnings("WaitNotInLoop") // the submission calls it in a loop, or not
     public static long awaitNanos(Condition condition, long nanos) throws InterruptedException {
-        long end = Execution.current.nanos + nanos;
+        long end = ControlledExecution.current.nanos + nanos;
         await(condition, nanos, TimeUnit.NANOSECONDS);
-        return end - Execution.current.nanos;
+        return end - ControlledExecution.current.nanos;
     }
 
     public static boolean await(CountDownLatch latch, long time, TimeUnit unit) throws InterruptedException {
@@ -199,11 +199,11 @@ public final class StandIns {
     public static <T> List<Future<T>> invokeAll(
             ExecutorService executor, Collection<Callable<T>> tasks, long time, TimeUnit unit)
             throws InterruptedException {
-        long end = Execution.current.nanos + unit.toNanos(time);
+        long end = ControlledExecution.current.nanos + unit.toNanos(time);
         List<Future<T>> futures = tasks.stream().map(executor::submit).toList();
         for (Future<T> future : futures) {
             try {
-                get(future, end - Execution.current.nanos, TimeUnit.NANOSECONDS);
+                get(future, end - ControlledExecution.current.nanos, TimeUnit.NANOSECONDS);
             } catch (ExecutionException | CancellationException e) {
                 // The caller gets the failure from the future.
             } catch (TimeoutException e) {
@@ -246,48 +246,48 @@ public final class StandIns {
     /// Makes identity hash codes deterministic across runs.
     public static int hashCode(Object object) throws NoSuchMethodException {
         boolean isIdentity = object.getClass().getMethod("hashCode").getDeclaringClass() == Object.class;
-        return isIdentity ? Execution.current.identity(object) : object.hashCode();
+        return isIdentity ? ControlledExecution.current.identity(object) : object.hashCode();
     }
 
     public static int nextInt(Random random) {
-        return Execution.current.random.nextInt();
+        return ControlledExecution.current.random.nextInt();
     }
 
     public static int nextInt(Random random, int bound) {
-        return Execution.current.random.nextInt(bound);
+        return ControlledExecution.current.random.nextInt(bound);
     }
 
     public static int nextInt(Random random, int origin, int bound) {
-        return Execution.current.random.nextInt(origin, bound);
+        return ControlledExecution.current.random.nextInt(origin, bound);
     }
 
     public static long nextLong(Random random) {
-        return Execution.current.random.nextLong();
+        return ControlledExecution.current.random.nextLong();
     }
 
     public static long nextLong(Random random, long bound) {
-        return Execution.current.random.nextLong(bound);
+        return ControlledExecution.current.random.nextLong(bound);
     }
 
     public static long nextLong(Random random, long origin, long bound) {
-        return Execution.current.random.nextLong(origin, bound);
+        return ControlledExecution.current.random.nextLong(origin, bound);
     }
 
     public static double nextDouble(Random random) {
-        return Execution.current.random.nextDouble();
+        return ControlledExecution.current.random.nextDouble();
     }
 
     public static boolean nextBoolean(Random random) {
-        return Execution.current.random.nextBoolean();
+        return ControlledExecution.current.random.nextBoolean();
     }
 
     public static VarHandle findVarHandle(MethodHandles.Lookup lookup, Class<?> owner, String field, Class<?> type)
             throws NoSuchFieldException, IllegalAccessException {
-        return Handles.named(lookup.findVarHandle(owner, field, type), field);
+        return VarHandleFields.named(lookup.findVarHandle(owner, field, type), field);
     }
 
-    static Worker me() {
-        Worker me = Execution.current.running;
+    static SimulatedThread me() {
+        SimulatedThread me = ControlledExecution.current.running;
         if (me == null) {
             throw new Unsupported("\tOnsite can't check constructors that wait for other threads yet.");
         }
@@ -298,14 +298,15 @@ public final class StandIns {
         T run() throws InterruptedException;
     }
 
-    /// Simulates a timed wait with an untimed one: [Execution] interrupts the thread at the virtual deadline.
+    /// Simulates a timed wait with an untimed one: [ControlledExecution] interrupts the thread at the virtual
+    /// deadline.
     private static <T extends @Nullable Object> T limited(
             Object object, String method, long nanos, Waiting<T> waiting, T late) throws InterruptedException {
-        Worker me = me();
+        SimulatedThread me = me();
         Hooks.call(object, method, null, me.where);
         me.timedOut = false;
         me.interrupted = false;
-        me.deadline = Execution.current.nanos + Math.max(0, nanos);
+        me.deadline = ControlledExecution.current.nanos + Math.max(0, nanos);
         try {
             T result = waiting.run();
             if (me.timedOut && !me.interrupted) {
@@ -330,26 +331,26 @@ public final class StandIns {
 
     /// Holds the lock of a thread-safe map while the submission computes a value for it.
     private static @Nullable Object alone(Map<Object, Object> map, String method, Object key, Computation computation) {
-        Execution run = Execution.current;
-        Worker me = run.running;
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
         if (me == null) {
             return computation.run();
         }
         String where = me.where;
         Hooks.call(map, method, key, where);
         me.inside = null; // the lock below keeps others out
-        Use use = Use.of(map);
-        if (use != Use.CONCURRENT && use != Use.SYNCHRONIZED) {
+        ThreadSafety use = ThreadSafety.of(map);
+        if (use != ThreadSafety.CONCURRENT && use != ThreadSafety.SYNCHRONIZED) {
             return computation.run();
         }
-        Object lock = use == Use.CONCURRENT ? run.inner(map) : map;
-        Locks.enter(run, me, lock, where);
+        Object lock = use == ThreadSafety.CONCURRENT ? run.inner(map) : map;
+        MonitorOperations.enter(run, me, lock, where);
         try {
             Object result = computation.run();
             Hooks.returned(result, false, map, method, key, where);
             return result;
         } finally {
-            Locks.exit(run, me, lock);
+            MonitorOperations.exit(run, me, lock);
         }
     }
 }

@@ -23,23 +23,23 @@ public final class StaticStandIns {
             "java/util/concurrent/CompletableFuture",
             "java/util/concurrent/Executors",
             "java/util/concurrent/locks/LockSupport",
-            Program.CLASS);
+            TestProgram.CLASS);
 
     private StaticStandIns() {}
 
     public static void sleep(long millis) throws InterruptedException {
-        Execution.current.threads.sleep(Duration.ofMillis(millis));
+        ControlledExecution.current.threads.sleep(Duration.ofMillis(millis));
     }
 
     public static void sleep(Duration time) throws InterruptedException {
-        Execution.current.threads.sleep(time);
+        ControlledExecution.current.threads.sleep(time);
     }
 
     @SuppressWarnings("NamedLikeContextualKeyword") // the name of the method that it replaces
     public static void yield() {
-        Worker me = Execution.current.running;
+        SimulatedThread me = ControlledExecution.current.running;
         if (me != null) {
-            Execution.current.rest(me);
+            ControlledExecution.current.rest(me);
         }
     }
 
@@ -48,7 +48,7 @@ public final class StaticStandIns {
     }
 
     public static Thread currentThread() {
-        return Execution.current.threads.current();
+        return ControlledExecution.current.threads.current();
     }
 
     public static Thread startVirtualThread(Runnable task) {
@@ -58,11 +58,11 @@ public final class StaticStandIns {
     }
 
     public static int identityHashCode(@Nullable Object object) {
-        return object == null ? 0 : Execution.current.identity(object);
+        return object == null ? 0 : ControlledExecution.current.identity(object);
     }
 
     public static long nanoTime() {
-        Execution run = Execution.current;
+        ControlledExecution run = ControlledExecution.current;
         if (run.running != null) {
             run.acts(run.running, "time", run.nanos); // time goes on, so this thread isn't stuck
         }
@@ -78,7 +78,7 @@ public final class StaticStandIns {
     }
 
     public static double random() {
-        return Execution.current.random.nextDouble();
+        return ControlledExecution.current.random.nextDouble();
     }
 
     public static void park() {
@@ -98,11 +98,11 @@ public final class StaticStandIns {
     }
 
     private static void park(long nanos) {
-        Execution.current.threads.park(StandIns.me(), nanos);
+        ControlledExecution.current.threads.park(StandIns.me(), nanos);
     }
 
     public static void unpark(Thread thread) {
-        Execution.current.threads.unpark(StandIns.me(), thread);
+        ControlledExecution.current.threads.unpark(StandIns.me(), thread);
     }
 
     public static <T> CompletableFuture<T> supplyAsync(Supplier<T> task) {
@@ -170,16 +170,16 @@ public final class StaticStandIns {
     }
 
     private static ThreadFactory pool() {
-        return Execution.current.threads::pooled;
+        return ControlledExecution.current.threads::pooled;
     }
 
     /// Adds a word to what the program prints.
     public static void print(String word) {
-        Execution run = Execution.current;
-        Worker me = run.running;
+        ControlledExecution run = ControlledExecution.current;
+        SimulatedThread me = run.running;
         if (me != null) {
-            var location = new Location(run.printed, "");
-            run.reach(me, new Access(location, "print", Access.Kind.SHARED, true, me.where));
+            var location = new MemoryLocation(run.printed, "");
+            run.reach(me, new MemoryAccess(location, "print", MemoryAccess.Kind.SHARED, true, me.where));
             if (run.trace != null) {
                 run.trace.add(me, me.where, "prints " + word);
             }
@@ -189,7 +189,7 @@ public final class StaticStandIns {
 
     /// Advances virtual time in a test program. Everything that can happen earlier happens first.
     public static void pause(long millis) {
-        Worker me = Execution.current.running;
+        SimulatedThread me = ControlledExecution.current.running;
         if (me == null) {
             return;
         }
@@ -205,18 +205,18 @@ public final class StaticStandIns {
 
     /// Marks the start of an iteration of `repeat`.
     public static void nextRound() {
-        Execution.current.nextRound();
+        ControlledExecution.current.nextRound();
     }
 
     /// Fails if the holder still references the value.
     public static void mustForget(Object holder, Object value) {
-        if (new Reachable(value).from(holder)) {
+        if (new ReachabilityCheck(value).from(holder)) {
             throw new AssertionError(value + " still takes up memory, although it can't be retrieved anymore.");
         }
     }
 
     /// Interrupts a thread of the program.
     public static void interrupt(String name) {
-        Execution.current.threads.interrupt(name);
+        ControlledExecution.current.threads.interrupt(name);
     }
 }

@@ -4,8 +4,8 @@ package onsite.explorer.inside;
 final class Unsupported extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// @param message the source location, a tab, and either a name such as `List.parallelStream` or a whole sentence
-    ///     for the candidate
+    /// @param message the source location, a tab, and either a name such as `List.parallelStream` or a whole
+    ///     sentence for the candidate
     Unsupported(String message) {
         super(message);
     }

@@ -120,7 +120,7 @@ class Finding:
         self.sentence = sentence
         self.run = run
         self.stuck = stuck
-        self.facts = []  # more lines for `Report`
+        self.facts = []  # more lines for `ExplorerOutputParser`
 
 
 class Diagnosis:

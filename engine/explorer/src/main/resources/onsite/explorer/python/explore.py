@@ -1,6 +1,6 @@
 """Explores the programs of a kata, which standard input describes as JSON.
 
-Prints lines of fields separated by tabs, which `Report` reads.
+Prints lines of fields separated by tabs, which `ExplorerOutputParser` reads.
 """
 
 import inspect

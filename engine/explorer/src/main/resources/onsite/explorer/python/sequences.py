@@ -13,7 +13,7 @@ class BrokenRule:
         self.name = name
         self.sentence = sentence
         self.calls = calls
-        self.facts = facts  # more lines for `Report`
+        self.facts = facts  # more lines for `ExplorerOutputParser`
 
 
 class Sequences:

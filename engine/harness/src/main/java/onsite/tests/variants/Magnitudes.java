@@ -31,8 +31,8 @@ public final class Magnitudes {
 
     private Magnitudes() {}
 
-    /// Multiplies a random subset of the numbers by nearly the largest valid factor. With `amounts`, uses at most an
-    /// eighth of that factor, because large amounts are slow.
+    /// Multiplies a random subset of the numbers by nearly the largest valid factor. With `amounts`, uses at most
+    /// an eighth of that factor, because large amounts are slow.
     ///
     /// @param amounts whether to also scale scalar parameters, which may set the amount of work
     /// @param written serializes the input as JSON; empty if it violates a constraint
@@ -66,8 +66,8 @@ public final class Magnitudes {
                 : raised;
     }
 
-    /// Shifts a random subset of the numbers as far up or down as is valid. Adjacent values then differ by less than
-    /// `float` or `double` precision, and some hit the exact bounds of the constraints.
+    /// Shifts a random subset of the numbers as far up or down as is valid. Adjacent values then differ by less
+    /// than `float` or `double` precision, and some hit the exact bounds of the constraints.
     public static Optional<String> crowded(Input input, Rand random, Function<Input, Optional<String>> written) {
         Set<String> all = places(input, false);
         Set<String> some = random.chance(0.5) ? all : some(all, random);

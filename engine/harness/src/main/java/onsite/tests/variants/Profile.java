@@ -33,8 +33,8 @@ public final class Profile {
         };
     }
 
-    /// For each quarter, whether values mostly rise, fall or stay equal, comparing elements two apart. Also notes if
-    /// there are few distinct values.
+    /// For each quarter, whether values mostly rise, fall or stay equal, comparing elements two apart. Also notes
+    /// if there are few distinct values.
     private static String ofNumbers(long[] values) {
         long different = Arrays.stream(values).distinct().limit(20).count();
         return IntStream.range(0, PARTS).mapToObj(part -> trend(values, part)).collect(Collectors.joining())

@@ -88,8 +88,8 @@ final class Sequences {
         return valley;
     }
 
-    /// The two largest values in random order. Overflows sums, and unbalances partitions that put all keys equal to the
-    /// pivot on one side.
+    /// The two largest values in random order. Overflows sums, and unbalances partitions that put all keys equal to
+    /// the pivot on one side.
     private static long[] largestValues(long[] values) {
         long largest = Arrays.stream(values).max().orElseThrow();
         long second =

@@ -53,8 +53,8 @@ public final class Variants {
         return variants;
     }
 
-    /// Interleaves the variants of all arguments. For two arguments of the same type, a variant that changes both comes
-    /// first.
+    /// Interleaves the variants of all arguments. For two arguments of the same type, a variant that changes both
+    /// comes first.
     private static List<Variant<Input>> ofArguments(List<Parameter> parameters) {
         var ofEach = new ArrayList<List<Variant<Input>>>();
         for (int i = 0; i < parameters.size(); i++) {

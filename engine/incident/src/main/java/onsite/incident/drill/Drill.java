@@ -24,11 +24,11 @@ public record Drill(
         List<String> topics,
         String question,
         String handover,
-        Scenario scenario,
+        ShopScenario scenario,
         int periodSeconds,
         List<Signal> signals,
-        List<Remedy> remedies,
-        Cause cause,
+        List<AnticipatedAction> remedies,
+        RootCause cause,
         List<FollowUp> followUps,
         Postmortem postmortem,
         int alertLine) {
@@ -51,12 +51,12 @@ public record Drill(
 
     /// Returns the drill's path, relative to the content folder.
     public Path file() {
-        return Drills.file(slug);
+        return DrillCatalog.file(slug);
     }
 
     /// Returns the author's assessment of an action; empty if the file doesn't list it.
-    public Optional<Remedy> remedy(Action done) {
-        Configuration start = scenario.afterEvents();
+    public Optional<AnticipatedAction> remedy(OperatorAction done) {
+        ShopConfiguration start = scenario.afterEvents();
         return remedies.stream()
                 .filter(each -> each.action().equals(done))
                 .findFirst()
@@ -65,18 +65,18 @@ public record Drill(
                         .findFirst());
     }
 
-    /// Whether these actions removed the root cause: one of them `fixes` it or rolls back the bad release, and no later
-    /// one undoes that. A value can move in the right direction and still fall short, so also check that customers are
-    /// fine.
+    /// Whether these actions removed the root cause: one of them `fixes` it or rolls back the bad release, and no
+    /// later one undoes that. A value can move in the right direction and still fall short, so also check that
+    /// customers are fine.
     ///
     /// @param done the actions that the shop accepted, in order
-    public boolean isFixedBy(List<Action> done) {
-        var standing = new HashMap<String, Action>();
+    public boolean isFixedBy(List<OperatorAction> done) {
+        var standing = new HashMap<String, OperatorAction>();
         done.forEach(action -> standing.put(action.subject(), action));
         return standing.values().stream()
-                        .filter(action -> action.verb() != Verb.ROLL_BACK)
+                        .filter(action -> action.verb() != ActionType.ROLL_BACK)
                         .anyMatch(action -> remedy(action)
-                                .filter(each -> each.effect() == Effect.FIXES)
+                                .filter(each -> each.effect() == ActionEffect.FIXES)
                                 .isPresent())
                 || scenario.changes().stream()
                         .filter(change -> cause.since().contains(change.id()))
@@ -84,12 +84,12 @@ public record Drill(
                         .anyMatch(guilty -> running(guilty.service(), done) < guilty.number());
     }
 
-    private int running(Service service, List<Action> done) {
+    private int running(ShopService service, List<OperatorAction> done) {
         int release = scenario.releases().deployed(service);
-        for (Action action : done) {
-            if (action.equals(new Action(Verb.ROLL_BACK, service.word()))) {
+        for (OperatorAction action : done) {
+            if (action.equals(new OperatorAction(ActionType.ROLL_BACK, service.word()))) {
                 release--;
-            } else if (action.equals(new Action(Verb.DEPLOY, service.word()))) {
+            } else if (action.equals(new OperatorAction(ActionType.DEPLOY, service.word()))) {
                 release = scenario.releases().newest(service);
             }
         }
@@ -98,19 +98,19 @@ public record Drill(
 
     /// Returns the choices for what triggered the incident: every visible change, newest first, then the generic
     /// triggers.
-    public List<Cause.Choice> sinceChoices() {
-        var choices = new ArrayList<Cause.Choice>();
+    public List<RootCause.Choice> sinceChoices() {
+        var choices = new ArrayList<RootCause.Choice>();
         scenario.world().reversed().stream()
                 .filter(event -> event.by().isPresent())
-                .forEach(event -> choices.add(new Cause.Choice(event.id(), event.what())));
+                .forEach(event -> choices.add(new RootCause.Choice(event.id(), event.what())));
         scenario.changes().stream()
                 .filter(change -> change.ago().isPresent())
-                .forEach(change -> choices.add(new Cause.Choice(
+                .forEach(change -> choices.add(new RootCause.Choice(
                         change.id(),
                         change.release().isPresent()
                                 ? "Release " + change.id() + ": " + change.what()
                                 : change.what())));
-        Stream.of(Cause.Trigger.values()).forEach(trigger -> choices.add(trigger.choice()));
+        Stream.of(RootCause.Trigger.values()).forEach(trigger -> choices.add(trigger.choice()));
         return choices;
     }
 }

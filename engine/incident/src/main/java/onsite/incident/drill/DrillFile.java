@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.catalog.text.Wording;
-import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.text.ErrorText;
+import onsite.catalog.yaml.ErrorSink;
+import onsite.catalog.yaml.YamlBinder;
+import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
@@ -21,10 +21,10 @@ import onsite.exercise.Slug;
 /// Reads one `drill.yaml`. The README of `content/incidents` describes its keys.
 final class DrillFile {
     private static final int SECONDS_MAX = 600;
-    private static final Set<Verb> SETUP =
-            EnumSet.of(Verb.SET, Verb.SWITCH_ON, Verb.SWITCH_OFF, Verb.ADD_SERVER, Verb.RUN);
+    private static final Set<ActionType> SETUP = EnumSet.of(
+            ActionType.SET, ActionType.SWITCH_ON, ActionType.SWITCH_OFF, ActionType.ADD_SERVER, ActionType.RUN);
 
-    private record Whole(
+    private record DrillYaml(
             String name,
             Difficulty difficulty,
             int minutes,
@@ -34,27 +34,27 @@ final class DrillFile {
             String handover,
             Rule alert,
             Optional<Duration> period,
-            List<Action> setup,
+            List<OperatorAction> setup,
             List<YamlValue> world,
             List<Changed> changes,
             List<Seen> signals,
             List<Tried> actions,
-            Cause cause,
+            RootCause cause,
             List<Drill.FollowUp> followUps,
             Drill.Postmortem postmortem) {}
 
     private record Percent(int value) {}
 
-    private record Rule(Journey of, Percent bad, Duration window) {}
+    private record Rule(UserJourney of, Percent bad, Duration window) {}
 
     private record Changed(
             Optional<String> release,
-            Optional<Action> setting,
+            Optional<OperatorAction> setting,
             Optional<String> ago,
             String by,
             String what,
             Optional<String> file,
-            List<Edit> edits,
+            List<ReleasePatch> edits,
             Optional<String> migration) {}
 
     private record Seen(
@@ -66,56 +66,59 @@ final class DrillFile {
             Optional<String> misleads,
             Optional<String> but) {}
 
-    private record Tried(Action action, Optional<String> like, Effect effect, Optional<String> damage, String says) {}
+    private record Tried(
+            OperatorAction action, Optional<String> like, ActionEffect effect, Optional<String> damage, String says) {}
 
-    private final Binder binder;
-    private final Lines lines;
+    private final YamlBinder binder;
+    private final YamlLocations lines;
     private boolean isWrong;
 
-    DrillFile(Mistakes mistakes) {
-        binder = new Binder((line, sentence) -> {
+    DrillFile(ErrorSink mistakes) {
+        binder = new YamlBinder((line, sentence) -> {
                     isWrong = true;
                     mistakes.at(line, sentence.replaceFirst("\\.$", ""));
                 })
                 .lenient("a drill")
                 .key("window", "for")
                 .key("action", "do")
-                .usual("setup", List.of())
-                .usual("edits", List.of())
-                .usual("when", List.of())
-                .usual("decides", false)
+                .defaultValue("setup", List.of())
+                .defaultValue("edits", List.of())
+                .defaultValue("when", List.of())
+                .defaultValue("decides", false)
                 .range("minutes", 5, 45)
-                .form(Action.class, Action::parse)
-                .form(Percent.class, text -> new Percent(Words.number(text, "%", 100)))
-                .form(Duration.class, text -> Duration.ofSeconds(seconds(text)))
-                .form(LocalTime.class, DrillFile::clock);
+                .parser(OperatorAction.class, OperatorAction::parse)
+                .parser(Percent.class, text -> new Percent(DrillSyntax.number(text, "%", 100)))
+                .parser(Duration.class, text -> Duration.ofSeconds(seconds(text)))
+                .parser(LocalTime.class, DrillFile::clock);
         lines = binder.lines();
     }
 
     static int seconds(String text) {
-        return Words.number(text, "s", SECONDS_MAX);
+        return DrillSyntax.number(text, "s", SECONDS_MAX);
     }
 
     private static LocalTime clock(String text) {
         if (!text.matches("([01]\\d|2[0-3]):[0-5]\\d")) {
-            throw new IllegalArgumentException("write a time such as 14:58, not " + Wording.quoted(text));
+            throw new IllegalArgumentException("write a time such as 14:58, not " + ErrorText.quoted(text));
         }
         return LocalTime.parse(text);
     }
 
     Optional<Drill> read(Slug slug, String text) {
-        return binder.read(text, Whole.class).map(whole -> drill(slug, whole)).filter(_ -> !isWrong);
+        return binder.read(text, DrillYaml.class)
+                .map(whole -> drill(slug, whole))
+                .filter(_ -> !isWrong);
     }
 
-    private Drill drill(Slug slug, Whole whole) {
+    private Drill drill(Slug slug, DrillYaml whole) {
         Rule rule = whole.alert();
-        var scenario = new Scenario(
+        var scenario = new ShopScenario(
                 whole.clock(),
-                new Alert(rule.of(), rule.bad().value(), (int) rule.window().toSeconds()),
+                new AlertRule(rule.of(), rule.bad().value(), (int) rule.window().toSeconds()),
                 whole.setup(),
                 whole.world().stream()
-                        .flatMap(each -> FreeForms.event(each).stream())
-                        .sorted(Comparator.comparingInt(Event::at))
+                        .flatMap(each -> EventAndClueParser.event(each).stream())
+                        .sorted(Comparator.comparingInt(ScriptedEvent::at))
                         .toList(),
                 changes(whole.changes()));
         var drill = new Drill(
@@ -140,17 +143,17 @@ final class DrillFile {
         return drill;
     }
 
-    private void check(Drill drill, Whole whole) {
-        Alert alert = drill.scenario().alert();
+    private void check(Drill drill, DrillYaml whole) {
+        AlertRule alert = drill.scenario().alert();
         if (alert.percent() == 0 || alert.seconds() < 5 || alert.seconds() > 30) {
             lines.of(whole, "alert").mistake("an alert needs a share above zero, for 5s to 30s");
         }
-        Cause cause = drill.cause();
+        RootCause cause = drill.cause();
         lines.requireKnown(
                 cause,
                 "since",
                 cause.since(),
-                drill.sinceChoices().stream().map(Cause.Choice::id).toList(),
+                drill.sinceChoices().stream().map(RootCause.Choice::id).toList(),
                 "change or trigger");
         if (cause.where().isEmpty() || cause.what().isEmpty() || cause.since().isEmpty()) {
             lines.of(cause).mistake("a cause needs at least one answer each for where, what and since");
@@ -161,29 +164,29 @@ final class DrillFile {
         if (drill.signals().stream().noneMatch(Signal::decides)) {
             lines.of(whole, "signals").mistake("no signal points to the cause: add decides: true to one");
         }
-        if (drill.remedies().stream().noneMatch(each -> each.effect() == Effect.FIXES)) {
+        if (drill.remedies().stream().noneMatch(each -> each.effect() == ActionEffect.FIXES)) {
             lines.of(whole, "actions").mistake("nothing removes the cause: add an action with effect: fixes");
         }
     }
 
-    /// Parses the changes oldest first, checking each against the earlier ones, so that an error is reported on its own
-    /// line.
-    private List<Change> changes(List<Changed> written) {
-        var changes = new ArrayList<Change>();
+    /// Parses the changes oldest first, checking each against the earlier ones, so that an error is reported on its
+    /// own line.
+    private List<ChangeLogEntry> changes(List<Changed> written) {
+        var changes = new ArrayList<ChangeLogEntry>();
         for (Changed each : written.reversed()) {
             lines.of(each).built(() -> change(each, changes)).ifPresent(changes::addFirst);
         }
         return changes;
     }
 
-    private Change change(Changed written, List<Change> earlier) {
+    private ChangeLogEntry change(Changed written, List<ChangeLogEntry> earlier) {
         if (written.release().isPresent() == written.setting().isPresent()) {
             throw new IllegalArgumentException("a change is either a release or a setting: write one of the two");
         }
         if (written.ago().isEmpty() && written.release().isEmpty()) {
             throw new IllegalArgumentException("ago is missing: write ago: 3 days");
         }
-        var change = new Change(
+        var change = new ChangeLogEntry(
                 written.release().map(name -> release(name, written)),
                 written.setting(),
                 written.ago(),
@@ -191,7 +194,7 @@ final class DrillFile {
                 written.what(),
                 lines.of(written).line());
         change.release().ifPresent(release -> {
-            var releases = new Releases(
+            var releases = new ReleaseSources(
                     Stream.concat(Stream.of(change), earlier.stream()).toList());
             int next = releases.newest(release.service());
             if (release.number() != next) {
@@ -203,7 +206,7 @@ final class DrillFile {
         return change;
     }
 
-    private static Change.Release release(String name, Changed written) {
+    private static ChangeLogEntry.Release release(String name, Changed written) {
         if (!name.matches("[a-z]+ [1-9]\\d{0,3}") || written.edits().isEmpty()) {
             throw new IllegalArgumentException("a release has a name such as orders 42, a file, and edits");
         }
@@ -211,12 +214,12 @@ final class DrillFile {
             throw new IllegalArgumentException("only a release that is out can have a migration: add ago");
         }
         String file = written.file().orElse("");
-        if (!Releases.FILES.contains(file)) {
-            throw Words.unknown(file, "file", Releases.FILES);
+        if (!ReleaseSources.FILES.contains(file)) {
+            throw DrillSyntax.unknown(file, "file", ReleaseSources.FILES);
         }
         String[] words = name.split(" ", -1);
-        return new Change.Release(
-                Service.of(words[0]), Integer.parseInt(words[1]), file, written.edits(), written.migration());
+        return new ChangeLogEntry.Release(
+                ShopService.of(words[0]), Integer.parseInt(words[1]), file, written.edits(), written.migration());
     }
 
     private Signal signal(Seen seen) {
@@ -231,7 +234,7 @@ final class DrillFile {
                 seen.id(),
                 seen.decides(),
                 seen.when().stream()
-                        .flatMap(each -> FreeForms.clue(each).stream())
+                        .flatMap(each -> EventAndClueParser.clue(each).stream())
                         .toList(),
                 seen.asks(),
                 seen.says(),
@@ -240,9 +243,9 @@ final class DrillFile {
                 at.line());
     }
 
-    private Remedy remedy(Tried tried) {
+    private AnticipatedAction remedy(Tried tried) {
         var _ = lines.of(tried, "like").built(() -> Pattern.compile(tried.like().orElse("")));
-        return new Remedy(
+        return new AnticipatedAction(
                 tried.action(),
                 tried.like(),
                 tried.effect(),

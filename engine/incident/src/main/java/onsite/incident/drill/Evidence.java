@@ -31,7 +31,7 @@ public record Evidence(Kind kind, String of, String subject, String title, List<
         SQL;
 
         public String word() {
-            return Words.of(this);
+            return DrillSyntax.of(this);
         }
     }
 

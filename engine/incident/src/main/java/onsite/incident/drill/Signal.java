@@ -14,7 +14,7 @@ import java.util.Optional;
 public record Signal(
         String id,
         boolean decides,
-        List<Clue> when,
+        List<EvidencePattern> when,
         List<String> asks,
         String says,
         Optional<String> misleads,

@@ -17,23 +17,23 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
-import onsite.incident.drill.Action;
-import onsite.incident.drill.Alert;
-import onsite.incident.drill.Change;
-import onsite.incident.drill.Clue;
-import onsite.incident.drill.Configuration;
-import onsite.incident.drill.Dial;
-import onsite.incident.drill.Event;
+import onsite.incident.drill.ActionType;
+import onsite.incident.drill.AlertRule;
+import onsite.incident.drill.ChangeLogEntry;
+import onsite.incident.drill.EnvironmentParameter;
 import onsite.incident.drill.Evidence;
-import onsite.incident.drill.Releases;
-import onsite.incident.drill.Scenario;
-import onsite.incident.drill.Second;
+import onsite.incident.drill.EvidencePattern;
+import onsite.incident.drill.FeatureFlag;
+import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.ReleaseSources;
+import onsite.incident.drill.ScriptedEvent;
+import onsite.incident.drill.ShopConfiguration;
+import onsite.incident.drill.ShopScenario;
 import onsite.incident.drill.Signal;
-import onsite.incident.drill.Switch;
-import onsite.incident.drill.Verb;
+import onsite.incident.drill.TrafficSecond;
 import onsite.workshop.sandbox.BuildFolder;
 
-/// A running shop with simulated customers. [Shops#start] starts one. Thread-safe.
+/// A running shop with simulated customers. [ShopLauncher#start] starts one. Thread-safe.
 ///
 /// It stops when it's closed, when Onsite's process ends, or after two hours.
 public final class LiveShop implements AutoCloseable {
@@ -43,35 +43,36 @@ public final class LiveShop implements AutoCloseable {
     /// The first second in which a clue was visible, and the evidence that matched.
     public record Sighting(int second, Evidence evidence, Evidence.Fact fact) {}
 
-    private final Scenario scenario;
-    private final Supervisor supervisor;
+    private final ShopScenario scenario;
+    private final SupervisorClient supervisor;
     private final Path folder;
     private final ZoneOffset zone;
-    private final Results results = new Results();
-    private final Observations observations = new Observations();
+    private final TrafficRecorder results = new TrafficRecorder();
+    private final TelemetryAggregator observations = new TelemetryAggregator();
     private final LogFiles files;
-    private final Configuration configuration;
-    private final Fleet fleet;
-    private final Operator operator;
-    private final Sights sights;
+    private final ShopConfiguration configuration;
+    private final ServerFleet fleet;
+    private final ActionExecutor operator;
+    private final ShopTelemetry telemetry;
 
-    private final Map<Clue, Sighting> sightings = new ConcurrentHashMap<>();
+    private final Map<EvidencePattern, Sighting> sightings = new ConcurrentHashMap<>();
     private final List<String> mishaps = new CopyOnWriteArrayList<>();
     private final ReentrantLock acting = new ReentrantLock(true);
     private final ExecutorService background = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("shop-", 1).factory());
 
-    LiveShop(Scenario scenario, Supervisor supervisor, Fleet.Jars jars, Path folder, ZoneOffset zone) {
+    LiveShop(ShopScenario scenario, SupervisorClient supervisor, ServerFleet.Jars jars, Path folder, ZoneOffset zone) {
         this.scenario = scenario;
         this.supervisor = supervisor;
         this.folder = folder;
         this.zone = zone;
         files = new LogFiles(folder);
-        configuration = new Configuration(scenario.before());
-        fleet = new Fleet(supervisor, configuration, jars);
-        operator = new Operator(supervisor, fleet, configuration, scenario.releases());
-        var history = new History(scenario, fleet);
-        sights = new Sights(supervisor, results, observations, files, fleet, () -> history.at(now(), clock(0)));
+        configuration = new ShopConfiguration(scenario.before());
+        fleet = new ServerFleet(supervisor, configuration, jars);
+        operator = new ActionExecutor(supervisor, fleet, configuration, scenario.releases());
+        var history = new ShopChangeLog(scenario, fleet);
+        telemetry =
+                new ShopTelemetry(supervisor, results, observations, files, fleet, () -> history.at(now(), clock(0)));
     }
 
     /// Returns the time zone in which the current time equals the drill's start time.
@@ -87,26 +88,26 @@ public final class LiveShop implements AutoCloseable {
         supervisor.listen(this::heard);
         supervisor.ask(
                 "create",
-                Releases.resource("shop/shop.sql"),
-                scenario.world().stream().anyMatch(Event::certificateExpires));
+                ReleaseSources.resource("shop/shop.sql"),
+                scenario.world().stream().anyMatch(ScriptedEvent::certificateExpires));
         scenario.before().stream()
-                .filter(each -> each.verb() == Verb.RUN)
+                .filter(each -> each.verb() == ActionType.RUN)
                 .forEach(each -> supervisor.ask("prepare", each.target()));
-        for (Change change : scenario.changes().reversed()) {
+        for (ChangeLogEntry change : scenario.changes().reversed()) {
             change.release()
-                    .flatMap(Change.Release::migration)
+                    .flatMap(ChangeLogEntry.Release::migration)
                     .ifPresent(sql -> supervisor.ask("migrate", change.id(), sql));
         }
         fleet.open(scenario);
         fleet.configure();
-        Stream.of(Dial.values()).forEach(dial -> turn(dial, dial.usual()));
+        Stream.of(EnvironmentParameter.values()).forEach(dial -> setEnvironment(dial, dial.defaultValue()));
         scenario.world().stream().filter(event -> event.at() == 0).forEach(this::happen);
         supervisor.ask("open");
     }
 
     /// Starts the shift after five healthy seconds, because a cold or starved JVM looks like an incident.
     void begin(List<Signal> signals) throws InterruptedException {
-        if (!results.await(Results.CALM_SECONDS, CALM_WITHIN)) {
+        if (!results.await(TrafficRecorder.CALM_SECONDS, CALM_WITHIN)) {
             throw new ShopException(
                     ShopException.Reason.BUSY,
                     "The shop didn't run smoothly for five seconds in a row, so this computer is probably too busy for a drill.");
@@ -143,7 +144,7 @@ public final class LiveShop implements AutoCloseable {
         }
     }
 
-    private void heard(Line line, String text) throws IOException {
+    private void heard(TelemetryLine line, String text) throws IOException {
         if (line.json().has("results")) {
             results.add(line.json());
             files.flush();
@@ -154,8 +155,8 @@ public final class LiveShop implements AutoCloseable {
         }
     }
 
-    private void happen(Event event) {
-        event.dials().forEach(this::turn);
+    private void happen(ScriptedEvent event) {
+        event.dials().forEach(this::setEnvironment);
         event.job().ifPresent(job -> supervisor.ask("job", job.name(), job.sql(), job.times(), job.transaction()));
         if (event.certificateExpires()) {
             supervisor.ask("expire");
@@ -163,12 +164,12 @@ public final class LiveShop implements AutoCloseable {
         event.action().ifPresent(action -> later(() -> act(action)));
     }
 
-    private void watch(List<Clue> clues) throws InterruptedException {
+    private void watch(List<EvidencePattern> clues) throws InterruptedException {
         while (!sightings.keySet().containsAll(clues)) {
             int second = now();
-            for (Clue clue : clues) {
+            for (EvidencePattern clue : clues) {
                 if (!sightings.containsKey(clue)) {
-                    for (Evidence evidence : sights.visible(clue.kind())) {
+                    for (Evidence evidence : telemetry.visible(clue.kind())) {
                         clue.foundIn(evidence)
                                 .ifPresent(fact -> sightings.putIfAbsent(clue, new Sighting(second, evidence, fact)));
                     }
@@ -178,7 +179,7 @@ public final class LiveShop implements AutoCloseable {
         }
     }
 
-    /// Returns the elapsed seconds of the shift: 5 when [Shops#start] returns.
+    /// Returns the elapsed seconds of the shift: 5 when [ShopLauncher#start] returns.
     public int now() {
         return results.now();
     }
@@ -200,17 +201,17 @@ public final class LiveShop implements AutoCloseable {
     }
 
     /// Returns the customers' request results for every second so far.
-    public List<Second> seconds() {
+    public List<TrafficSecond> seconds() {
         return results.seconds();
     }
 
     /// Returns every firing of the alert so far.
-    public List<Alert.Page> pages() {
+    public List<AlertRule.Page> pages() {
         return scenario.alert().pages(seconds());
     }
 
-    public Sights sights() {
-        return sights;
+    public ShopTelemetry telemetry() {
+        return telemetry;
     }
 
     /// Returns the folder with each server's log, such as `orders-1.jsonl`, and `data/shop.db`.
@@ -218,8 +219,8 @@ public final class LiveShop implements AutoCloseable {
         return folder;
     }
 
-    /// Returns the first second in which a signal was visible. A dump or a query result counts only once somebody has
-    /// requested it.
+    /// Returns the first second in which a signal was visible. A dump or a query result counts only once somebody
+    /// has requested it.
     public Optional<Integer> visibleSince(Signal signal) {
         return signal.when().stream()
                 .flatMap(clue -> sighting(clue).stream())
@@ -227,17 +228,17 @@ public final class LiveShop implements AutoCloseable {
                 .min(Integer::compare);
     }
 
-    public Optional<Sighting> sighting(Clue clue) {
+    public Optional<Sighting> sighting(EvidencePattern clue) {
         return Optional.ofNullable(sightings.get(clue));
     }
 
     /// Returns a verb's current targets; empty if it takes free text or no argument.
-    public List<String> choices(Verb verb) {
+    public List<String> choices(ActionType verb) {
         Stream<String> more = switch (verb.target()) {
-            case SERVER, SERVICE_OR_SERVER -> fleet.servers().stream().map(Server::name);
+            case SERVER, SERVICE_OR_SERVER -> fleet.servers().stream().map(ServerStatus::name);
             case CLIENT ->
-                sights.clients().stream()
-                        .map(Client::address)
+                telemetry.clients().stream()
+                        .map(ClientTraffic::address)
                         .filter(address -> address.contains("."))
                         .sorted();
             default -> Stream.empty();
@@ -245,18 +246,18 @@ public final class LiveShop implements AutoCloseable {
         return Stream.concat(verb.target().choices().stream(), more).toList();
     }
 
-    public boolean isOn(Switch feature) {
+    public boolean isOn(FeatureFlag feature) {
         return configuration.isOn(feature);
     }
 
-    /// Performs an action and blocks until it's done, about three seconds per restarted server. Actions run one at a
-    /// time.
+    /// Performs an action and blocks until it's done, about three seconds per restarted server. Actions run one at
+    /// a time.
     ///
     /// @return a confirmation message, or the rows of a SQL query
     /// @throws ShopException if the action isn't possible now
-    public String act(Action action) throws InterruptedException {
+    public String act(OperatorAction action) throws InterruptedException {
         if (action.changesNothing()) {
-            return sights.query(action.target()).text();
+            return telemetry.query(action.target()).text();
         }
         acting.lockInterruptibly();
         try {
@@ -267,7 +268,7 @@ public final class LiveShop implements AutoCloseable {
     }
 
     /// Changes the shop's environment, such as the request rate.
-    public void turn(Dial dial, int value) {
+    public void setEnvironment(EnvironmentParameter dial, int value) {
         if (value < 0 || value > dial.most()) {
             throw ShopException.refused("Set %s to a number from 0 to %d.".formatted(dial.word(), dial.most()));
         }
@@ -280,7 +281,7 @@ public final class LiveShop implements AutoCloseable {
     }
 
     /// Returns the errors from background tasks, such as scripted events that failed.
-    public List<String> mishaps() {
+    public List<String> backgroundErrors() {
         return List.copyOf(mishaps);
     }
 
@@ -303,6 +304,6 @@ public final class LiveShop implements AutoCloseable {
         } catch (IOException _) {
             // Only the last lines are lost.
         }
-        BuildFolder.discard(folder.resolve(Shops.DATA));
+        BuildFolder.discard(folder.resolve(ShopLauncher.DATA));
     }
 }

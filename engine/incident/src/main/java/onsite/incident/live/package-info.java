@@ -1,4 +1,4 @@
-/// Runs a drill's shop in the program runner's sandbox. [onsite.incident.live.Shops] starts one, and
+/// Runs a drill's shop in the program runner's sandbox. [onsite.incident.live.ShopLauncher] starts one, and
 /// [onsite.incident.live.LiveShop] is the API to observe and operate it.
 ///
 /// The sandbox has a private network. In it, a supervisor starts the servers, and simulates the load balancer, the
@@ -7,8 +7,8 @@
 /// supervisor.
 ///
 /// Servers print JSON lines. [onsite.incident.live.LogFiles] writes them to a folder that the sandbox can't reach, and
-/// [onsite.incident.live.Observations] aggregates them. A drill's author controls those lines, so treat every string
-/// from here as untrusted.
+/// [onsite.incident.live.TelemetryAggregator] aggregates them. A drill's author controls those lines, so treat every
+/// string from here as untrusted.
 ///
 /// Time is measured in seconds of the on-call shift: 0 is the first of five healthy seconds. Each time series has one
 /// element per second.

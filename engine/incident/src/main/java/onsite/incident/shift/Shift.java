@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.exercise.Identified;
-import onsite.incident.drill.Action;
 import onsite.incident.drill.Drill;
-import onsite.incident.drill.Journey;
+import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.UserJourney;
 
 /// The record of an on-call shift: one attempt at a drill with a running shop. Times are seconds since its start.
 public final class Shift {
@@ -34,35 +34,36 @@ public final class Shift {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     /// A completed action, with its start and end.
-    public record Deed(Action action, int began, int ended) {}
+    public record CompletedAction(OperatorAction action, int began, int ended) {}
 
     private final Drill drill;
-    private final List<Entry> entries;
-    private final Impact impact;
+    private final List<ShiftEvent> entries;
+    private final CustomerImpact impact;
 
-    public Shift(Drill drill, List<Entry> entries) {
+    public Shift(Drill drill, List<ShiftEvent> entries) {
         this.drill = drill;
         this.entries = List.copyOf(entries);
-        impact = Impact.parse(all(Entry.Type.SECONDS).stream().map(Entry::text).collect(Collectors.joining()));
+        impact = CustomerImpact.parse(
+                all(ShiftEvent.Type.SECONDS).stream().map(ShiftEvent::text).collect(Collectors.joining()));
     }
 
     public Drill drill() {
         return drill;
     }
 
-    public List<Entry> entries() {
+    public List<ShiftEvent> entries() {
         return entries;
     }
 
-    public Impact impact() {
+    public CustomerImpact impact() {
         return impact;
     }
 
-    public List<Entry> all(Entry.Type type) {
+    public List<ShiftEvent> all(ShiftEvent.Type type) {
         return entries.stream().filter(entry -> entry.type() == type).toList();
     }
 
-    public Optional<Entry> last(Entry.Type type) {
+    public Optional<ShiftEvent> last(ShiftEvent.Type type) {
         return all(type).reversed().stream().findFirst();
     }
 
@@ -71,7 +72,7 @@ public final class Shift {
     }
 
     public LocalTime time(int second) {
-        int start = last(Entry.Type.READY)
+        int start = last(ShiftEvent.Type.READY)
                 .flatMap(ready -> ready.number("clock"))
                 .orElse(drill.scenario().clock().toSecondOfDay());
         return LocalTime.MIDNIGHT.plusSeconds((long) start + second);
@@ -88,55 +89,61 @@ public final class Shift {
     }
 
     public boolean isReady() {
-        return last(Entry.Type.READY).isPresent();
+        return last(ShiftEvent.Type.READY).isPresent();
     }
 
     /// Returns when the alert first fired.
     public Optional<Integer> paged() {
-        return all(Entry.Type.PAGE).stream().findFirst().map(Entry::second);
+        return all(ShiftEvent.Type.PAGE).stream().findFirst().map(ShiftEvent::second);
     }
 
     /// Returns when the page was acknowledged. Acting or updating customers counts, too.
     public Optional<Integer> acknowledged() {
         return entries.stream()
-                .dropWhile(entry -> entry.type() != Entry.Type.PAGE)
-                .filter(entry -> Set.of(Entry.Type.ACKNOWLEDGE, Entry.Type.ACTION, Entry.Type.TELL, Entry.Type.OVER)
+                .dropWhile(entry -> entry.type() != ShiftEvent.Type.PAGE)
+                .filter(entry -> Set.of(
+                                ShiftEvent.Type.ACKNOWLEDGE,
+                                ShiftEvent.Type.ACTION,
+                                ShiftEvent.Type.TELL,
+                                ShiftEvent.Type.OVER)
                         .contains(entry.type()))
                 .findFirst()
-                .map(Entry::second);
+                .map(ShiftEvent::second);
     }
 
-    public Optional<Entry.Ending> ending() {
-        return last(Entry.Type.END)
-                .map(end -> Identified.of(Entry.Ending.class, end.get("why")).orElse(Entry.Ending.INTERRUPTED));
+    public Optional<ShiftEvent.Ending> ending() {
+        return last(ShiftEvent.Type.END)
+                .map(end ->
+                        Identified.of(ShiftEvent.Ending.class, end.get("why")).orElse(ShiftEvent.Ending.INTERRUPTED));
     }
 
-    public List<Deed> deeds() {
-        List<Deed> deeds = new ArrayList<>();
-        Optional<Entry> begun = Optional.empty();
-        for (Entry entry : entries) {
-            if (entry.type() == Entry.Type.ACTION) {
+    public List<CompletedAction> completedActions() {
+        List<CompletedAction> deeds = new ArrayList<>();
+        Optional<ShiftEvent> begun = Optional.empty();
+        for (ShiftEvent entry : entries) {
+            if (entry.type() == ShiftEvent.Type.ACTION) {
                 begun = Optional.of(entry);
-            } else if (entry.type() == Entry.Type.DONE && begun.isPresent()) {
+            } else if (entry.type() == ShiftEvent.Type.DONE && begun.isPresent()) {
                 int began = begun.get().second();
-                begun.get().action().ifPresent(action -> deeds.add(new Deed(action, began, entry.second())));
+                begun.get().action().ifPresent(action -> deeds.add(new CompletedAction(action, began, entry.second())));
             }
         }
         return deeds;
     }
 
     /// Returns the action in progress, if any.
-    public Optional<Entry> underway() {
-        return latest(Entry.Type.ACTION, Entry.Type.DONE, Entry.Type.REFUSED);
+    public Optional<ShiftEvent> underway() {
+        return latest(ShiftEvent.Type.ACTION, ShiftEvent.Type.DONE, ShiftEvent.Type.REFUSED);
     }
 
     /// Returns when the candidate declared the incident resolved, unless that turned out to be wrong.
     public Optional<Integer> calledOver() {
-        return latest(Entry.Type.OVER, Entry.Type.NOT_OVER, Entry.Type.ACTION).map(Entry::second);
+        return latest(ShiftEvent.Type.OVER, ShiftEvent.Type.NOT_OVER, ShiftEvent.Type.ACTION)
+                .map(ShiftEvent::second);
     }
 
     /// The last entry of a type, unless one of the others came after it.
-    private Optional<Entry> latest(Entry.Type type, Entry.Type... others) {
+    private Optional<ShiftEvent> latest(ShiftEvent.Type type, ShiftEvent.Type... others) {
         return entries.reversed().stream()
                 .filter(entry -> entry.type() == type || List.of(others).contains(entry.type()))
                 .findFirst()
@@ -144,12 +151,12 @@ public final class Shift {
     }
 
     /// Returns the evidence that's still pinned, in order.
-    public List<Entry> pins() {
-        Map<String, Entry> pins = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            if (entry.type() == Entry.Type.PIN) {
+    public List<ShiftEvent> pins() {
+        Map<String, ShiftEvent> pins = new LinkedHashMap<>();
+        for (ShiftEvent entry : entries) {
+            if (entry.type() == ShiftEvent.Type.PIN) {
                 pins.putIfAbsent(entry.get("key"), entry);
-            } else if (entry.type() == Entry.Type.UNPIN) {
+            } else if (entry.type() == ShiftEvent.Type.UNPIN) {
                 pins.remove(entry.get("key"));
             }
         }
@@ -157,13 +164,13 @@ public final class Shift {
     }
 
     /// Returns the journey that the alert monitors.
-    public Journey watched() {
+    public UserJourney watched() {
         return drill.scenario().alert().of();
     }
 
     /// Whether a journey had a significant error rate in the window before `end`.
-    boolean isTroubled(Journey journey, int end) {
-        Impact.Count count = impact.of(journey, end - WINDOW, end);
+    boolean isTroubled(UserJourney journey, int end) {
+        CustomerImpact.Count count = impact.of(journey, end - WINDOW, end);
         return journey == watched()
                 ? count.bad() >= 2
                         && count.percent()
@@ -174,8 +181,8 @@ public final class Shift {
     }
 
     /// Returns the journeys with a significant error rate in the window before `end`.
-    public List<Journey> troubled(int end) {
-        return Stream.concat(Stream.of(watched()), Journey.OF_CUSTOMERS.stream())
+    public List<UserJourney> troubled(int end) {
+        return Stream.concat(Stream.of(watched()), UserJourney.OF_CUSTOMERS.stream())
                 .distinct()
                 .filter(journey -> isTroubled(journey, end))
                 .toList();
@@ -184,7 +191,7 @@ public final class Shift {
     /// Returns the second after the last significant failure; 0 if there was none.
     public int calmSince() {
         for (int end = now(); end > 0; end--) {
-            List<Journey> troubled = troubled(end);
+            List<UserJourney> troubled = troubled(end);
             if (!troubled.isEmpty()) {
                 return IntStream.range(end - WINDOW, end)
                                 .filter(at -> troubled.stream()
@@ -212,11 +219,12 @@ public final class Shift {
     }
 
     /// Such as `In the last 10 seconds, 12 of 60 checkouts failed`.
-    public String recently(Journey journey) {
-        Impact.Count count = impact.of(journey, now() - WINDOW, now());
+    public String recently(UserJourney journey) {
+        CustomerImpact.Count count = impact.of(journey, now() - WINDOW, now());
         String what = count.bad() == 0
                 ? "no " + journey.plural()
                 : count.bad() + " of " + count.all() + " " + journey.plural();
-        return "In the last " + Math.min(WINDOW, now()) + " seconds, " + what + " " + Phrases.fate(journey, count);
+        return "In the last " + Math.min(WINDOW, now()) + " seconds, " + what + " "
+                + DebriefPhrases.fate(journey, count);
     }
 }

@@ -11,7 +11,7 @@ import onsite.exercise.Slug;
 /// The drills of the content folder, and seconds to test rules with.
 public final class TestDrills {
     static final Path CONTENT = Path.of("../../content").toAbsolutePath().normalize();
-    static final Drills ALL = Drills.read(CONTENT);
+    static final DrillCatalog ALL = DrillCatalog.read(CONTENT);
 
     private TestDrills() {}
 
@@ -22,13 +22,13 @@ public final class TestDrills {
     /// Ten checkouts a second.
     ///
     /// @param stretches pairs: for how many seconds, and how many of the ten fail
-    public static List<Second> checkouts(int... stretches) {
-        var seconds = new ArrayList<Second>();
+    public static List<TrafficSecond> checkouts(int... stretches) {
+        var seconds = new ArrayList<TrafficSecond>();
         for (int i = 0; i < stretches.length; i += 2) {
             int failed = stretches[i + 1];
-            var tally = new Tally(Collections.nCopies(10 - failed, 80), Map.of("HTTP 500", failed));
+            var tally = new RequestStats(Collections.nCopies(10 - failed, 80), Map.of("HTTP 500", failed));
             for (int n = 0; n < stretches[i]; n++) {
-                seconds.add(new Second(seconds.size(), Map.of(Journey.BUY, tally)));
+                seconds.add(new TrafficSecond(seconds.size(), Map.of(UserJourney.BUY, tally)));
             }
         }
         return seconds;

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Objects;
 import onsite.exercise.Slug;
 import onsite.incident.drill.Drill;
-import onsite.incident.drill.Drills;
+import onsite.incident.drill.DrillCatalog;
 
 /// Writes down a shift of `checkout-fails`, with six checkouts and three page views a second.
 final class Recording {
 
-    static final Drills DRILLS = Drills.read(Path.of("../../content"));
+    static final DrillCatalog DRILLS = DrillCatalog.read(Path.of("../../content"));
 
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<ShiftEvent> entries = new ArrayList<>();
     private int now;
 
     static Drill drill(String slug) {
@@ -25,18 +25,18 @@ final class Recording {
     /// Until the pager has rung.
     static Recording paged() {
         return new Recording()
-                .add(Entry.Type.READY, "clock", "53880")
+                .add(ShiftEvent.Type.READY, "clock", "53880")
                 .pass(30, 0)
                 .pass(10, 6)
-                .add(Entry.Type.PAGE, "text", "Checkouts fail.");
+                .add(ShiftEvent.Type.PAGE, "text", "Checkouts fail.");
     }
 
-    Recording add(Entry.Type type, String... pairs) {
+    Recording add(ShiftEvent.Type type, String... pairs) {
         Map<String, String> fields = new HashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             fields.put(pairs[i], pairs[i + 1]);
         }
-        entries.add(new Entry(type, now, fields));
+        entries.add(new ShiftEvent(type, now, fields));
         return this;
     }
 
@@ -48,16 +48,16 @@ final class Recording {
     Recording pass(int seconds, int failing, int failingPages) {
         now += seconds;
         return add(
-                Entry.Type.SECONDS,
+                ShiftEvent.Type.SECONDS,
                 "text",
                 ("browse=3/" + failingPages + "/0,buy=6/" + failing + "/0;").repeat(seconds));
     }
 
     /// Takes four seconds, with these failures.
     Recording act(String words, int failing, int failingPages) {
-        return add(Entry.Type.ACTION, "text", words)
+        return add(ShiftEvent.Type.ACTION, "text", words)
                 .pass(4, failing, failingPages)
-                .add(Entry.Type.DONE);
+                .add(ShiftEvent.Type.DONE);
     }
 
     Recording fix() {
@@ -65,16 +65,17 @@ final class Recording {
     }
 
     Recording pin(String signal) {
-        return add(Entry.Type.PIN, "key", signal, "text", signal, "signals", signal, "visible", "15");
+        return add(ShiftEvent.Type.PIN, "key", signal, "text", signal, "signals", signal, "visible", "15");
     }
 
-    Findings end(String why, String what) {
-        add(Entry.Type.END, "why", why).add(Entry.Type.CAUSE, "where", "orders", "what", what, "since", "orders 42");
-        return new Findings(shift());
+    ShiftEvaluation end(String why, String what) {
+        add(ShiftEvent.Type.END, "why", why)
+                .add(ShiftEvent.Type.CAUSE, "where", "orders", "what", what, "since", "orders 42");
+        return new ShiftEvaluation(shift());
     }
 
     /// With the right cause.
-    Findings end() {
+    ShiftEvaluation end() {
         return end("stopped", "connection-leak");
     }
 

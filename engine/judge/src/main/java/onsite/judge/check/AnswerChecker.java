@@ -13,12 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.catalog.Values;
+import onsite.catalog.TypedValues;
 import onsite.exercise.Checker;
 import onsite.exercise.Problem;
-import onsite.judge.tests.Author;
-import onsite.judge.tests.Authors;
-import onsite.judge.tests.PackageFault;
+import onsite.judge.tests.BrokenPackageException;
+import onsite.judge.tests.TestSuitePool;
+import onsite.judge.tests.TestSuiteProcess;
 
 /// Decides whether an answer is right.
 public final class AnswerChecker {
@@ -31,7 +31,7 @@ public final class AnswerChecker {
     private static final String OVERFLOWED =
             "the answer looks like an integer overflow: it differs from the expected one by a" + " multiple of 2³²";
 
-    private final Authors authors;
+    private final TestSuitePool suites;
     private final ObjectMapper json = new ObjectMapper(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(DEPTH_MAX)
@@ -41,23 +41,23 @@ public final class AnswerChecker {
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-    public AnswerChecker(Authors authors) {
-        this.authors = authors;
+    public AnswerChecker(TestSuitePool suites) {
+        this.suites = suites;
     }
 
     /// Explains in one sentence why an answer is wrong; empty if it's right.
     ///
     /// @param expected the reference solution's answer, as canonical JSON
     /// @param actual the submission's answer, which may be any text
-    /// @throws PackageFault if the package's own checker fails
+    /// @throws BrokenPackageException if the package's own checker fails
     public Optional<String> mismatch(Problem problem, String input, String expected, String actual)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         return actual.equals(expected) ? Optional.empty() : examined(problem, input, expected, actual);
     }
 
     /// Like [#mismatch], but runs all checks even if the answer equals the expected one.
     public Optional<String> examined(Problem problem, String input, String expected, String actual)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         if (actual.length()
                 > ANSWER_CHARACTERS_MIN + ANSWER_PER_EXPECTED * ((long) expected.length() + input.length())) {
             return Optional.of("the answer is larger than any right one could be");
@@ -72,7 +72,7 @@ public final class AnswerChecker {
             return Optional.of("the answer is no value: " + e.getOriginalMessage());
         }
         JsonNode wanted = json.readTree(expected);
-        Optional<String> wrongType = Values.answerMismatch(problem.signature(), json.readTree(input), answer);
+        Optional<String> wrongType = TypedValues.answerMismatch(problem.signature(), json.readTree(input), answer);
         if (wrongType.isPresent()) {
             return wrongType;
         }
@@ -84,17 +84,17 @@ public final class AnswerChecker {
             case Checker.Unordered unordered -> differing(sameBag(wanted, answer));
             case Checker.Tolerance(double epsilon) -> differing(same(wanted, answer, epsilon));
             case Checker.AnyValid anyValid ->
-                authors.ask(problem, author -> author.check(input, wanted.toString(), answer.toString()));
+                suites.ask(problem, suite -> suite.check(input, wanted.toString(), answer.toString()));
         };
     }
 
     /// Returns the indices of the wrong answers. Calls a package's custom checker once for the whole batch.
-    public BitSet wrongAmong(Problem problem, List<Author.Answered> answers)
-            throws IOException, InterruptedException, PackageFault {
+    public BitSet wrongAmong(Problem problem, List<TestSuiteProcess.Answered> answers)
+            throws IOException, InterruptedException, BrokenPackageException {
         var wrong = new BitSet();
         var undecided = new ArrayList<Integer>();
         for (int i = 0; i < answers.size(); i++) {
-            Author.Answered answer = answers.get(i);
+            TestSuiteProcess.Answered answer = answers.get(i);
             if (problem.checker() instanceof Checker.AnyValid && fits(problem, answer.input(), answer.actual())) {
                 undecided.add(i);
             } else {
@@ -105,9 +105,9 @@ public final class AnswerChecker {
             }
         }
         if (!undecided.isEmpty()) {
-            BitSet refused = authors.ask(
+            BitSet refused = suites.ask(
                     problem,
-                    author -> author.wrongAmong(
+                    suite -> suite.wrongAmong(
                             undecided.stream().map(answers::get).toList()));
             refused.stream().forEach(place -> wrong.set(undecided.get(place)));
         }
@@ -116,7 +116,7 @@ public final class AnswerChecker {
 
     private boolean fits(Problem problem, String input, String actual) throws IOException {
         try {
-            return Values.answerMismatch(problem.signature(), json.readTree(input), json.readTree(actual))
+            return TypedValues.answerMismatch(problem.signature(), json.readTree(input), json.readTree(actual))
                     .isEmpty();
         } catch (JsonProcessingException e) {
             return false;

@@ -16,7 +16,7 @@ import onsite.exercise.Growth;
 /// @param exponent the log-log slope; 0 if there were too few points
 /// @param excess the slope above that of the expected class
 /// @param samples those used for the fit
-record GrowthFit(Optional<Growth> measured, double exponent, double excess, List<Sample> samples) {
+record GrowthFit(Optional<Growth> measured, double exponent, double excess, List<GrowthSample> samples) {
 
     /// The thresholds for naming a class other than the expected one.
     ///
@@ -24,10 +24,10 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
     /// @param excess the minimum excess slope
     /// @param scatter the maximum scatter
     /// @param amount the minimum for the largest sample
-    private record Bar(int points, double excess, double scatter, double amount) {
-        static final Bar OUT_OF_REACH = new Bar(Integer.MAX_VALUE, 0, 0, 0);
+    private record Threshold(int points, double excess, double scatter, double amount) {
+        static final Threshold OUT_OF_REACH = new Threshold(Integer.MAX_VALUE, 0, 0, 0);
 
-        boolean isReached(List<Sample> samples) {
+        boolean isReached(List<GrowthSample> samples) {
             return samples.size() >= points && samples.stream().anyMatch(each -> each.amount() >= amount);
         }
     }
@@ -38,33 +38,33 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
     /// @param doubtAmount the absolute error of a sample
     /// @param doubtShare the relative error of a sample
     /// @param excessForgiven the excess up to which the expected class is assumed if no other is certain
-    record Evidence(double doubtAmount, double doubtShare, double excessForgiven, Bar slower, Bar faster) {
+    record Evidence(double doubtAmount, double doubtShare, double excessForgiven, Threshold slower, Threshold faster) {
         /// One run per size, in a barely warm process. Never enough to contradict the expected class.
-        static final Evidence ONCE = new Evidence(1_000, 0.15, 0, Bar.OUT_OF_REACH, Bar.OUT_OF_REACH);
+        static final Evidence ONCE = new Evidence(1_000, 0.15, 0, Threshold.OUT_OF_REACH, Threshold.OUT_OF_REACH);
 
         /// The minimum of several runs per size.
         static final Evidence REPEATED =
-                new Evidence(8, 0.08, 0, new Bar(5, 0.65, 0.15, 2_000), new Bar(5, 0.65, 0.15, 200));
+                new Evidence(8, 0.08, 0, new Threshold(5, 0.65, 0.15, 2_000), new Threshold(5, 0.65, 0.15, 200));
 
-        /// Repeated runs of a submission that was too slow. Memoized recursion causes cache misses and more garbage
-        /// collection, which adds up to 0.6 to the slope.
+        /// Repeated runs of a submission that was too slow. Memoized recursion causes cache misses and more
+        /// garbage collection, which adds up to 0.6 to the slope.
         static final Evidence TOO_SLOW =
-                new Evidence(40, 0.08, 0.6, new Bar(4, 0.5, 0.3, 2_000), new Bar(4, 0.5, 0.3, 2_000));
+                new Evidence(40, 0.08, 0.6, new Threshold(4, 0.5, 0.3, 2_000), new Threshold(4, 0.5, 0.3, 2_000));
 
         /// Byte counts from the language's runtime.
         static final Evidence WEIGHED =
-                new Evidence(512, 0.08, 0, new Bar(4, 0.65, 0.2, 1 << 20), new Bar(4, 0.65, 0.2, 1 << 20));
+                new Evidence(512, 0.08, 0, new Threshold(4, 0.65, 0.2, 1 << 20), new Threshold(4, 0.65, 0.2, 1 << 20));
 
         /// Byte counts without the input, which are smaller.
-        static final Evidence EXTRA =
-                new Evidence(128, 0.08, 0, new Bar(4, 0.65, 0.2, 16 << 10), new Bar(4, 0.65, 0.2, 16 << 10));
+        static final Evidence EXTRA = new Evidence(
+                128, 0.08, 0, new Threshold(4, 0.65, 0.2, 16 << 10), new Threshold(4, 0.65, 0.2, 16 << 10));
 
         /// Whether there are enough samples, and large enough ones, to report a worse class.
-        boolean suffices(List<Sample> samples) {
+        boolean suffices(List<GrowthSample> samples) {
             return slower.isReached(samples);
         }
 
-        double doubt(Sample sample) {
+        double doubt(GrowthSample sample) {
             return Math.hypot(doubtShare, doubtAmount / Math.max(1, sample.amount()));
         }
     }
@@ -84,18 +84,18 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
         samples = List.copyOf(samples);
     }
 
-    static GrowthFit of(Growth expected, List<Sample> samples, Evidence evidence) {
-        List<Sample> used = samples.stream()
+    static GrowthFit of(Growth expected, List<GrowthSample> samples, Evidence evidence) {
+        List<GrowthSample> used = samples.stream()
                 .filter(each -> each.size() > 1 && evidence.doubt(each) <= DOUBT_MAX)
                 .toList();
         if (used.size() < 2) {
             return new GrowthFit(Optional.empty(), 0, 0, samples);
         }
         double exponent = line(used, evidence, s -> 0, Math::log).slope();
-        Line beyond = line(used, evidence, s -> logOf(expected, s), Math::log);
+        LinearFit beyond = line(used, evidence, s -> logOf(expected, s), Math::log);
         var unclear = new GrowthFit(Optional.empty(), exponent, beyond.slope(), used);
-        long smallest = used.stream().mapToLong(Sample::size).min().orElseThrow();
-        long largest = used.stream().mapToLong(Sample::size).max().orElseThrow();
+        long smallest = used.stream().mapToLong(GrowthSample::size).min().orElseThrow();
+        long largest = used.stream().mapToLong(GrowthSample::size).max().orElseThrow();
         Optional<Growth> exponential = exponential(used, evidence, exponent, largest);
         if (used.size() < POINTS_MIN) {
             return unclear;
@@ -112,12 +112,12 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
             return new GrowthFit(Optional.of(expected), exponent, beyond.slope(), used);
         }
         boolean slower = beyond.slope() > 0;
-        Bar bar = slower ? evidence.slower() : evidence.faster();
+        Threshold threshold = slower ? evidence.slower() : evidence.faster();
         boolean certain = Math.abs(beyond.slope()) - 3 * beyond.deviation() > DEVIATING_EXCESS_MIN
-                && Math.abs(beyond.slope()) > bar.excess()
-                && beyond.scatter() <= bar.scatter()
-                && bar.isReached(used)
-                && leastWithoutOne(expected, slower, used, evidence) > bar.excess();
+                && Math.abs(beyond.slope()) > threshold.excess()
+                && beyond.scatter() <= threshold.scatter()
+                && threshold.isReached(used)
+                && leastWithoutOne(expected, slower, used, evidence) > threshold.excess();
         if (certain) {
             return new GrowthFit(nearest(expected, slower, used, evidence), exponent, beyond.slope(), used);
         }
@@ -127,10 +127,11 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
     }
 
     /// The smallest leave-one-out excess, so that no single outlier decides.
-    private static double leastWithoutOne(Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
+    private static double leastWithoutOne(
+            Growth expected, boolean slower, List<GrowthSample> samples, Evidence evidence) {
         double least = Double.POSITIVE_INFINITY;
-        for (Sample each : samples) {
-            List<Sample> others =
+        for (GrowthSample each : samples) {
+            List<GrowthSample> others =
                     samples.stream().filter(other -> !other.equals(each)).toList();
             double excess =
                     line(others, evidence, s -> logOf(expected, s), Math::log).slope();
@@ -141,7 +142,8 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
 
     /// The best-fitting class on one side of the expected one. A worse class is named without a log n factor, which
     /// couldn't be detected.
-    private static Optional<Growth> nearest(Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
+    private static Optional<Growth> nearest(
+            Growth expected, boolean slower, List<GrowthSample> samples, Evidence evidence) {
         Optional<Growth> nearest = Optional.empty();
         double least = NEAREST_MAX;
         for (Growth growth : Growth.values()) {
@@ -168,24 +170,27 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
 
     /// Detects exponential growth: the log of the amount is linear in n rather than in log n.
     private static Optional<Growth> exponential(
-            List<Sample> samples, Evidence evidence, double exponent, long largest) {
+            List<GrowthSample> samples, Evidence evidence, double exponent, long largest) {
         if (largest > EXPONENTIAL_SIZE_MAX || exponent < EXPONENTIAL_POWER_MIN) {
             return Optional.empty();
         }
-        Line overSize = line(samples, evidence, s -> 0, n -> n);
-        Line overLog = line(samples, evidence, s -> 0, Math::log);
+        LinearFit overSize = line(samples, evidence, s -> 0, n -> n);
+        LinearFit overLog = line(samples, evidence, s -> 0, Math::log);
         double doublings = overSize.slope() / Math.log(2);
         return doublings > 0.4 && doublings < 2.5 && overSize.scatter() <= overLog.scatter()
                 ? Optional.of(Growth.EXPONENTIAL)
                 : Optional.empty();
     }
 
-    private static Line line(
-            List<Sample> samples, Evidence evidence, ToDoubleFunction<Sample> takenAway, Line.Axis axis) {
-        return Line.through(samples, evidence::doubt, takenAway, axis);
+    private static LinearFit line(
+            List<GrowthSample> samples,
+            Evidence evidence,
+            ToDoubleFunction<GrowthSample> takenAway,
+            LinearFit.Axis axis) {
+        return LinearFit.through(samples, evidence::doubt, takenAway, axis);
     }
 
-    private static double logOf(Growth growth, Sample sample) {
+    private static double logOf(Growth growth, GrowthSample sample) {
         return growth.logOfSteps((double) sample.size());
     }
 

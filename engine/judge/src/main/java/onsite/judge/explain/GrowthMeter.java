@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.exercise.Growth;
+import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
-import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Problem;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.Conversation;
+import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.HarnessSession;
 import onsite.workshop.run.RunLog;
-import onsite.workshop.run.Runner;
 
 /// Measures the time complexity of an accepted submission on the scale families. Thread-safe.
 ///
@@ -29,11 +29,11 @@ public final class GrowthMeter {
     private static final int ROUNDS_MAX = 12;
     private static final long TIMEABLE_MICROS = 5_000;
 
-    private final Runner runner;
+    private final FunctionRunner runner;
     private final Duration budget;
 
     /// @param budget CPU time
-    public GrowthMeter(Runner runner, Duration budget) {
+    public GrowthMeter(FunctionRunner runner, Duration budget) {
         this.runner = runner;
         this.budget = budget;
     }
@@ -42,17 +42,18 @@ public final class GrowthMeter {
     ///
     /// @param stated the candidate's claim
     /// @return empty if the tests have no scale family
-    public Optional<MeasuredComplexity> glance(
+    public Optional<MeasuredComplexity> quickEstimate(
             Problem problem, Optional<Growth> stated, List<TestCase> cases, RunLog log) {
         Growth expected = problem.complexity().time();
         List<ScaleFamily> families = slowestFirst(cases, log);
         if (families.isEmpty()) {
             return Optional.empty();
         }
-        var curves = new Curves(families.stream().map(ScaleFamily::samples).toList(), GrowthFit.Evidence.ONCE);
+        var curves =
+                new GrowthCurves(families.stream().map(ScaleFamily::samples).toList(), GrowthFit.Evidence.ONCE);
         GrowthFit fit = curves.fit(expected);
-        return Optional.of(
-                Curves.complexity(expected, curves.allShow(expected) ? fit : fit.notClear(), curves.check(stated)));
+        return Optional.of(GrowthCurves.complexity(
+                expected, curves.allShow(expected) ? fit : fit.notClear(), curves.check(stated)));
     }
 
     /// Whether the verdict's own run already shows the expected class for this family.
@@ -66,7 +67,7 @@ public final class GrowthMeter {
         List<ScaleFamily> all = ScaleFamily.of(cases, log);
         // Next to a follow-up's sizes, the standard tests may be too small to time.
         List<ScaleFamily> larger = all.stream()
-                .filter(family -> !family.tests().getLast().isKnown())
+                .filter(family -> !family.tests().getLast().countsForVerdict())
                 .toList();
         return all.stream()
                 .filter(family ->
@@ -93,7 +94,7 @@ public final class GrowthMeter {
                 .toList();
         Measured first = repeated(problem, stated, program, open.isEmpty() ? families : open);
         GrowthFit fit = first.alone().fit(expected);
-        Optional<Statement> statement = first.together().check(stated);
+        Optional<ComplexityClaim> statement = first.together().check(stated);
         if (fit.isSlowerThan(expected) || isRefuted(statement)) {
             Measured second = repeated(problem, stated, program, families);
             GrowthFit again = second.alone().fit(expected);
@@ -102,37 +103,37 @@ public final class GrowthMeter {
             }
             statement = agreed(statement, second.together().check(stated));
         }
-        return Optional.of(Curves.complexity(expected, fit, statement));
+        return Optional.of(GrowthCurves.complexity(expected, fit, statement));
     }
 
-    private static boolean isRefuted(Optional<Statement> statement) {
+    private static boolean isRefuted(Optional<ComplexityClaim> statement) {
         return statement
-                .filter(found -> found.outcome() == Statement.Outcome.REFUTED)
+                .filter(found -> found.outcome() == ComplexityClaim.Outcome.REFUTED)
                 .isPresent();
     }
 
     /// Combines two processes' checks of a claim; inconclusive unless they agree.
-    private static Optional<Statement> agreed(Optional<Statement> first, Optional<Statement> second) {
+    private static Optional<ComplexityClaim> agreed(Optional<ComplexityClaim> first, Optional<ComplexityClaim> second) {
         return first.map(found -> second.filter(other -> other.outcome() == found.outcome())
-                .orElseGet(() -> new Statement(found.stated(), Statement.Outcome.NOT_CLEAR, List.of())));
+                .orElseGet(() -> new ComplexityClaim(found.stated(), ComplexityClaim.Outcome.NOT_CLEAR, List.of())));
     }
 
     /// The measurements from one process.
     ///
     /// @param alone that process's minimum times
-    /// @param together those merged with the verdict's own run, which gives the two runs needed to check a claim even
-    ///     if the process had time for only one
-    private record Measured(Curves alone, Curves together) {
+    /// @param together those merged with the verdict's own run, which gives the two runs needed to check a claim
+    ///     even if the process had time for only one
+    private record Measured(GrowthCurves alone, GrowthCurves together) {
         static Measured of(List<ScaleFamily> families, List<SortedMap<Long, Long>> least, int rounds) {
-            List<List<Sample>> together = new ArrayList<>();
+            List<List<GrowthSample>> together = new ArrayList<>();
             for (int i = 0; i < families.size(); i++) {
                 SortedMap<Long, Long> both = new TreeMap<>(least.get(i));
                 families.get(i).samples().forEach(each -> both.merge(each.size(), each.amount(), Math::min));
                 together.add(GrowthMeter.samples(both));
             }
             return new Measured(
-                    new Curves(least.stream().map(GrowthMeter::samples).toList(), evidence(rounds)),
-                    new Curves(together, evidence(rounds + 1)));
+                    new GrowthCurves(least.stream().map(GrowthMeter::samples).toList(), evidence(rounds)),
+                    new GrowthCurves(together, evidence(rounds + 1)));
         }
 
         private static GrowthFit.Evidence evidence(int runs) {
@@ -142,7 +143,7 @@ public final class GrowthMeter {
         boolean isClear(Growth expected, Optional<Growth> stated) {
             return alone.fit(expected).measured().equals(Optional.of(expected))
                     && together.check(stated)
-                            .filter(found -> found.outcome() == Statement.Outcome.NOT_CLEAR)
+                            .filter(found -> found.outcome() == ComplexityClaim.Outcome.NOT_CLEAR)
                             .isEmpty();
         }
     }
@@ -151,14 +152,14 @@ public final class GrowthMeter {
             throws IOException, InterruptedException {
         List<SortedMap<Long, Long>> least = new ArrayList<>();
         families.forEach(family -> least.add(new TreeMap<>()));
-        try (Conversation conversation =
-                runner.converse(program, problem.limits(), problem.limits().cpuMax())) {
-            var spending = new Spending(conversation, budget);
+        try (HarnessSession session =
+                runner.openSession(program, problem.limits(), problem.limits().cpuMax())) {
+            var spending = new MeasurementBudget(session, budget);
             for (int round = 1; round <= ROUNDS_MAX; round++) {
                 for (int i = 0; i < families.size(); i++) {
-                    run(conversation, families.get(i).tests(), least.get(i));
+                    run(session, families.get(i).tests(), least.get(i));
                 }
-                boolean late = conversation.hasEnded() || spending.isOver(round < ROUNDS_MIN ? OVERDRAFT : 1);
+                boolean late = session.hasEnded() || spending.isOver(round < ROUNDS_MIN ? OVERDRAFT : 1);
                 if (late || round >= ROUNDS_MIN) {
                     Measured measured = Measured.of(families, least, round);
                     if (late || measured.isClear(problem.complexity().time(), stated)) {
@@ -171,10 +172,10 @@ public final class GrowthMeter {
     }
 
     /// Runs the tests once and updates the minimum time for each size.
-    static void run(Conversation conversation, List<TestCase> tests, SortedMap<Long, Long> least)
+    static void run(HarnessSession session, List<TestCase> tests, SortedMap<Long, Long> least)
             throws InterruptedException {
         List<RunLog.Outcome> outcomes =
-                conversation.ask(tests.stream().map(TestCase::input).toList());
+                session.ask(tests.stream().map(TestCase::input).toList());
         for (int i = 0; i < outcomes.size(); i++) {
             if (outcomes.get(i) instanceof RunLog.Answered answered) {
                 least.merge((long) tests.get(i).size(), answered.cpuMicros(), Math::min);
@@ -182,9 +183,9 @@ public final class GrowthMeter {
         }
     }
 
-    static List<Sample> samples(SortedMap<Long, Long> amounts) {
+    static List<GrowthSample> samples(SortedMap<Long, Long> amounts) {
         return amounts.entrySet().stream()
-                .map(entry -> new Sample(entry.getKey(), entry.getValue()))
+                .map(entry -> new GrowthSample(entry.getKey(), entry.getValue()))
                 .toList();
     }
 }

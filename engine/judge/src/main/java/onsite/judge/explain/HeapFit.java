@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import onsite.exercise.Growth;
 import onsite.judge.explain.GrowthFit.Evidence;
-import onsite.judge.explain.HeapWeighing.Weighed;
+import onsite.judge.explain.HeapMeasurementSession.HeapUsage;
 
 /// Fits a complexity class to heap measurements.
 ///
@@ -27,42 +27,43 @@ final class HeapFit {
 
     private HeapFit() {}
 
-    static GrowthFit of(Growth expected, List<List<Weighed>> families, ToLongFunction<Weighed> bytes) {
+    static GrowthFit of(Growth expected, List<List<HeapUsage>> families, ToLongFunction<HeapUsage> bytes) {
         return of(expected, families, bytes, Evidence.WEIGHED);
     }
 
     /// The growth without the input. A constant can be 0 bytes, which no curve fits.
-    static GrowthFit ofExtra(Growth expected, List<List<Weighed>> families) {
-        List<List<Weighed>> growing = families.stream()
+    static GrowthFit ofExtra(Growth expected, List<List<HeapUsage>> families) {
+        List<List<HeapUsage>> growing = families.stream()
                 .filter(family -> !family.isEmpty() && !isFlat(family))
                 .toList();
         if (!growing.isEmpty()) {
-            return of(expected, growing, Weighed::extra, Evidence.EXTRA);
+            return of(expected, growing, HeapUsage::extra, Evidence.EXTRA);
         }
         boolean isSure = families.stream().allMatch(family -> family.size() >= FLAT_SIZES);
         return new GrowthFit(
                 isSure ? Optional.of(Growth.CONSTANT) : Optional.empty(),
                 0,
                 0,
-                samples(families.getFirst(), Weighed::extra));
+                samples(families.getFirst(), HeapUsage::extra));
     }
 
-    private static boolean isFlat(List<Weighed> family) {
-        Weighed last = family.getLast();
+    private static boolean isFlat(List<HeapUsage> family) {
+        HeapUsage last = family.getLast();
         long added = last.extra()
                 - family.get(Math.max(0, family.size() - FLAT_SIZES)).extra();
         return added <= Math.min(FLAT_BYTES_MAX, last.test().size() / FLAT_ELEMENTS_PER_BYTE);
     }
 
     private static GrowthFit of(
-            Growth expected, List<List<Weighed>> families, ToLongFunction<Weighed> bytes, Evidence evidence) {
-        List<List<Sample>> samples =
+            Growth expected, List<List<HeapUsage>> families, ToLongFunction<HeapUsage> bytes, Evidence evidence) {
+        List<List<GrowthSample>> samples =
                 families.stream().map(family -> samples(family, bytes)).toList();
-        GrowthFit fit = new Curves(samples, evidence).fit(expected);
+        GrowthFit fit = new GrowthCurves(samples, evidence).fit(expected);
         if (fit.measured().equals(Optional.of(expected)) || fit.isSlowerThan(expected)) {
             return fit;
         }
-        Optional<Growth> added = new Curves(samples.stream().map(HeapFit::added).toList(), evidence)
+        Optional<Growth> added = new GrowthCurves(
+                        samples.stream().map(HeapFit::added).toList(), evidence)
                 .fit(expected)
                 .measured();
         if (added.equals(Optional.of(expected))) {
@@ -71,23 +72,23 @@ final class HeapFit {
         return added.equals(fit.measured()) ? fit : fit.notClear();
     }
 
-    private static List<Sample> samples(List<Weighed> family, ToLongFunction<Weighed> bytes) {
-        List<Sample> samples = family.stream()
-                .map(each -> new Sample(each.test().size(), bytes.applyAsLong(each)))
+    private static List<GrowthSample> samples(List<HeapUsage> family, ToLongFunction<HeapUsage> bytes) {
+        List<GrowthSample> samples = family.stream()
+                .map(each -> new GrowthSample(each.test().size(), bytes.applyAsLong(each)))
                 .filter(sample -> sample.amount() > 0)
                 .toList();
         return samples.subList(Math.max(0, samples.size() - SIZES_MAX), samples.size());
     }
 
     /// The differences between consecutive samples; empty unless all are positive.
-    private static List<Sample> added(List<Sample> samples) {
-        var added = new ArrayList<Sample>();
+    private static List<GrowthSample> added(List<GrowthSample> samples) {
+        var added = new ArrayList<GrowthSample>();
         for (int i = 1; i < samples.size(); i++) {
             long more = samples.get(i).amount() - samples.get(i - 1).amount();
             if (more <= 0) {
                 return List.of();
             }
-            added.add(new Sample(samples.get(i).size(), more));
+            added.add(new GrowthSample(samples.get(i).size(), more));
         }
         return added;
     }

@@ -13,11 +13,11 @@ import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Judgement.MeasuredMemory.Kind;
 import onsite.exercise.Problem;
-import onsite.judge.explain.HeapWeighing.Weighed;
-import onsite.judge.tests.PackageFault;
+import onsite.judge.explain.HeapMeasurementSession.HeapUsage;
+import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.Runner;
+import onsite.workshop.run.FunctionRunner;
 
 /// Measures how a submission's heap usage grows over the scale families: in total, and without the input, which is the
 /// extra space that interviewers ask about. Thread-safe.
@@ -38,12 +38,12 @@ public final class MemoryMeter {
     private static final int SIZES_LOOKED_AT = 5;
     private static final long BYTES_TO_LOOK_AT = 64 << 10;
 
-    private final Runner runner;
-    private final SmallerInputs smaller;
+    private final FunctionRunner runner;
+    private final SmallScaleInputs smaller;
     private final Duration budget;
 
     /// @param budget CPU time
-    public MemoryMeter(SmallerInputs smaller, Runner runner, Duration budget) {
+    public MemoryMeter(SmallScaleInputs smaller, FunctionRunner runner, Duration budget) {
         this.runner = runner;
         this.smaller = smaller;
         this.budget = budget;
@@ -55,7 +55,7 @@ public final class MemoryMeter {
     /// @param cases the package's tests
     /// @return empty if it couldn't be measured
     public Optional<MeasuredMemory> measure(Problem problem, Program program, List<TestCase> cases)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         Collection<List<TestCase>> families = families(cases);
         if (families.isEmpty()) {
             return Optional.empty();
@@ -70,7 +70,7 @@ public final class MemoryMeter {
             more.addAll(family);
             sizes.add(more);
         }
-        Growth least = HeldAnyway.growth(families);
+        Growth least = MemoryBaseline.growth(families);
         Growth space = problem.complexity().space();
         return conclude(subject, sizes, least, space.compareTo(least) > 0 ? space : least, budget);
     }
@@ -78,21 +78,21 @@ public final class MemoryMeter {
     private Optional<MeasuredMemory> conclude(
             Subject subject, List<List<TestCase>> sizes, Growth least, Growth expected, Duration budget)
             throws IOException, InterruptedException {
-        List<List<Weighed>> weighed = new ArrayList<>();
+        List<List<HeapUsage>> weighed = new ArrayList<>();
         Duration left;
-        try (HeapWeighing weighing = weighing(subject, budget)) {
-            weighing.rehearse(sizes.stream().map(List::getFirst).toList());
+        try (HeapMeasurementSession weighing = weighing(subject, budget)) {
+            weighing.warmUp(sizes.stream().map(List::getFirst).toList());
             for (List<TestCase> family : sizes) {
                 double share = (weighed.size() + 1.0) / sizes.size();
-                weighed.add(weighing.weigh(family, 0, share));
+                weighed.add(weighing.measure(family, 0, share));
             }
             left = weighing.left();
         }
         if (weighed.stream().allMatch(family -> family.size() < SIZES_MIN)) {
             return Optional.empty();
         }
-        GrowthFit most = HeapFit.of(expected, weighed, Weighed::allocated);
-        boolean isExact = weighed.stream().flatMap(List::stream).allMatch(Weighed::isExact);
+        GrowthFit most = HeapFit.of(expected, weighed, HeapUsage::allocated);
+        boolean isExact = weighed.stream().flatMap(List::stream).allMatch(HeapUsage::isExact);
         if (isExact && most.isDoubtful() && budget.equals(this.budget)) {
             // On a slow machine, the sizes within the budget can be too small to be sure.
             return conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE));
@@ -104,12 +104,16 @@ public final class MemoryMeter {
         return Optional.of(total.withExtra(extra(subject.problem(), sizes, weighed, kind, total)));
     }
 
-    /// Fits the extra space. Allocations include garbage, so Java and Go are only reported as worse than expected if
-    /// the total agrees.
+    /// Fits the extra space. Allocations include garbage, so Java and Go are only reported as worse than expected
+    /// if the total agrees.
     private static MeasuredMemory extra(
-            Problem problem, List<List<TestCase>> sizes, List<List<Weighed>> weighed, Kind kind, MeasuredMemory total) {
+            Problem problem,
+            List<List<TestCase>> sizes,
+            List<List<HeapUsage>> weighed,
+            Kind kind,
+            MeasuredMemory total) {
         Growth space = problem.complexity().space();
-        Growth answer = HeldAnyway.answer(problem.signature(), sizes);
+        Growth answer = MemoryBaseline.answer(problem.signature(), sizes);
         Growth expected = space.compareTo(answer) > 0 ? space : answer;
         GrowthFit fit = HeapFit.ofExtra(expected, weighed);
         boolean mayBeGarbage = kind == Kind.ALLOCATED
@@ -123,7 +127,7 @@ public final class MemoryMeter {
     ///
     /// @param left the remaining budget
     private MeasuredMemory lookedAt(
-            Subject subject, List<List<Weighed>> weighed, Growth expected, GrowthFit most, Duration left)
+            Subject subject, List<List<HeapUsage>> weighed, Growth expected, GrowthFit most, Duration left)
             throws IOException, InterruptedException {
         List<TestCase> large = largest(weighed);
         GrowthFit live = live(subject, large, expected, left);
@@ -133,34 +137,34 @@ public final class MemoryMeter {
         return certain ? memory(expected, live, Kind.HELD) : memory(expected, most.notClear(), Kind.ALLOCATED);
     }
 
-    private HeapWeighing weighing(Subject subject, Duration most) throws IOException, InterruptedException {
-        var weighing = new HeapWeighing(
-                runner.converse(subject.program(), subject.problem().limits(), most), most);
-        weighing.rehearse(subject.rehearsals());
+    private HeapMeasurementSession weighing(Subject subject, Duration most) throws IOException, InterruptedException {
+        var weighing = new HeapMeasurementSession(
+                runner.openSession(subject.program(), subject.problem().limits(), most), most);
+        weighing.warmUp(subject.rehearsals());
         return weighing;
     }
 
     private GrowthFit live(Subject subject, List<TestCase> tests, Growth expected, Duration most)
             throws IOException, InterruptedException {
-        try (HeapWeighing weighing = weighing(subject, most)) {
-            List<Weighed> looked = weighing.weigh(tests, LOOKS, 1);
-            return HeapFit.of(expected, List.of(looked), Weighed::live);
+        try (HeapMeasurementSession weighing = weighing(subject, most)) {
+            List<HeapUsage> looked = weighing.measure(tests, LOOKS, 1);
+            return HeapFit.of(expected, List.of(looked), HeapUsage::live);
         }
     }
 
-    /// The largest tests of the family that allocates most. A live heap sample must be large enough to stand out from
-    /// the process's other objects.
-    private static List<TestCase> largest(List<List<Weighed>> families) {
+    /// The largest tests of the family that allocates most. A live heap sample must be large enough to stand out
+    /// from the process's other objects.
+    private static List<TestCase> largest(List<List<HeapUsage>> families) {
         List<TestCase> tests =
                 families.stream().max(Comparator.comparingLong(MemoryMeter::most)).orElse(List.of()).stream()
                         .filter(each -> each.allocated() >= BYTES_TO_LOOK_AT)
-                        .map(Weighed::test)
+                        .map(HeapUsage::test)
                         .toList();
         return tests.subList(Math.max(0, tests.size() - SIZES_LOOKED_AT), tests.size());
     }
 
-    private static long most(List<Weighed> family) {
-        return family.stream().mapToLong(Weighed::allocated).max().orElse(0);
+    private static long most(List<HeapUsage> family) {
+        return family.stream().mapToLong(HeapUsage::allocated).max().orElse(0);
     }
 
     private static Collection<List<TestCase>> families(List<TestCase> cases) {

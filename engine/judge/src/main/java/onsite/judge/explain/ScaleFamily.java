@@ -12,7 +12,7 @@ import onsite.workshop.run.RunLog;
 ///
 /// @param tests in ascending order of size
 /// @param samples for the tests that finished within the limits
-record ScaleFamily(String name, List<TestCase> tests, List<Sample> samples) {
+record ScaleFamily(String name, List<TestCase> tests, List<GrowthSample> samples) {
     ScaleFamily {
         tests = List.copyOf(tests);
         samples = List.copyOf(samples);
@@ -25,15 +25,15 @@ record ScaleFamily(String name, List<TestCase> tests, List<Sample> samples) {
 
     static List<ScaleFamily> of(List<TestCase> cases, RunLog log, Predicate<TestCase> wanted) {
         Map<String, List<TestCase>> tests = new LinkedHashMap<>();
-        Map<String, List<Sample>> samples = new LinkedHashMap<>();
+        Map<String, List<GrowthSample>> samples = new LinkedHashMap<>();
         for (int i = 0; i < cases.size(); i++) {
             TestCase test = cases.get(i);
             if (wanted.test(test)) {
                 String family = test.family();
                 tests.computeIfAbsent(family, missing -> new ArrayList<>()).add(test);
-                List<Sample> known = samples.computeIfAbsent(family, missing -> new ArrayList<>());
+                List<GrowthSample> known = samples.computeIfAbsent(family, missing -> new ArrayList<>());
                 if (i < log.outcomes().size() && log.outcomes().get(i) instanceof RunLog.Answered answered) {
-                    known.add(new Sample(test.size(), answered.cpuMicros()));
+                    known.add(new GrowthSample(test.size(), answered.cpuMicros()));
                 }
             }
         }
@@ -43,6 +43,6 @@ record ScaleFamily(String name, List<TestCase> tests, List<Sample> samples) {
     }
 
     long slowestMicros() {
-        return samples.stream().mapToLong(Sample::amount).max().orElse(0);
+        return samples.stream().mapToLong(GrowthSample::amount).max().orElse(0);
     }
 }

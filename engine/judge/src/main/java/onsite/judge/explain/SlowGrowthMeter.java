@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
-import onsite.judge.tests.PackageFault;
+import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.Conversation;
+import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.HarnessSession;
 import onsite.workshop.run.RunLog;
-import onsite.workshop.run.Runner;
 
 /// Measures the time complexity of a submission that was too slow, at the sizes that it completed and at smaller ones
 /// generated on demand. Thread-safe.
@@ -29,12 +29,12 @@ public final class SlowGrowthMeter {
     private static final long TAIL_MAX = 300;
     private static final Duration CPU_PER_TEST = Duration.ofSeconds(1);
 
-    private final SmallerInputs smaller;
-    private final Runner runner;
+    private final SmallScaleInputs smaller;
+    private final FunctionRunner runner;
     private final Duration budget;
 
     /// @param budget CPU time
-    public SlowGrowthMeter(SmallerInputs smaller, Runner runner, Duration budget) {
+    public SlowGrowthMeter(SmallScaleInputs smaller, FunctionRunner runner, Duration budget) {
         this.smaller = smaller;
         this.runner = runner;
         this.budget = budget;
@@ -50,7 +50,7 @@ public final class SlowGrowthMeter {
             List<TestCase> cases,
             RunLog log,
             TestCase failed)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         Growth expected = problem.complexity().time();
         List<ScaleFamily> families = ScaleFamily.of(cases, log, TestCase::isSized);
         if (families.isEmpty()) {
@@ -67,32 +67,32 @@ public final class SlowGrowthMeter {
         family.tests().stream()
                 .filter(test -> scaled && test.size() < failed.size())
                 .forEach(sizes::add);
-        try (Conversation conversation = runner.converse(program, problem.limits(), CPU_PER_TEST)) {
-            var spending = new Spending(conversation, budget);
+        try (HarnessSession session = runner.openSession(program, problem.limits(), CPU_PER_TEST)) {
+            var spending = new MeasurementBudget(session, budget);
             boolean clear = false;
             for (int pass = 0; pass < PASSES && !clear; pass++) {
                 for (TestCase test : sizes) {
                     boolean again = least.getOrDefault((long) test.size(), 0L) <= ENOUGH_MICROS;
-                    if (again && !conversation.hasEnded() && !spending.isOver(1)) {
-                        GrowthMeter.run(conversation, List.of(test), least);
+                    if (again && !session.hasEnded() && !spending.isOver(1)) {
+                        GrowthMeter.run(session, List.of(test), least);
                     }
                 }
                 clear = pass > 0 && fit(expected, least).measured().isPresent();
             }
         }
-        if (failed.isKnown() && !fit(expected, least).measured().equals(Optional.of(expected))) {
+        if (failed.countsForVerdict() && !fit(expected, least).measured().equals(Optional.of(expected))) {
             expected = problem.complexity().acceptedTime();
         }
-        var curve = new Curves(List.of(tail(least)), evidence(expected, stated));
-        return Optional.of(Curves.complexity(expected, fit(expected, least), curve.check(stated)));
+        var curve = new GrowthCurves(List.of(tail(least)), evidence(expected, stated));
+        return Optional.of(GrowthCurves.complexity(expected, fit(expected, least), curve.check(stated)));
     }
 
-    /// Refits with one more point, from a run with a longer limit. That point tells the most, because at small sizes
-    /// warm-up hides the growth.
+    /// Refits with one more point, from a run with a longer limit. That point tells the most, because at small
+    /// sizes warm-up hides the growth.
     public static MeasuredComplexity with(MeasuredComplexity known, long size, long cpuMicros) {
         SortedMap<Long, Long> least = new TreeMap<>(Map.of(size, cpuMicros));
         known.points().forEach(each -> least.putIfAbsent(each.size(), each.cpuMicros()));
-        return Curves.complexity(known.expected(), fit(known.expected(), least), known.statement());
+        return GrowthCurves.complexity(known.expected(), fit(known.expected(), least), known.statement());
     }
 
     /// Refits without the smallest size, where a linear term can hide a quadratic one.
@@ -100,15 +100,15 @@ public final class SlowGrowthMeter {
         SortedMap<Long, Long> least = new TreeMap<>();
         known.points().forEach(each -> least.put(each.size(), each.cpuMicros()));
         least.pollFirstEntry();
-        return Curves.complexity(known.expected(), fit(known.expected(), least), known.statement());
+        return GrowthCurves.complexity(known.expected(), fit(known.expected(), least), known.statement());
     }
 
     private static GrowthFit fit(Growth expected, SortedMap<Long, Long> least) {
         return GrowthFit.of(expected, tail(least), GrowthFit.Evidence.TOO_SLOW);
     }
 
-    /// Chooses the thresholds for checking a claim. The timeout is evidence against the expected class, but not against
-    /// a claim of a worse one.
+    /// Chooses the thresholds for checking a claim. The timeout is evidence against the expected class, but not
+    /// against a claim of a worse one.
     private static GrowthFit.Evidence evidence(Growth expected, Optional<Growth> stated) {
         return stated.isPresent() && stated.get().compareTo(expected) > 0
                 ? GrowthFit.Evidence.REPEATED
@@ -116,9 +116,9 @@ public final class SlowGrowthMeter {
     }
 
     /// Drops the fastest samples, which warm-up dominates.
-    private static List<Sample> tail(SortedMap<Long, Long> least) {
-        List<Sample> samples = GrowthMeter.samples(least);
-        long slowest = samples.stream().mapToLong(Sample::amount).max().orElse(0);
+    private static List<GrowthSample> tail(SortedMap<Long, Long> least) {
+        List<GrowthSample> samples = GrowthMeter.samples(least);
+        long slowest = samples.stream().mapToLong(GrowthSample::amount).max().orElse(0);
         int last = samples.size() - TAIL_SAMPLES_MIN;
         return IntStream.range(0, samples.size())
                 .filter(i -> i >= last || samples.get(i).amount() >= slowest / TAIL_MAX)

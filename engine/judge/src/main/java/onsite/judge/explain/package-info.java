@@ -1,7 +1,7 @@
 /// Explains a verdict: the smallest input that fails, and how time and memory grow with the input, compared with what's
 /// expected and what the candidate stated.
 ///
-/// [Counterexamples] runs the processes for the search for the smallest failing input, and [Shrinking] is the
+/// [CounterexampleFinder] runs the processes for the search for the smallest failing input, and [InputShrinker] is the
 /// algorithm. [GrowthMeter], [SlowGrowthMeter] and [MemoryMeter] measure complexity; [GrowthFit] fits a complexity
 /// class to the measurements.
 @NullMarked

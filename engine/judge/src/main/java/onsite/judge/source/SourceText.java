@@ -6,7 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
-import onsite.harness.BareCode;
+import onsite.harness.SourceBlanker;
 
 /// A submission's code with comments and literals blanked out, and its functions.
 ///
@@ -38,8 +38,8 @@ public record SourceText(String bare, List<Function> functions) {
         Language language = submission.language();
         String source = String.join("\n", submission.files().values());
         String bare = switch (language) {
-            case JAVA -> BareCode.java(source);
-            case GO -> BareCode.go(source);
+            case JAVA -> SourceBlanker.java(source);
+            case GO -> SourceBlanker.go(source);
             case PYTHON -> blanked(PYTHON_ASIDE, source);
         };
         Pattern head = switch (language) {

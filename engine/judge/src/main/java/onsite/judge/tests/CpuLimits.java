@@ -33,7 +33,7 @@ public final class CpuLimits {
         /// @return the CPU time of its slowest test, in microseconds; empty if there is no
         ///   reference, or if it didn't answer every test
         OptionalLong slowestMicros(Problem problem, Language language)
-                throws IOException, InterruptedException, PackageFault;
+                throws IOException, InterruptedException, BrokenPackageException;
     }
 
     private final Path folder;
@@ -86,7 +86,8 @@ public final class CpuLimits {
                 "-", problem.slug().toString(), language.id(), problem.version(), versions.apply(language), processor);
     }
 
-    public Duration of(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
+    public Duration of(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
         OptionalLong micros = referenceMicros(problem, language);
         return micros.isPresent()
                 ? within(problem.limits(), micros.getAsLong())
@@ -97,7 +98,7 @@ public final class CpuLimits {
     ///
     /// @return microseconds; empty if the package has no reference in this language
     public OptionalLong referenceMicros(Problem problem, Language language)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         String key = key(problem, language);
         OptionalLong micros = known.get(key);
         if (micros != null) {
@@ -127,7 +128,8 @@ public final class CpuLimits {
     }
 
     /// Measures the reference once more, unless there are enough measurements.
-    public void refine(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
+    public void refine(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
         String key = key(problem, language);
         synchronized (locks.computeIfAbsent(key, missing -> new Object())) {
             if (measurements(key).size() < MEASUREMENTS) {
@@ -141,7 +143,8 @@ public final class CpuLimits {
         return within(limits, slowestMicros).compareTo(limits.cpuMin()) > 0;
     }
 
-    private void measure(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
+    private void measure(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
         OptionalLong measured = measurement.slowestMicros(problem, language);
         if (measured.isPresent()) {
             remember(problem, language, measured.getAsLong());

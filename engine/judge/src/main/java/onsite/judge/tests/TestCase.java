@@ -17,7 +17,7 @@ public record TestCase(Kind kind, String name, int size, String input, String ex
     }
 
     /// Whether it counts for the verdict.
-    public boolean isKnown() {
+    public boolean countsForVerdict() {
         return followUp.isEmpty();
     }
 

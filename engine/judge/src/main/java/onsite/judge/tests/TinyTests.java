@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.exercise.Problem;
-import onsite.judge.tiny.Selection;
 import onsite.judge.tiny.TinyInputs;
 import onsite.judge.tiny.TinyInputs.TinyInput;
+import onsite.judge.tiny.TinyTestSelector;
 
 /// The valid tiny inputs of a problem, and the tests selected from them. All are within the problem's standard version,
 /// so each counts for the verdict.
@@ -29,31 +29,31 @@ final class TinyTests {
     }
 
     /// @param tests the other tests of the problem
-    static TinyTests of(Problem problem, List<TestCase> tests, Authors authors)
-            throws IOException, InterruptedException, PackageFault {
+    static TinyTests of(Problem problem, List<TestCase> tests, TestSuitePool suites)
+            throws IOException, InterruptedException, BrokenPackageException {
         var source = new TinyInputs(problem.signature());
         List<TestCase> small = tests.stream().filter(TestCase::isSmall).toList();
-        for (TestCase test : known(problem, small, TestCase::input, authors)) {
+        for (TestCase test : known(problem, small, TestCase::input, suites)) {
             source.see(test.input(), test.kind() == TestCase.Kind.RANDOM);
         }
-        var inputs = new ArrayList<>(usable(problem, source.more(1), authors));
+        var inputs = new ArrayList<>(usable(problem, source.more(1), suites));
         if (inputs.size() < ENOUGH) {
-            inputs.addAll(usable(problem, source.more(SECOND_EFFORT), authors));
+            inputs.addAll(usable(problem, source.more(SECOND_EFFORT), suites));
         }
         return new TinyTests(inputs);
     }
 
-    private static List<TinyInput> usable(Problem problem, List<TinyInput> inputs, Authors authors)
-            throws IOException, InterruptedException, PackageFault {
+    private static List<TinyInput> usable(Problem problem, List<TinyInput> inputs, TestSuitePool suites)
+            throws IOException, InterruptedException, BrokenPackageException {
         List<String> texts = inputs.stream().map(TinyInput::text).toList();
-        BitSet valid = authors.ask(problem, author -> author.validAmong(texts));
-        return known(problem, valid.stream().mapToObj(inputs::get).toList(), TinyInput::text, authors);
+        BitSet valid = suites.ask(problem, suite -> suite.validAmong(texts));
+        return known(problem, valid.stream().mapToObj(inputs::get).toList(), TinyInput::text, suites);
     }
 
-    private static <T> List<T> known(Problem problem, List<T> all, Function<T, String> input, Authors authors)
-            throws IOException, InterruptedException, PackageFault {
+    private static <T> List<T> known(Problem problem, List<T> all, Function<T, String> input, TestSuitePool suites)
+            throws IOException, InterruptedException, BrokenPackageException {
         List<String> texts = all.stream().map(input).toList();
-        List<String> questions = authors.ask(problem, author -> author.followUps(texts));
+        List<String> questions = suites.ask(problem, suite -> suite.followUps(texts));
         return IntStream.range(0, all.size())
                 .filter(i -> questions.get(i).isEmpty())
                 .mapToObj(all::get)
@@ -67,7 +67,7 @@ final class TinyTests {
     /// @param answers the reference solution's answers to [#inputs]
     List<TestCase> kept(List<String> answers) throws IOException {
         var kept = new ArrayList<TestCase>();
-        for (int i : Selection.of(inputs, answers, KEPT_MAX)) {
+        for (int i : TinyTestSelector.of(inputs, answers, KEPT_MAX)) {
             String name = "tiny " + (kept.size() + 1);
             kept.add(new TestCase(TestCase.Kind.SHAPE, name, 0, inputs.get(i).text(), answers.get(i)));
         }

@@ -10,15 +10,15 @@ import java.util.Random;
 import java.util.Set;
 import onsite.exercise.Signature;
 
-/// Generates the tiny inputs of a problem: all of them for each size and [Style], or a sample if there are too many,
-/// plus mutations of the package's own tests. Many are invalid.
+/// Generates the tiny inputs of a problem: all of them for each size and [SequenceStyle], or a sample if there are too
+/// many, plus mutations of the package's own tests. Many are invalid.
 public final class TinyInputs {
     static final ObjectMapper JSON = new ObjectMapper();
 
     private static final int SIZE_MAX = 9;
 
-    /// The limit on exhaustive enumeration per size and style. The first verdict waits for the reference to answer them
-    /// all.
+    /// The limit on exhaustive enumeration per size and style. The first verdict waits for the reference to answer
+    /// them all.
     private static final int ALL_MAX = 500;
 
     private static final int SAMPLES = 20;
@@ -33,13 +33,13 @@ public final class TinyInputs {
     public record TinyInput(JsonNode value, String text, int size) {}
 
     private final Signature signature;
-    private final Enumeration enumeration;
+    private final InputEnumerator enumerator;
     private final List<JsonNode> editable = new ArrayList<>();
     private final Set<String> listed = new HashSet<>();
 
     public TinyInputs(Signature signature) {
         this.signature = signature;
-        this.enumeration = new Enumeration(signature);
+        this.enumerator = new InputEnumerator(signature);
     }
 
     /// Learns which values and lengths occur from one of the package's own small tests.
@@ -49,7 +49,7 @@ public final class TinyInputs {
         if (input.length() <= SEEN_CHARACTERS_MAX) {
             listed.add(input);
             JsonNode value = JSON.readTree(input);
-            enumeration.see(value, isRandom);
+            enumerator.see(value, isRandom);
             if (isRandom && input.length() <= CHARACTERS_MAX) {
                 editable.add(value);
             }
@@ -60,16 +60,16 @@ public final class TinyInputs {
     ///
     /// @param effort 1 for a few thousand; multiplies that
     public List<TinyInput> more(int effort) {
-        if (editable.isEmpty() || !enumeration.isPossible()) {
+        if (editable.isEmpty() || !enumerator.isPossible()) {
             return List.of();
         }
         var inputs = new ArrayList<TinyInput>();
         var random = new Random(effort);
         for (int i = 0; i <= SIZE_MAX; i++) {
             int size = i;
-            for (Style style : Style.values()) {
-                List<JsonNode> values = Choices.explore(
-                        choices -> enumeration.input(size, style, choices),
+            for (SequenceStyle style : SequenceStyle.values()) {
+                List<JsonNode> values = ChoiceSource.explore(
+                        choices -> enumerator.input(size, style, choices),
                         effort * ALL_MAX,
                         effort * SAMPLES,
                         random.nextLong());
@@ -77,7 +77,7 @@ public final class TinyInputs {
             }
         }
         for (int i = 0; i < effort * EDITS; i++) {
-            JsonNode value = Edits.of(editable.get(i % editable.size()), signature, random::nextInt);
+            JsonNode value = InputMutator.of(editable.get(i % editable.size()), signature, random::nextInt);
             add(new TinyInput(value, value.toString(), EDITED), inputs);
         }
         return inputs;

@@ -14,7 +14,7 @@ import onsite.exercise.Type;
 /// Builds the values of one parameter as JSON, by type.
 ///
 /// @param all the domain of all parameters together
-record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
+record TinyValues(ParameterDomain domain, ParameterDomain all, SequenceStyle style, ChoiceSource choices) {
     static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /// The maximum length of a word or row in a list, unless all observed ones are longer.
@@ -108,13 +108,13 @@ record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
         return table;
     }
 
-    /// Edges as rows of two nodes, and a weight if there usually is one. Only [Style#TWO] has loops
+    /// Edges as rows of two nodes, and a weight if there usually is one. Only [SequenceStyle#TWO] has loops
     /// and parallel edges, which most problems exclude.
     JsonNode edges(int count, int nodes) {
         var pairs = new ArrayList<List<Integer>>();
         for (int from = 0; from < nodes; from++) {
             for (int to = 0; to < nodes; to++) {
-                if (from != to || style == Style.TWO) {
+                if (from != to || style == SequenceStyle.TWO) {
                     pairs.add(List.of(from, to));
                 }
             }
@@ -122,10 +122,10 @@ record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
         ArrayNode edges = NODES.arrayNode();
         while (edges.size() < count && !pairs.isEmpty()) {
             List<Integer> pair = pairs.get(choices.below(pairs.size()));
-            if (style != Style.TWO) {
+            if (style != SequenceStyle.TWO) {
                 pairs.remove(pair);
             }
-            if (style != Style.TWO && style != Style.THREE) {
+            if (style != SequenceStyle.TWO && style != SequenceStyle.THREE) {
                 pairs.remove(pair.reversed());
             }
             ArrayNode edge = edges.addArray();
@@ -145,7 +145,7 @@ record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
         return sequence(length, (each, count) -> domain.letters(each, count, all));
     }
 
-    private long[] sequence(int length, BiFunction<Style, Integer, long[]> palette) {
+    private long[] sequence(int length, BiFunction<SequenceStyle, Integer, long[]> palette) {
         long[] values = palette.apply(style, style.values(length));
         return Arrays.stream(style.sequence(length, values.length, choices))
                 .mapToLong(i -> values[i])

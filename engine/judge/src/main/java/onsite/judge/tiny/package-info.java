@@ -2,10 +2,11 @@
 ///
 /// Takes a signature and the package's own small tests. Returns thousands of valid inputs and, once the reference has
 /// answered them, the few hundred that every verdict runs. Deterministic for a package. Start with [TinyInputs], then
-/// read [Selection].
+/// read [TinyTestSelector].
 ///
-/// [Enumeration] lists inputs by type, in each [Style], from the values in a [Domain]. [Edits] mutates the package's
-/// own tests, which also works if few inputs are valid. Neither knows the constraints: the package's `valid` decides.
+/// [InputEnumerator] lists inputs by type, in each [SequenceStyle], from the values in a [ParameterDomain].
+/// [InputMutator] mutates the package's own tests, which also works if few inputs are valid. Neither knows the
+/// constraints: the package's `valid` decides.
 @NullMarked
 package onsite.judge.tiny;
 

@@ -10,28 +10,28 @@ import java.util.stream.Collectors;
 import onsite.exercise.Card;
 import onsite.exercise.Card.Code;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.exercise.Progress;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
-import onsite.workshop.language.StandardLanguage;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Allowance;
-import onsite.workshop.run.Launch;
-import onsite.workshop.run.StandardRun;
+import onsite.workshop.language.StdioLanguage;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.RunLimits;
+import onsite.workshop.run.StdioRun;
 
 /// Runs the code on flashcards, and reports any whose output differs from what the card claims. Thread-safe.
 public final class CardCheck {
     private static final long MEMORY_BYTES = 256L << 20;
-    private static final Allowance ALLOWANCE =
-            new Allowance(Duration.ofSeconds(10), Duration.ofSeconds(60), MEMORY_BYTES, 1 << 16, 64);
+    private static final RunLimits ALLOWANCE =
+            new RunLimits(Duration.ofSeconds(10), Duration.ofSeconds(60), MEMORY_BYTES, 1 << 16, 64);
     private static final int SHOWN_CHARACTERS = 400;
 
-    private final Workshop workshop;
+    private final ProgramRunner programRunner;
 
-    public CardCheck(Workshop workshop) {
-        this.workshop = workshop;
+    public CardCheck(ProgramRunner programRunner) {
+        this.programRunner = programRunner;
     }
 
     /// Describes the problem with a card's code; empty if it's correct or the card has none.
@@ -41,13 +41,13 @@ public final class CardCheck {
         if (card.code().isEmpty()) {
             return Optional.empty();
         }
-        try (Workplace place = workshop.enter(Progress.NONE)) {
-            return fault(place, card.code().get());
+        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+            return fault(slot, card.code().get());
         }
     }
 
-    private static Optional<String> fault(Workplace place, Code code) throws IOException, InterruptedException {
-        StandardLanguage language = place.languages().of(code.language());
+    private static Optional<String> fault(Slot slot, Code code) throws IOException, InterruptedException {
+        StdioLanguage language = slot.languages().of(code.language());
         Optional<String> missing = language.missing();
         if (missing.isPresent()) {
             return Optional.of("its code can't be run: " + code.language().label() + ": " + missing.get());
@@ -56,9 +56,9 @@ public final class CardCheck {
         return switch (language.build(files, Optional.empty(), MEMORY_BYTES)) {
             case Compilation.Rejected(List<CompilerMessage> messages) ->
                 Optional.of("its code does not compile: " + shown(messages));
-            case Compilation.Done(StandardProgram program) -> {
+            case Compilation.Done(StdioProgram program) -> {
                 try (program) {
-                    yield fault(code, run(place, program));
+                    yield fault(code, run(slot, program));
                 }
             }
         };
@@ -72,12 +72,12 @@ public final class CardCheck {
         };
     }
 
-    private static StandardRun run(Workplace place, StandardProgram program) throws IOException, InterruptedException {
-        var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
-        return place.runner().run(launch, out -> {});
+    private static StdioRun run(Slot slot, StdioProgram program) throws IOException, InterruptedException {
+        var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+        return slot.runner().run(launch, out -> {});
     }
 
-    private static Optional<String> fault(Code code, StandardRun run) {
+    private static Optional<String> fault(Code code, StdioRun run) {
         String said = run.errors().text().strip();
         if (!run.endedByItself()) {
             return Optional.of("its code was killed for using too much "

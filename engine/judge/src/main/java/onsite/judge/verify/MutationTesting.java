@@ -15,16 +15,16 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.judge.Judge;
 import onsite.judge.check.AnswerChecker;
-import onsite.judge.tests.PackageFault;
+import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.JavaSupport;
-import onsite.workshop.run.Runner;
+import onsite.workshop.run.FunctionRunner;
 
 /// Mutation testing for a package: every mutant of the reference solution has to fail a test.
 ///
-/// A [MutantTrial] first runs all mutants on the small tests, which kills nearly all of them. The rest are judged like
+/// A [MutantRunner] first runs all mutants on the small tests, which kills nearly all of them. The rest are judged like
 /// any submission, on all tests in their own process. A mutant survives only if the judge accepts it and it passes the
 /// follow-up tests.
 final class MutationTesting {
@@ -33,10 +33,10 @@ final class MutationTesting {
 
     private final Judge judge;
     private final JavaSupport java;
-    private final Runner runner;
+    private final FunctionRunner runner;
     private final AnswerChecker checker;
 
-    MutationTesting(Judge judge, JavaSupport java, Runner runner, AnswerChecker checker) {
+    MutationTesting(Judge judge, JavaSupport java, FunctionRunner runner, AnswerChecker checker) {
         this.judge = judge;
         this.java = java;
         this.runner = runner;
@@ -46,14 +46,15 @@ final class MutationTesting {
     private record Compiled(Mutant mutant, JavaProgram program) {}
 
     /// @param faults receives a message for each problem with the package
-    MutationReport test(Problem problem, Path reference, List<TestCase> cases, SpareInputs spare, List<String> faults)
-            throws IOException, InterruptedException, PackageFault {
+    MutationReport test(
+            Problem problem, Path reference, List<TestCase> cases, DifferentialTester spare, List<String> faults)
+            throws IOException, InterruptedException, BrokenPackageException {
         long began = System.nanoTime();
         String source = Files.readString(reference);
-        JavaProgram original =
-                compiled(problem, source).orElseThrow(() -> new PackageFault("the reference does not compile"));
+        JavaProgram original = compiled(problem, source)
+                .orElseThrow(() -> new BrokenPackageException("the reference does not compile"));
         List<Compiled> mutants = distinct(problem, source, original, made(source));
-        var declarations = new Declarations(EquivalentMutant.list(problem.directory()));
+        var declarations = new DeclaredEquivalents(EquivalentMutant.list(problem.directory()));
         int declared = 0;
         var survivors = new ArrayList<Mutant>();
         for (Compiled each : afterSmallTests(problem, cases, original, mutants, declarations)) {
@@ -81,11 +82,11 @@ final class MutationTesting {
                 mutants.size(), killed, declared, survivors, Duration.ofNanos(System.nanoTime() - began));
     }
 
-    private static List<Mutant> made(String source) throws PackageFault {
+    private static List<Mutant> made(String source) throws BrokenPackageException {
         try {
             List<Mutant> mutants = Mutator.mutants(source);
             if (mutants.size() > MUTANTS_MAX) {
-                throw new PackageFault("the reference makes "
+                throw new BrokenPackageException("the reference makes "
                         + mutants.size()
                         + " mutants, and at most "
                         + MUTANTS_MAX
@@ -93,7 +94,7 @@ final class MutationTesting {
             }
             return mutants;
         } catch (IOException e) {
-            throw new PackageFault("no mutants can be made of the reference: " + e.getMessage());
+            throw new BrokenPackageException("no mutants can be made of the reference: " + e.getMessage());
         }
     }
 
@@ -125,18 +126,18 @@ final class MutationTesting {
         return Submission.of(problem.slug(), Language.JAVA, source);
     }
 
-    /// The mutants that survive the small tests. Declared ones skip this step, whose time limit is tight: only the real
-    /// judge may kill them.
+    /// The mutants that survive the small tests. Declared ones skip this step, whose time limit is tight: only the
+    /// real judge may kill them.
     private List<Compiled> afterSmallTests(
             Problem problem,
             List<TestCase> cases,
             JavaProgram original,
             List<Compiled> mutants,
-            Declarations declarations)
-            throws IOException, InterruptedException, PackageFault {
+            DeclaredEquivalents declarations)
+            throws IOException, InterruptedException, BrokenPackageException {
         var left = new ArrayList<Compiled>();
         List<TestCase> small = cases.stream().filter(TestCase::isSmall).toList();
-        try (var trial = new MutantTrial(problem, small, runner, checker)) {
+        try (var trial = new MutantRunner(problem, small, runner, checker)) {
             trial.measure(original);
             for (Compiled each : mutants) {
                 if (declarations.has(each.mutant()) || !trial.kills(each.program())) {
@@ -147,10 +148,11 @@ final class MutationTesting {
         return left;
     }
 
-    private Verdict verdict(Problem problem, String source, Mutant mutant) throws InterruptedException, PackageFault {
+    private Verdict verdict(Problem problem, String source, Mutant mutant)
+            throws InterruptedException, BrokenPackageException {
         Judgement judgement = judge.verdict(problem, submission(problem, mutant.in(source)));
         if (judgement.verdict() == Verdict.JUDGE_ERROR) {
-            throw new PackageFault(mutant
+            throw new BrokenPackageException(mutant
                     + " could not be judged: "
                     + judgement.failure().map(Judgement.Failure::message).orElse(""));
         }

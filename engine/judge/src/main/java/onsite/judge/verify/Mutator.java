@@ -44,18 +44,18 @@ import org.jspecify.annotations.Nullable;
 /// tests find (DeMillo, Lipton and Sayward: Hints on Test Data Selection, 1978).
 ///
 /// Finds mutation sites in the syntax tree, so that comments and strings are never mistaken for code, but edits the
-/// text, so that each mutant reads as a one-line diff. Skips what [Equivalences] recognizes as equivalent, and
+/// text, so that each mutant reads as a one-line diff. Skips what [EquivalenceRules] recognizes as equivalent, and
 /// redundant mutants: negating a condition that is also set to `true` and `false`, removing the only statement of an
 /// `if`, and changing a `for` loop's update.
 final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
-    private final Edits edits;
+    private final MutantCollector collector;
 
     private Mutator(CompilationUnitTree unit, SourcePositions positions, String text) {
         this.unit = unit;
         this.positions = positions;
-        this.edits = new Edits(text);
+        this.collector = new MutantCollector(text);
     }
 
     /// The mutants of a source, in line order. Some may not compile, because there is no type information here.
@@ -81,7 +81,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
             }
             var mutator = new Mutator(unit, Trees.instance(task).getSourcePositions(), text);
             mutator.scan(unit, null);
-            return mutator.edits.mutants();
+            return mutator.collector.mutants();
         }
     }
 
@@ -114,7 +114,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     /// Adds a mutant, with the enclosing tree as its displayed context.
     private void replace(int start, int end, String replacement, Tree shown) {
         if (start >= 0 && end >= start && start(shown) <= start && end(shown) >= end) {
-            edits.replace(start, end, replacement, start(shown), end(shown));
+            collector.replace(start, end, replacement, start(shown), end(shown));
         }
     }
 
@@ -122,7 +122,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         replace(start(part), end(part), replacement, shown);
     }
 
-    private void replaceOperator(Tree tree, int at, Operator operator, List<String> others) {
+    private void replaceOperator(Tree tree, int at, OperatorMutation operator, List<String> others) {
         for (String other : others) {
             replace(at, at + operator.text().length(), other, tree);
         }
@@ -147,17 +147,17 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitMethod(MethodTree tree, @Nullable Void nothing) {
-        return Equivalences.isForHashOrText(tree) ? null : super.visitMethod(tree, null);
+        return EquivalenceRules.isForHashOrText(tree) ? null : super.visitMethod(tree, null);
     }
 
     @Override
     public @Nullable Void visitVariable(VariableTree tree, @Nullable Void nothing) {
-        return Equivalences.isSeed(tree) ? null : super.visitVariable(tree, null);
+        return EquivalenceRules.isSeed(tree) ? null : super.visitVariable(tree, null);
     }
 
     @Override
     public @Nullable Void visitNewClass(NewClassTree tree, @Nullable Void nothing) {
-        if (!Equivalences.startsWithCapacity(tree)) {
+        if (!EquivalenceRules.startsWithCapacity(tree)) {
             return super.visitNewClass(tree, null);
         }
         List<? extends ExpressionTree> arguments = tree.getArguments();
@@ -169,14 +169,14 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitBinary(BinaryTree tree, @Nullable Void nothing) {
-        if (Operator.isOne(tree.getKind()) && !Equivalences.joinsText(tree)) {
-            Operator operator = Operator.of(tree.getKind());
-            int at = edits.token(end(tree.getLeftOperand()));
-            if (!Equivalences.isBestSoFar(getCurrentPath())) {
+        if (OperatorMutation.isOne(tree.getKind()) && !EquivalenceRules.joinsText(tree)) {
+            OperatorMutation operator = OperatorMutation.of(tree.getKind());
+            int at = collector.token(end(tree.getLeftOperand()));
+            if (!EquivalenceRules.isBestSoFar(getCurrentPath())) {
                 replaceOperator(tree, at, operator, operator.boundary());
             }
             boolean covered =
-                    (operator.negates() && isWholeCondition()) || Equivalences.enlargesArray(getCurrentPath());
+                    (operator.negates() && isWholeCondition()) || EquivalenceRules.enlargesArray(getCurrentPath());
             if (!covered) {
                 replaceOperator(tree, at, operator, operator.others());
             }
@@ -186,7 +186,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     /// Whether the current tree is an entire condition, so that the constant mutants make a negation redundant.
     private boolean isWholeCondition() {
-        TreePath whole = Equivalences.outsideParentheses(getCurrentPath());
+        TreePath whole = EquivalenceRules.outsideParentheses(getCurrentPath());
         return switch (whole.getParentPath().getLeaf()) {
             case IfTree choice -> true;
             case ConditionalExpressionTree choice -> choice.getCondition() == whole.getLeaf();
@@ -196,22 +196,22 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitCompoundAssignment(CompoundAssignmentTree tree, @Nullable Void nothing) {
-        if (!Equivalences.isText(tree.getExpression())) {
-            Operator operator = Operator.of(tree.getKind());
-            replaceOperator(tree, edits.token(end(tree.getVariable())), operator, operator.others());
+        if (!EquivalenceRules.isText(tree.getExpression())) {
+            OperatorMutation operator = OperatorMutation.of(tree.getKind());
+            replaceOperator(tree, collector.token(end(tree.getVariable())), operator, operator.others());
         }
         return super.visitCompoundAssignment(tree, null);
     }
 
     @Override
     public @Nullable Void visitUnary(UnaryTree tree, @Nullable Void nothing) {
-        boolean counts = Equivalences.isForUpdate(getCurrentPath());
+        boolean counts = EquivalenceRules.isForUpdate(getCurrentPath());
         boolean covered = tree.getKind() == Tree.Kind.LOGICAL_COMPLEMENT && isWholeCondition();
-        if (Operator.isOne(tree.getKind()) && !counts && !covered) {
-            Operator operator = Operator.of(tree.getKind());
+        if (OperatorMutation.isOne(tree.getKind()) && !counts && !covered) {
+            OperatorMutation operator = OperatorMutation.of(tree.getKind());
             boolean after =
                     tree.getKind() == Tree.Kind.POSTFIX_INCREMENT || tree.getKind() == Tree.Kind.POSTFIX_DECREMENT;
-            int at = after ? edits.token(end(tree.getExpression())) : start(tree);
+            int at = after ? collector.token(end(tree.getExpression())) : start(tree);
             replaceOperator(tree, at, operator, operator.others());
         }
         return super.visitUnary(tree, null);
@@ -244,7 +244,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     private void numbers(LiteralTree tree, long value, String suffix) {
-        for (long other : Equivalences.neighbors(getCurrentPath(), value)) {
+        for (long other : EquivalenceRules.neighbors(getCurrentPath(), value)) {
             replace(tree, other + suffix, shownAround(tree));
         }
     }
@@ -290,7 +290,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         remove(tree);
         ExpressionTree value = tree.getExpression();
         if (value != null) {
-            for (String other : Results.besides(value, getCurrentPath())) {
+            for (String other : ReturnValueMutations.besides(value, getCurrentPath())) {
                 replace(value, other, tree);
             }
         }
@@ -299,7 +299,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitExpressionStatement(ExpressionStatementTree tree, @Nullable Void nothing) {
-        if (!Equivalences.callsConstructor(tree)) {
+        if (!EquivalenceRules.callsConstructor(tree)) {
             remove(tree);
         }
         return super.visitExpressionStatement(tree, null);
@@ -318,7 +318,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     private void remove(StatementTree tree) {
-        if (Equivalences.isForHeader(getCurrentPath()) || Equivalences.isAllOfAnIf(getCurrentPath())) {
+        if (EquivalenceRules.isForHeader(getCurrentPath()) || EquivalenceRules.isAllOfAnIf(getCurrentPath())) {
             return;
         }
         boolean arrow = parent() instanceof CaseTree branch && branch.getCaseKind() == CaseTree.CaseKind.RULE;

@@ -17,23 +17,23 @@ import onsite.catalog.PackagedSubmission;
 import onsite.exercise.Ban;
 import onsite.exercise.Checker;
 import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
-import onsite.exercise.Progress;
-import onsite.exercise.Scope;
 import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.judge.AcceptedSolutions;
 import onsite.judge.Judge;
-import onsite.judge.KnownSignatures;
+import onsite.judge.SignatureAdapters;
 import onsite.judge.check.AnswerChecker;
+import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimits;
-import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
-import onsite.judge.tests.TestSets;
+import onsite.judge.tests.TestCaseCache;
 import onsite.workshop.language.JavaSupport;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.Runner;
+import onsite.workshop.run.FunctionRunner;
 
 /// Verifies a problem package by running everything in it.
 public final class PackageCheck {
@@ -43,13 +43,13 @@ public final class PackageCheck {
     private static final int WRONG_ANSWERS_MIN = 4;
 
     private final Judge judge;
-    private final TestSets tests;
+    private final TestCaseCache tests;
     private final AcceptedSolutions solutions;
     private final AnswerChecker checker;
     private final CpuLimits limits;
-    private final Runner runner;
+    private final FunctionRunner runner;
     private final MutationTesting mutation;
-    private final GrowthClaim growthClaim;
+    private final DeclaredComplexityCheck complexityCheck;
 
     /// Notified before each step.
     public interface Listener {
@@ -58,12 +58,12 @@ public final class PackageCheck {
 
     public PackageCheck(
             Judge judge,
-            TestSets tests,
+            TestCaseCache tests,
             AcceptedSolutions solutions,
             CpuLimits limits,
             AnswerChecker checker,
             JavaSupport java,
-            Runner runner) {
+            FunctionRunner runner) {
         this.judge = judge;
         this.tests = tests;
         this.solutions = solutions;
@@ -71,7 +71,7 @@ public final class PackageCheck {
         this.limits = limits;
         this.runner = runner;
         this.mutation = new MutationTesting(judge, java, runner, checker);
-        this.growthClaim = new GrowthClaim(judge, solutions);
+        this.complexityCheck = new DeclaredComplexityCheck(judge, solutions);
     }
 
     /// @param mutants whether the tests have to kill mutants of the reference, too
@@ -88,7 +88,7 @@ public final class PackageCheck {
             testCount = cases.size();
             examples(problem, cases, faults);
             bruteForce(problem, cases, faults);
-            var spare = new SpareInputs(problem, tests, runner, checker);
+            var spare = new DifferentialTester(problem, tests, runner, checker);
             try (Program bruteForce = solutions.bruteForce(problem)) {
                 spare.difference(bruteForce)
                         .ifPresent(input -> faults.add("the brute force and the reference disagree on " + input));
@@ -96,14 +96,14 @@ public final class PackageCheck {
             kinds(cases, faults);
             followUps(problem, cases, submissions, faults, warnings);
             presence(submissions, faults);
-            faults.addAll(KnownSignatures.missing(problem.directory()));
-            for (String word : StatementWords.givingAway(problem)) {
+            faults.addAll(SignatureAdapters.missing(problem.directory()));
+            for (String word : SpoilerCheck.givingAway(problem)) {
                 warnings.add("statement.md says '" + word + "', which gives the answer away");
             }
             bans(problem, faults);
             Map<PackagedSubmission, Judgement> accepted = judgeAll(problem, submissions, listener, costs, faults);
             listener.step("growth");
-            faults.addAll(growthClaim.contradictions(problem, accepted));
+            faults.addAll(complexityCheck.contradictions(problem, accepted));
             costs.values().stream()
                     .filter(SolutionCost::isMoreThanHalf)
                     .forEach(cost -> warnings.add("submissions/accepted in "
@@ -115,7 +115,7 @@ public final class PackageCheck {
                 mutation = Optional.of(
                         this.mutation.test(problem, solutions.referenceFile(problem), cases, spare, faults));
             }
-        } catch (PackageFault e) {
+        } catch (BrokenPackageException e) {
             faults.add(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             faults.add("could not be checked: " + e.getMessage());
@@ -137,7 +137,7 @@ public final class PackageCheck {
             listener.step("tests");
             testCount = tests.of(problem).size();
             judgeAll(problem, accepted, listener, costs, faults);
-        } catch (PackageFault e) {
+        } catch (BrokenPackageException e) {
             faults.add(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             faults.add("could not be checked: " + e.getMessage());
@@ -153,7 +153,7 @@ public final class PackageCheck {
             Listener listener,
             Map<Language, SolutionCost> costs,
             List<String> faults)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         listener.step("limits");
         var judged = new HashMap<PackagedSubmission, Judgement>();
         measureLimits(problem, submissions, judged);
@@ -171,7 +171,7 @@ public final class PackageCheck {
     }
 
     private void examples(Problem problem, List<TestCase> cases, List<String> faults)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         solutions.contradictedExample(problem).ifPresent(fault -> faults.add("statement.md: " + fault));
         for (TestCase test : cases) {
             if (test.kind() == TestCase.Kind.SAMPLE) {
@@ -185,7 +185,7 @@ public final class PackageCheck {
     }
 
     private void bruteForce(Problem problem, List<TestCase> cases, List<String> faults)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         List<TestCase> small = cases.stream().filter(TestCase::isSmall).toList();
         List<String> answers = solutions.answerByBruteForce(
                 problem, small.stream().map(TestCase::input).toList());
@@ -209,7 +209,7 @@ public final class PackageCheck {
 
     /// Verifies that the custom checker accepts the reference's own answers. Otherwise it would reject everyone's.
     private void selfAgreement(Problem problem, List<TestCase> small, List<String> faults)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         for (TestCase test : small) {
             Optional<String> mismatch = checker.examined(problem, test.input(), test.expected(), test.expected());
             if (mismatch.isPresent()) {
@@ -235,14 +235,16 @@ public final class PackageCheck {
     private static void kinds(List<TestCase> cases, List<String> faults) {
         for (TestCase.Kind kind :
                 EnumSet.of(TestCase.Kind.SAMPLE, TestCase.Kind.EDGE, TestCase.Kind.RANDOM, TestCase.Kind.SCALE)) {
-            if (cases.stream().noneMatch(test -> test.kind() == kind && test.isKnown())) {
+            if (cases.stream().noneMatch(test -> test.kind() == kind && test.countsForVerdict())) {
                 faults.add(
                         kind == TestCase.Kind.SAMPLE
                                 ? "statement.md has no example block"
                                 : "Tests.java has no "
                                         + kind.name().toLowerCase(Locale.ROOT)
                                         + " tests"
-                                        + (cases.stream().allMatch(TestCase::isKnown) ? "" : " inside the known task"));
+                                        + (cases.stream().allMatch(TestCase::countsForVerdict)
+                                                ? ""
+                                                : " inside the known task"));
             }
         }
     }
@@ -254,7 +256,7 @@ public final class PackageCheck {
             List<String> faults,
             List<String> warnings) {
         List<String> questions = cases.stream()
-                .filter(test -> !test.isKnown())
+                .filter(test -> !test.countsForVerdict())
                 .map(TestCase::followUp)
                 .toList();
         if (questions.isEmpty()
@@ -287,7 +289,7 @@ public final class PackageCheck {
             return Optional.empty();
         }
         Submission code = AcceptedSolutions.read(problem, packaged); // its growth may earn one
-        return judge.judge(problem, code, new Scope.All(), Progress.NONE)
+        return judge.judge(problem, code, new TestScope.All(), JudgingListener.NONE)
                         .followUp()
                         .isPresent()
                 ? Optional.empty()
@@ -334,7 +336,7 @@ public final class PackageCheck {
             Optional<Judgement> known,
             Map<Language, SolutionCost> costs,
             List<String> faults)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         if (!judge.toolchain(packaged.language()).isPresent()) {
             faults.add(packaged.language().label()
                     + " is not installed: "
@@ -366,7 +368,7 @@ public final class PackageCheck {
     }
 
     private SolutionCost cost(Problem problem, Judgement judgement)
-            throws IOException, InterruptedException, PackageFault {
+            throws IOException, InterruptedException, BrokenPackageException {
         return new SolutionCost(
                 judgement.language(),
                 Duration.ofNanos(1_000 * slowestMicros(judgement)),

@@ -30,20 +30,20 @@ final class DifferingFunctions {
     }
 
     /// Shrinks an input on which two functions differ.
-    static Shrinking.Found shrunk(
+    static InputShrinker.Found shrunk(
             Signature signature,
             String input,
             Predicate<JsonNode> valid,
             Function<JsonNode, Object> right,
             Function<JsonNode, Object> wrong) {
-        Trial trial = inputs -> inputs.stream()
+        FailureOracle oracle = inputs -> inputs.stream()
                 .map(DifferingFunctions::parsed)
                 .map(each -> valid.test(each) ? differing(each, right, wrong) : none())
                 .toList();
         try {
-            assertThat(trial.of(List.of(input)).getFirst()).isPresent();
-            List<Shrinking.Found> found = new Shrinking(signature, trial, () -> false).from(input);
-            List<Shrinking.Found> again = new Shrinking(signature, trial, () -> false).from(input);
+            assertThat(oracle.of(List.of(input)).getFirst()).isPresent();
+            List<InputShrinker.Found> found = new InputShrinker(signature, oracle, () -> false).from(input);
+            List<InputShrinker.Found> again = new InputShrinker(signature, oracle, () -> false).from(input);
             assertThat(again).isEqualTo(found);
             return found.getLast();
         } catch (Exception e) {
@@ -51,14 +51,14 @@ final class DifferingFunctions {
         }
     }
 
-    private static Optional<Trial.Failing> none() {
+    private static Optional<FailureOracle.Failing> none() {
         return Optional.empty();
     }
 
-    private static Optional<Trial.Failing> differing(
+    private static Optional<FailureOracle.Failing> differing(
             JsonNode input, Function<JsonNode, Object> right, Function<JsonNode, Object> wrong) {
         String expected = String.valueOf(right.apply(input));
         String actual = String.valueOf(wrong.apply(input));
-        return expected.equals(actual) ? Optional.empty() : Optional.of(new Trial.Failing(expected, actual));
+        return expected.equals(actual) ? Optional.empty() : Optional.of(new FailureOracle.Failing(expected, actual));
     }
 }

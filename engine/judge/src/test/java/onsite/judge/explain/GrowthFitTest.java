@@ -22,7 +22,7 @@ class GrowthFitTest {
     /// A measured curve.
     ///
     /// @param largestMicros time at the largest size
-    private record Curve(List<Sample> points, double largestMicros) {}
+    private record Curve(List<GrowthSample> points, double largestMicros) {}
 
     /// @param noise standard deviation of the logarithm of each time
     /// @param drift exponent that caches and garbage collectors add
@@ -32,7 +32,7 @@ class GrowthFitTest {
         double first = exponential ? 8 + random.nextInt(6) : 200 << random.nextInt(6);
         double largest = exponential ? first + 2 * (count - 1) : first * (1 << (count - 1));
         double largestMicros = Math.exp(Math.log(2_000) + random.nextDouble() * Math.log(500));
-        var points = new ArrayList<Sample>();
+        var points = new ArrayList<GrowthSample>();
         for (int i = 0; i < count; i++) {
             double n = exponential ? first + 2 * i : first * (1 << i);
             double log = Math.log(largestMicros)
@@ -41,7 +41,7 @@ class GrowthFitTest {
                     + drift * Math.log(n / largest)
                     + noise * noises.nextGaussian();
             double overhead = 3 + 10 * noises.nextDouble();
-            points.add(new Sample((long) n, Math.round(Math.exp(log) + overhead)));
+            points.add(new GrowthSample((long) n, Math.round(Math.exp(log) + overhead)));
         }
         return new Curve(points, largestMicros);
     }
@@ -165,10 +165,11 @@ class GrowthFitTest {
 
     @Test
     void tooFewOrTooShortTimesAreNotClear() {
-        List<Sample> few = List.of(new Sample(1_000, 5_000), new Sample(2_000, 20_000), new Sample(4_000, 80_000));
-        List<Sample> brief = new ArrayList<>();
+        List<GrowthSample> few = List.of(
+                new GrowthSample(1_000, 5_000), new GrowthSample(2_000, 20_000), new GrowthSample(4_000, 80_000));
+        List<GrowthSample> brief = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            brief.add(new Sample(1_000L << i, 1L << i));
+            brief.add(new GrowthSample(1_000L << i, 1L << i));
         }
 
         assertThat(GrowthFit.of(Growth.LINEAR, few, GrowthFit.Evidence.REPEATED).measured())

@@ -7,23 +7,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import onsite.exercise.Growth;
-import onsite.judge.explain.HeapWeighing.Weighed;
+import onsite.judge.explain.HeapMeasurementSession.HeapUsage;
 import onsite.judge.tests.TestCase;
 import org.junit.jupiter.api.Test;
 
 class HeapFitTest {
 
-    private static List<Weighed> weighed(LongUnaryOperator bytes) {
-        var weighed = new ArrayList<Weighed>();
+    private static List<HeapUsage> weighed(LongUnaryOperator bytes) {
+        var weighed = new ArrayList<HeapUsage>();
         for (int n = 500; n <= 8_000; n *= 2) {
             var test = new TestCase(TestCase.Kind.SCALE, "family n=" + n, n, "", "");
-            weighed.add(new Weighed(test, bytes.applyAsLong(n), bytes.applyAsLong(n), 8L * n));
+            weighed.add(new HeapUsage(test, bytes.applyAsLong(n), bytes.applyAsLong(n), 8L * n));
         }
         return weighed;
     }
 
     private static Optional<Growth> named(Growth expected, LongUnaryOperator bytes) {
-        return HeapFit.of(expected, List.of(weighed(bytes)), Weighed::allocated).measured();
+        return HeapFit.of(expected, List.of(weighed(bytes)), HeapUsage::allocated)
+                .measured();
     }
 
     @Test

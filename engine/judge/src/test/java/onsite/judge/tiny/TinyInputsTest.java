@@ -35,7 +35,7 @@ class TinyInputsTest {
 
     @Test
     void choicesThatDependOnEachOtherAreAllMadeOnce() {
-        List<String> all = Choices.explore(
+        List<String> all = ChoiceSource.explore(
                 choices -> {
                     int first = choices.below(3);
                     return first + "" + choices.below(first + 1);
@@ -117,7 +117,7 @@ class TinyInputsTest {
                 .map(text -> "" + text.equals("[[2,0,1,1]]"))
                 .toList();
 
-        List<Integer> kept = Selection.of(inputs, answers, 100);
+        List<Integer> kept = TinyTestSelector.of(inputs, answers, 100);
 
         assertThat(kept).hasSize(100).doesNotHaveDuplicates();
         assertThat(kept.stream().map(i -> inputs.get(i).text()))

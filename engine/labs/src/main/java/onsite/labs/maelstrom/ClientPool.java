@@ -47,11 +47,11 @@ final class ClientPool {
 
     void receive(Envelope message) {
         JsonNode id = message.body().path("in_reply_to");
-        if (Bodies.isInteger(id) && id.asLong() >= 1 && id.asLong() <= lastIds.getOrDefault(message.dest(), 0L)) {
+        if (MessageJson.isInteger(id) && id.asLong() >= 1 && id.asLong() <= lastIds.getOrDefault(message.dest(), 0L)) {
             end(message.dest(), id.asLong(), message.body().without(List.of("in_reply_to", "msg_id")));
         } else if (stray.isEmpty()) {
             stray = Optional.of("%s sent this to %s, but its in_reply_to matches no request: %s"
-                    .formatted(message.src(), message.dest(), Bodies.shown(message.body())));
+                    .formatted(message.src(), message.dest(), MessageJson.shown(message.body())));
         }
     }
 

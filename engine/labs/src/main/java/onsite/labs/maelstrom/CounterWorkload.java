@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// `g-counter` and `pn-counter`: in the end, every node has the sum of the acknowledged deltas, plus any subset of the
 /// indefinite ones. Earlier reads may return anything.
@@ -26,8 +26,8 @@ final class CounterWorkload implements Workload {
     @Override
     public ObjectNode request(int client) {
         return random.nextBoolean()
-                ? Bodies.of("add").put("delta", random.nextInt(deltaMin, DELTA_MAX + 1))
-                : Bodies.of("read");
+                ? MessageJson.of("add").put("delta", random.nextInt(deltaMin, DELTA_MAX + 1))
+                : MessageJson.of("read");
     }
 
     @Override
@@ -51,7 +51,7 @@ final class CounterWorkload implements Workload {
     }
 
     @Override
-    public Conclusion check(List<Exchange> finalReads, Budget budget) {
+    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
         long lowest = sum + open.stream().mapToLong(delta -> Math.min(delta, 0)).sum();
         // Bit i says whether lowest + i is possible. Leaving out a negative delta adds its size.
         BigInteger possible = BigInteger.ONE;
@@ -63,16 +63,16 @@ final class CounterWorkload implements Workload {
             if (value < lowest || value >= lowest + possible.bitLength() || !possible.testBit((int) (value - lowest))) {
                 String others =
                         open.isEmpty() ? "" : ", and the adds with an unknown outcome can't explain the difference";
-                return Conclusion.invalid(
+                return RunVerdict.invalid(
                         "%s's final read returned %d, but the acknowledged deltas add up to %d%s."
                                 .formatted(read.node(), value, sum, others),
                         read.line());
             }
         }
         if (!changed) {
-            return Conclusion.unknown("No add changed the counter. Raise --rate or --time-limit.");
+            return RunVerdict.unknown("No add changed the counter. Raise --rate or --time-limit.");
         }
-        return Conclusion.valid(
+        return RunVerdict.valid(
                 open.isEmpty()
                         ? "In the end, every node returned the sum of all deltas, %d.".formatted(sum)
                         : "In the end, every node returned a sum that fits the deltas.");

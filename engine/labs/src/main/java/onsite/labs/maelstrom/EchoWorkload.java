@@ -3,7 +3,7 @@ package onsite.labs.maelstrom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// `echo`: every response repeats its request's text.
 final class EchoWorkload implements Workload {
@@ -11,7 +11,7 @@ final class EchoWorkload implements Workload {
 
     @Override
     public ObjectNode request(int client) {
-        return Bodies.of("echo").put("echo", "Hello " + sent++);
+        return MessageJson.of("echo").put("echo", "Hello " + sent++);
     }
 
     @Override
@@ -19,12 +19,12 @@ final class EchoWorkload implements Workload {
         JsonNode asked = exchange.request().path("echo");
         if (exchange.isOk() && !exchange.field("echo").equals(asked)) {
             throw exchange.wrong("%s echoed %s instead of %s."
-                    .formatted(exchange.node(), Bodies.shown(exchange.field("echo")), asked));
+                    .formatted(exchange.node(), MessageJson.shown(exchange.field("echo")), asked));
         }
     }
 
     @Override
-    public Conclusion check(List<Exchange> finalReads, Budget budget) {
-        return Conclusion.valid("Every answer repeated its request.");
+    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+        return RunVerdict.valid("Every answer repeated its request.");
     }
 }

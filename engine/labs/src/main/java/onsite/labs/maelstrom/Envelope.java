@@ -10,7 +10,7 @@ record Envelope(String src, String dest, ObjectNode body) {
 
     /// @throws RunStopped if the line isn't a message
     static Envelope parse(String node, String line) {
-        JsonNode json = Bodies.parse(line);
+        JsonNode json = MessageJson.parse(line);
         if (!json.isObject()) {
             throw misprint(node, line, "a line that isn't a JSON object (logs belong on standard error)");
         }
@@ -26,7 +26,7 @@ record Envelope(String src, String dest, ObjectNode body) {
     }
 
     static RunStopped misprint(String node, String line, String what) {
-        return new RunStopped(Conclusion.invalid(node + " printed " + what + ".", Bodies.shown(line)), node);
+        return new RunStopped(RunVerdict.invalid(node + " printed " + what + ".", MessageJson.shown(line)), node);
     }
 
     Envelope reply(ObjectNode response) {
@@ -37,7 +37,7 @@ record Envelope(String src, String dest, ObjectNode body) {
     }
 
     String line(long id) {
-        return Bodies.object()
+        return MessageJson.object()
                 .put("id", id)
                 .put("src", src)
                 .put("dest", dest)

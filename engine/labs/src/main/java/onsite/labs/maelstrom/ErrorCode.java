@@ -31,7 +31,7 @@ enum ErrorCode {
 
     static Optional<ErrorCode> in(JsonNode body) {
         JsonNode code = body.path("code");
-        return body.path("type").asText().equals("error") && Bodies.isInteger(code)
+        return body.path("type").asText().equals("error") && MessageJson.isInteger(code)
                 ? Stream.of(values()).filter(it -> it.code == code.asLong()).findAny()
                 : Optional.empty();
     }
@@ -41,7 +41,7 @@ enum ErrorCode {
     }
 
     ObjectNode body(String text) {
-        return Bodies.of("error").put("code", code).put("text", text);
+        return MessageJson.of("error").put("code", code).put("text", text);
     }
 
     /// Such as `error 10 (not-supported)`.

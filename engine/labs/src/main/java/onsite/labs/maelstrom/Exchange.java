@@ -57,7 +57,7 @@ record Exchange(
     }
 
     long integer(JsonNode value) {
-        require(Bodies.isInteger(value), value, "an integer");
+        require(MessageJson.isInteger(value), value, "an integer");
         return value.asLong();
     }
 
@@ -74,12 +74,13 @@ record Exchange(
 
     void require(boolean fits, JsonNode value, String expected) {
         if (!fits) {
-            throw wrong("%s's %s_ok has %s where %s belongs.".formatted(node, type(), Bodies.shown(value), expected));
+            throw wrong(
+                    "%s's %s_ok has %s where %s belongs.".formatted(node, type(), MessageJson.shown(value), expected));
         }
     }
 
     RunStopped wrong(String sentence) {
-        return new RunStopped(Conclusion.invalid(sentence, line()));
+        return new RunStopped(RunVerdict.invalid(sentence, line()));
     }
 
     /// Such as `n1 didn't answer read within 5 s`, for a request that didn't succeed.
@@ -106,7 +107,7 @@ record Exchange(
                 endNanos / 1e9,
                 client,
                 node,
-                Bodies.shown(request),
-                timedOut() ? "no answer" : Bodies.shown(response));
+                MessageJson.shown(request),
+                timedOut() ? "no answer" : MessageJson.shown(response));
     }
 }

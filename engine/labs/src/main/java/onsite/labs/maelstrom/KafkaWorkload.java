@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// `kafka`: clients append to a few logs, poll them from the committed offsets on, and commit what
-/// they got. [KafkaLog] checks each log.
+/// they got. [KafkaLogChecker] checks each log.
 final class KafkaWorkload implements Workload {
     private static final int KEYS = 4;
     private static final int SENDS_PER_ROUND = 400;
 
     private final Random random;
-    private final Map<String, KafkaLog> logs = new TreeMap<>();
+    private final Map<String, KafkaLogChecker> logs = new TreeMap<>();
 
     /// The next offset to poll, by client and key.
     private final Map<Integer, Map<String, Long>> positions = new HashMap<>();
@@ -36,24 +36,24 @@ final class KafkaWorkload implements Workload {
     public ObjectNode request(int client) {
         Map<String, Long> polled = uncommitted.remove(client);
         if (polled != null && random.nextBoolean()) {
-            return Bodies.of("commit_offsets").set("offsets", Bodies.tree(polled));
+            return MessageJson.of("commit_offsets").set("offsets", MessageJson.tree(polled));
         }
         if (random.nextBoolean()) {
-            return Bodies.of("send").put("key", key()).put("msg", sent++);
+            return MessageJson.of("send").put("key", key()).put("msg", sent++);
         }
         Map<String, Long> offsets = positions.get(client);
         return offsets == null || random.nextInt(6) == 0
-                ? Bodies.of("list_committed_offsets")
-                        .set("keys", Bodies.tree(new TreeSet<>(List.of(key(), key(), key()))))
-                : Bodies.of("poll").set("offsets", Bodies.tree(offsets));
+                ? MessageJson.of("list_committed_offsets")
+                        .set("keys", MessageJson.tree(new TreeSet<>(List.of(key(), key(), key()))))
+                : MessageJson.of("poll").set("offsets", MessageJson.tree(offsets));
     }
 
     private String key() {
         return String.valueOf(sent / SENDS_PER_ROUND * KEYS + random.nextInt(KEYS));
     }
 
-    private KafkaLog log(String key) {
-        return logs.computeIfAbsent(key, KafkaLog::new);
+    private KafkaLogChecker log(String key) {
+        return logs.computeIfAbsent(key, KafkaLogChecker::new);
     }
 
     @Override
@@ -93,12 +93,12 @@ final class KafkaWorkload implements Workload {
     }
 
     @Override
-    public Conclusion check(List<Exchange> finalReads, Budget budget) {
+    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
         return logs.values().stream()
                 .flatMap(log -> log.mistake().stream())
                 .findFirst()
                 .orElseGet(() -> polledAny
-                        ? Conclusion.valid("Every message had one offset, and no poll skipped or reordered a message.")
-                        : Conclusion.unknown("No poll returned a message, so there's too little to check."));
+                        ? RunVerdict.valid("Every message had one offset, and no poll skipped or reordered a message.")
+                        : RunVerdict.unknown("No poll returned a message, so there's too little to check."));
     }
 }

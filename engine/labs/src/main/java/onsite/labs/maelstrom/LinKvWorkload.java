@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import onsite.linearizability.Budget;
 import onsite.linearizability.History;
 import onsite.linearizability.Linearizability;
 import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
 import onsite.linearizability.Result;
+import onsite.linearizability.SearchBudget;
 import org.jspecify.annotations.Nullable;
 
 /// `lin-kv`: each key is a linearizable register with compare-and-set.
@@ -43,13 +43,13 @@ final class LinKvWorkload implements Workload {
     public ObjectNode request(int client) {
         int key = writes / WRITES_PER_ROUND * KEYS + random.nextInt(KEYS);
         if (client <= readers || random.nextInt(3) == 0) {
-            return Bodies.of("read").put("key", key);
+            return MessageJson.of("read").put("key", key);
         }
         int value = writes++ % WRITES_PER_ROUND;
         int from = random.nextInt(4) > 0 ? lastWritten.getOrDefault(key, 0) : random.nextInt(value + 1);
         return random.nextBoolean()
-                ? Bodies.of("write").put("key", key).put("value", value)
-                : Bodies.of("cas").put("key", key).put("from", from).put("to", value);
+                ? MessageJson.of("write").put("key", key).put("value", value)
+                : MessageJson.of("cas").put("key", key).put("from", from).put("to", value);
     }
 
     @Override
@@ -80,20 +80,20 @@ final class LinKvWorkload implements Workload {
     }
 
     @Override
-    public Conclusion check(List<Exchange> finalReads, Budget budget) {
+    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
         operations.sort(Comparator.comparingInt(Operation::call));
         Model<?> register = Objects.requireNonNull(Model.byName().get("cas-register"));
         return switch (Linearizability.check(new History(operations), register, budget)) {
             case Result.Linearizable _ ->
                 operations.stream().anyMatch(it -> it.result() != null)
-                        ? Conclusion.valid(
+                        ? RunVerdict.valid(
                                 "Every key was linearizable: one order of the requests explains all answers.")
-                        : Conclusion.unknown("No read returned a value. Raise --rate or --time-limit.");
+                        : RunVerdict.unknown("No read returned a value. Raise --rate or --time-limit.");
             case Result.Undecided _ ->
-                Conclusion.unknown("Too many requests overlap to try all their orders. Lower --concurrency or --rate.");
+                RunVerdict.unknown("Too many requests overlap to try all their orders. Lower --concurrency or --rate.");
             case Result.Violation(String reason, List<Operation> proof) ->
-                new Conclusion(
-                        Conclusion.Validity.INVALID,
+                new RunVerdict(
+                        RunVerdict.Validity.INVALID,
                         reason.replaceFirst(", and nobody had written key \\d+ = null", ""),
                         proof.stream()
                                 .map(it -> Objects.requireNonNull(lines.get(it.call())))

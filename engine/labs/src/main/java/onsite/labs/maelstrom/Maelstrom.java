@@ -3,11 +3,11 @@ package onsite.labs.maelstrom;
 import java.io.IOException;
 import java.util.Random;
 import java.util.function.Consumer;
-import onsite.exercise.Progress;
-import onsite.workshop.Workplace;
-import onsite.workshop.Workshop;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Job;
+import onsite.exercise.JudgingListener;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.Slot;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.ProgramGroup;
 
 /// Runs a workload against a candidate's nodes.
 public final class Maelstrom {
@@ -17,11 +17,15 @@ public final class Maelstrom {
     /// @param progress gets a short description of each phase
     /// @throws IOException if our own infrastructure failed
     public static RunReport run(
-            Workshop workshop, NodeCommand command, RunSettings settings, Random random, Consumer<String> progress)
+            ProgramRunner programRunner,
+            NodeLaunchSpec command,
+            RunSettings settings,
+            Random random,
+            Consumer<String> progress)
             throws IOException, InterruptedException {
-        try (Workplace place = workshop.enter(Progress.NONE);
-                StandardProgram program = NodeFiles.program(command, workshop);
-                Job job = place.runner().job();
+        try (Slot slot = programRunner.acquire(JudgingListener.NONE);
+                StdioProgram program = NodeMounts.program(command, programRunner);
+                ProgramGroup job = slot.runner().job();
                 var run = new MaelstromRun(settings, random, progress)) {
             return run.play(job, program);
         }

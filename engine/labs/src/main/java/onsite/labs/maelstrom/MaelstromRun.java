@@ -15,9 +15,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import onsite.linearizability.Budget;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Job;
+import onsite.linearizability.SearchBudget;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.ProgramGroup;
 
 /// One run: initializes the nodes, sends requests until the time is up, heals the network, and
 /// checks what the clients saw.
@@ -61,7 +61,7 @@ final class MaelstromRun implements AutoCloseable {
         this.clients = new ClientPool(loop, router);
     }
 
-    RunReport play(Job job, StandardProgram program) throws IOException, InterruptedException {
+    RunReport play(ProgramGroup job, StdioProgram program) throws IOException, InterruptedException {
         for (String name : names) {
             var node = new NodeProcess(name, job, program);
             nodes.put(name, node);
@@ -96,7 +96,9 @@ final class MaelstromRun implements AutoCloseable {
                     count,
                     loop.now() / 1e9);
             throw new RunStopped(
-                    line.isBlank() ? Conclusion.unknown(sentence) : Conclusion.unknown(sentence, Bodies.shown(line)),
+                    line.isBlank()
+                            ? RunVerdict.unknown(sentence)
+                            : RunVerdict.unknown(sentence, MessageJson.shown(line)),
                     node);
         }
         if (!line.isBlank()) {
@@ -109,7 +111,7 @@ final class MaelstromRun implements AutoCloseable {
         // All nodes start at once, on however few cores.
         Duration patience = settings.timeout().multipliedBy(10 + names.size()).dividedBy(5);
         askAll(
-                node -> Bodies.of("init").put("node_id", node).set("node_ids", Bodies.tree(names)),
+                node -> MessageJson.of("init").put("node_id", node).set("node_ids", MessageJson.tree(names)),
                 patience,
                 exchange -> {
                     requireOk(exchange);
@@ -125,9 +127,9 @@ final class MaelstromRun implements AutoCloseable {
         if (!exchange.isOk()) {
             throw new RunStopped(
                     exchange.timedOut()
-                            ? Conclusion.unknown(
+                            ? RunVerdict.unknown(
                                     exchange.failure() + "; a node must end each message with a newline and flush it.")
-                            : Conclusion.invalid(exchange.failure() + ".", exchange.line()),
+                            : RunVerdict.invalid(exchange.failure() + ".", exchange.line()),
                     exchange.node());
         }
     }
@@ -189,17 +191,17 @@ final class MaelstromRun implements AutoCloseable {
         if (workload.converges()) {
             progress.accept("letting the nodes catch up");
             loop.runFor(settings.recovery());
-            askAll(_ -> Bodies.of("read"), settings.timeout(), reads::add);
+            askAll(_ -> MessageJson.of("read"), settings.timeout(), reads::add);
         }
         return reads;
     }
 
-    private Conclusion check(List<Exchange> finalReads) {
+    private RunVerdict check(List<Exchange> finalReads) {
         progress.accept("checking the answers");
         long deadline = loop.now() + CHECK_TIME.toNanos();
-        Conclusion conclusion = workload.check(
+        RunVerdict conclusion = workload.check(
                 finalReads.stream().filter(Exchange::isOk).toList(),
-                new Budget(STATES_MAX, () -> loop.now() > deadline));
+                new SearchBudget(STATES_MAX, () -> loop.now() > deadline));
         if (conclusion.isInvalid()) {
             return conclusion;
         }
@@ -209,13 +211,13 @@ final class MaelstromRun implements AutoCloseable {
                 .or(() -> finalReads.stream()
                         .filter(it -> !it.isOk())
                         .findFirst()
-                        .map(it -> Conclusion.unknown(
+                        .map(it -> RunVerdict.unknown(
                                 "At the end, %s, so Onsite can't tell whether it caught up.".formatted(it.failure()),
                                 it.line())))
                 .orElse(conclusion);
     }
 
-    private RunReport report(Conclusion conclusion, Optional<String> suspect) throws InterruptedException {
+    private RunReport report(RunVerdict conclusion, Optional<String> suspect) throws InterruptedException {
         List<String> logged = names.stream()
                 .filter(it -> settings.allLogs() || suspect.equals(Optional.of(it)))
                 .toList();
@@ -226,11 +228,11 @@ final class MaelstromRun implements AutoCloseable {
         }
         logs.values().removeIf(String::isEmpty);
         var evidence = new ArrayList<>(conclusion.evidence());
-        if (conclusion.validity() == Conclusion.Validity.UNKNOWN) {
+        if (conclusion.validity() == RunVerdict.Validity.UNKNOWN) {
             clients.stray().ifPresent(evidence::add);
         }
         return new RunReport(
-                new Conclusion(conclusion.validity(), conclusion.sentence(), evidence),
+                new RunVerdict(conclusion.validity(), conclusion.sentence(), evidence),
                 tally.outcomes(),
                 router.traffic(),
                 tally.latency(),

@@ -28,7 +28,7 @@ final class MessageRouter {
     private final RunSettings.Links links;
     private final List<String> names;
     private final Random random;
-    private final Services services;
+    private final BuiltInServices services;
     private final Map<String, Consumer<Delivery>> nodes = new HashMap<>();
     private final Map<String, AtomicLong> unread = new HashMap<>();
     private final AtomicLong backlog = new AtomicLong();
@@ -47,7 +47,7 @@ final class MessageRouter {
         this.links = links;
         this.names = List.copyOf(names);
         this.random = random;
-        this.services = new Services(loop::now, random);
+        this.services = new BuiltInServices(loop::now, random);
     }
 
     void connect(String node, Consumer<Delivery> input) {
@@ -78,13 +78,15 @@ final class MessageRouter {
             }
         } else if (!nodes.containsKey(message.src())) {
             throw Envelope.misprint(node, line, "a client's request for somebody who isn't a node");
-        } else if (Services.NAMES.contains(message.dest())) {
+        } else if (BuiltInServices.NAMES.contains(message.dest())) {
             toService(message, line);
         } else if (message.body().hasNonNull("msg_id")) {
             toNode(message.reply(ErrorCode.NODE_NOT_FOUND.body("There is no node " + message.dest())), delay());
         } else {
             throw Envelope.misprint(
-                    node, line, "a message for \"%s\", which doesn't exist".formatted(Bodies.shown(message.dest())));
+                    node,
+                    line,
+                    "a message for \"%s\", which doesn't exist".formatted(MessageJson.shown(message.dest())));
         }
         return Optional.empty();
     }
@@ -126,7 +128,7 @@ final class MessageRouter {
                             Comparator.comparingLong(it -> it.getValue().get()))
                     .getKey();
             throw new RunStopped(
-                    Conclusion.unknown(
+                    RunVerdict.unknown(
                             "%d MB of messages piled up, most of them for %s, so the nodes send faster than it reads."
                                     .formatted(BACKLOG_BYTES_MAX >> 20, worst)),
                     worst);
@@ -146,8 +148,8 @@ final class MessageRouter {
         return (long) (factor * links.latency().toNanos());
     }
 
-    /// Alternates between partitioning and healing the network until [#heal]. The first partition comes within half of
-    /// the time limit.
+    /// Alternates between partitioning and healing the network until [#heal]. The first partition comes within half
+    /// of the time limit.
     void startPartitions(Duration timeLimit) {
         links.partitionInterval()
                 .ifPresent(interval -> loop.after(

@@ -13,20 +13,20 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import onsite.labs.program.Lines;
-import onsite.workshop.language.StandardProgram;
-import onsite.workshop.run.Allowance;
-import onsite.workshop.run.Job;
-import onsite.workshop.run.Launch;
+import onsite.labs.program.BoundedLineReader;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.ProgramGroup;
+import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.RunningProgram;
-import onsite.workshop.run.StandardRun;
+import onsite.workshop.run.StdioRun;
 
 /// A node's process. One thread writes its input and another reads its output, so it never blocks the event loop.
 final class NodeProcess {
-    /// Keeps only the start and the end of standard error. The program runner would kill a process that logs too much,
-    /// and Maelstrom's libraries log every message. `dd` forwards the start at once, so we have it even if the node
-    /// hangs; `tail` prints only after the node has exited.
+    /// Keeps only the start and the end of standard error. The program runner would kill a process that logs too
+    /// much, and Maelstrom's libraries log every message. `dd` forwards the start at once, so we have it even if
+    /// the node hangs; `tail` prints only after the node has exited.
     private static final String SCRIPT = """
             PATH=$1; shift; ulimit -s 8192 2>/dev/null; exec 3>&1
             status=$({ { "$@" 2>&1 >&3 3>&- 4>&-; echo $? >&4; } |
@@ -39,8 +39,8 @@ final class NodeProcess {
     private static final long MEMORY_BYTES = 2L << 30;
 
     /// Many nodes start a thread for each message. The run itself bounds the time.
-    private static final Allowance ALLOWANCE =
-            new Allowance(Duration.ofDays(30), Duration.ofDays(1), MEMORY_BYTES, 2 << 20, 4_096);
+    private static final RunLimits ALLOWANCE =
+            new RunLimits(Duration.ofDays(30), Duration.ofDays(1), MEMORY_BYTES, 2 << 20, 4_096);
 
     private static final MessageRouter.Delivery END = new MessageRouter.Delivery("", () -> {});
 
@@ -54,9 +54,9 @@ final class NodeProcess {
     private final List<Thread> threads = new ArrayList<>();
     private boolean initialized;
 
-    NodeProcess(String name, Job job, StandardProgram program) throws IOException {
+    NodeProcess(String name, ProgramGroup job, StdioProgram program) throws IOException {
         this.name = name;
-        this.program = job.start(new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE));
+        this.program = job.start(new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE));
     }
 
     /// @param path the node's `PATH`
@@ -91,7 +91,7 @@ final class NodeProcess {
     }
 
     private void read(EventLoop loop, Consumer<String> printed, Runnable exited) {
-        var lines = new Lines(program.output());
+        var lines = new BoundedLineReader(program.output());
         try {
             while (true) {
                 String line = lines.next();
@@ -102,11 +102,11 @@ final class NodeProcess {
                     printed.accept(line);
                 });
             }
-        } catch (Lines.TooLong _) {
+        } catch (BoundedLineReader.TooLong _) {
             loop.after(0, () -> {
                 throw new RunStopped(
-                        Conclusion.unknown("%s printed %d MB without a newline, which is more than a message may have."
-                                .formatted(name, Lines.BYTES_MAX >> 20)),
+                        RunVerdict.unknown("%s printed %d MB without a newline, which is more than a message may have."
+                                .formatted(name, BoundedLineReader.BYTES_MAX >> 20)),
                         name);
             });
         } catch (IOException _) {
@@ -121,21 +121,21 @@ final class NodeProcess {
     }
 
     /// Explains why the node exited. Before `init_ok`, the cause may be a file that the sandbox hides.
-    Conclusion exit() throws InterruptedException {
-        StandardRun run = ended();
+    RunVerdict exit() throws InterruptedException {
+        StdioRun run = ended();
         if (run.exit().outOfMemory() || run.ending() == RunLog.Ending.MEMORY) {
-            return Conclusion.unknown(
+            return RunVerdict.unknown(
                     "%s needed more than the %d GB of memory that a node may use.".formatted(name, MEMORY_BYTES >> 30));
         }
         String how = run.exit().signalled()
                 ? "%s died from signal %d".formatted(name, run.exit().signal())
                 : "%s exited with status %d".formatted(name, run.exit().status());
         if (!initialized) {
-            return Conclusion.unknown(how + " before it answered init.");
+            return RunVerdict.unknown(how + " before it answered init.");
         }
         return run.exit().killed()
-                ? Conclusion.unknown(how + ", perhaps because memory ran out.")
-                : Conclusion.invalid(how + " in the middle of the run.");
+                ? RunVerdict.unknown(how + ", perhaps because memory ran out.")
+                : RunVerdict.invalid(how + " in the middle of the run.");
     }
 
     /// Closes its input, so that it exits and we get the end of a long log. A node that hangs at `init` is killed
@@ -151,7 +151,7 @@ final class NodeProcess {
 
     /// Ends the process, and returns the end of its standard error.
     String log() throws InterruptedException {
-        StandardRun run = ended();
+        StdioRun run = ended();
         String text = run.errors().text();
         if (text.endsWith(AFTER_START) && run.exit().killed()) {
             text += "\n(The rest is missing, because the node didn't exit at the end of its input.)";
@@ -160,7 +160,7 @@ final class NodeProcess {
         return text.length() <= LOG_BYTES ? text : text.substring(text.length() - LOG_BYTES);
     }
 
-    private StandardRun ended() throws InterruptedException {
+    private StdioRun ended() throws InterruptedException {
         if (program.ended().completeOnTimeout(-1, 2, TimeUnit.SECONDS).join() < 0) {
             program.kill();
         }

@@ -52,11 +52,11 @@ final class RequestTally {
     }
 
     /// @param share the fraction of requests that must succeed
-    Optional<Conclusion> unavailable(double share) {
+    Optional<RunVerdict> unavailable(double share) {
         int total = outcomes().total();
         return firstUnserved
                 .filter(_ -> (double) (total - unserved) / total < share)
-                .map(first -> Conclusion.invalid(
+                .map(first -> RunVerdict.invalid(
                         "%s, and only %d of %d requests succeeded, which is less than --availability asks for."
                                 .formatted(first.failure(), total - unserved, total),
                         first.line()));
@@ -64,20 +64,20 @@ final class RequestTally {
 
     /// Returns "unknown" if a request type never succeeded: nodes that refuse everything break no rule, but aren't
     /// valid either.
-    Optional<Conclusion> untested() {
+    Optional<RunVerdict> untested() {
         return firstFailures.values().stream()
                 .filter(it -> !succeeded.contains(it.type()))
                 .findFirst()
-                .map(first -> Conclusion.unknown(
+                .map(first -> RunVerdict.unknown(
                         "No %s succeeded, so there's too little to check: %s.".formatted(first.type(), first.failure()),
                         first.line()));
     }
 
     /// Returns "unknown" if a node stopped responding, because a hung node gives no wrong answers.
-    Optional<Conclusion> stalled() {
+    Optional<RunVerdict> stalled() {
         return silent.values().stream()
                 .findFirst()
-                .map(first -> Conclusion.unknown(first.failure() + ", and never answered again.", first.line()));
+                .map(first -> RunVerdict.unknown(first.failure() + ", and never answered again.", first.line()));
     }
 
     RunReport.Outcomes outcomes() {

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param propagation from the acknowledgment of a value to the last read that lacked it
 /// @param logs the end of standard error, by node
 public record RunReport(
-        Conclusion conclusion,
+        RunVerdict conclusion,
         Outcomes requests,
         Traffic traffic,
         Optional<Latencies> latency,

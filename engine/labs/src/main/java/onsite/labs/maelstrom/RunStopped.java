@@ -4,25 +4,25 @@ import java.util.Optional;
 
 /// Ends a run early, because its result is already known.
 final class RunStopped extends RuntimeException {
-    private final transient Conclusion conclusion;
+    private final transient RunVerdict conclusion;
     private final transient Optional<String> node;
 
-    RunStopped(Conclusion conclusion) {
+    RunStopped(RunVerdict conclusion) {
         this(conclusion, Optional.empty());
     }
 
     /// @param node the node whose standard error may explain it
-    RunStopped(Conclusion conclusion, String node) {
+    RunStopped(RunVerdict conclusion, String node) {
         this(conclusion, Optional.of(node));
     }
 
-    private RunStopped(Conclusion conclusion, Optional<String> node) {
+    private RunStopped(RunVerdict conclusion, Optional<String> node) {
         super(conclusion.sentence());
         this.conclusion = conclusion;
         this.node = node;
     }
 
-    Conclusion conclusion() {
+    RunVerdict conclusion() {
         return conclusion;
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// `broadcast` and `g-set`: in the end, every node has every acknowledged value. Earlier reads may
 /// lack values, but no read may have one that nobody added.
@@ -40,7 +40,7 @@ final class SetWorkload implements Workload {
     }
 
     static SetWorkload broadcast(Map<String, List<String>> neighbors, Random random) {
-        ObjectNode topology = Bodies.of("topology").set("topology", Bodies.tree(neighbors));
+        ObjectNode topology = MessageJson.of("topology").set("topology", MessageJson.tree(neighbors));
         return new SetWorkload(new Names("broadcast", "message", "messages"), Optional.of(topology), random);
     }
 
@@ -56,8 +56,8 @@ final class SetWorkload implements Workload {
     @Override
     public ObjectNode request(int client) {
         return next == 0 || random.nextBoolean()
-                ? Bodies.of(names.add()).put(names.value(), next++)
-                : Bodies.of("read");
+                ? MessageJson.of(names.add()).put(names.value(), next++)
+                : MessageJson.of("read");
     }
 
     @Override
@@ -81,9 +81,9 @@ final class SetWorkload implements Workload {
         var missing = (BitSet) acknowledged.clone();
         String line = "";
         for (JsonNode element : read.list(read.field(names.values()))) {
-            if (!Bodies.isInteger(element) || element.asLong() < 0 || element.asLong() >= next) {
+            if (!MessageJson.isInteger(element) || element.asLong() < 0 || element.asLong() >= next) {
                 throw read.wrong(
-                        "%s returned %s, which no client had sent.".formatted(read.node(), Bodies.shown(element)));
+                        "%s returned %s, which no client had sent.".formatted(read.node(), MessageJson.shown(element)));
             }
             int value = element.asInt();
             missing.clear(value);
@@ -106,13 +106,13 @@ final class SetWorkload implements Workload {
     }
 
     @Override
-    public Conclusion check(List<Exchange> finalReads, Budget budget) {
+    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
         for (Exchange read : finalReads) {
             BitSet lost = missing(read);
             if (!lost.isEmpty()) {
                 int value = lost.nextSetBit(0);
                 String more = lost.cardinality() == 1 ? "" : " and %d more".formatted(lost.cardinality() - 1);
-                return Conclusion.invalid(
+                return RunVerdict.invalid(
                         "%s's final read lacks the acknowledged %s %d%s."
                                 .formatted(read.node(), names.value(), value, more),
                         addition(value).line(),
@@ -122,14 +122,14 @@ final class SetWorkload implements Workload {
         for (Sighting seen : sightings) {
             Addition added = addition(seen.value());
             if (added.outcome() == Exchange.Outcome.FAILED) {
-                return Conclusion.invalid(
+                return RunVerdict.invalid(
                         "%s returned %d, although a definite error had promised that it wasn't added."
                                 .formatted(seen.node(), seen.value()),
                         added.line(),
                         seen.line());
             }
         }
-        return Conclusion.valid("In the end, every node had every acknowledged %s.".formatted(names.value()));
+        return RunVerdict.valid("In the end, every node had every acknowledged %s.".formatted(names.value()));
     }
 
     @Override

@@ -25,7 +25,7 @@ record StoreRequest(JsonNode body) {
     Effect on(Optional<String> value) {
         String type = body.path("type").asText();
         if (type.equals("write")) {
-            return new Effect(Bodies.of("write_ok"), Optional.of(text("value")));
+            return new Effect(MessageJson.of("write_ok"), Optional.of(text("value")));
         }
         boolean creates =
                 type.equals("cas") && body.path("create_if_not_exists").asBoolean();
@@ -33,13 +33,15 @@ record StoreRequest(JsonNode body) {
             return new Effect(ErrorCode.KEY_DOES_NOT_EXIST.body("key does not exist"), Optional.empty());
         }
         if (type.equals("read")) {
-            return new Effect(Bodies.of("read_ok").set("value", Bodies.parse(value.orElseThrow())), Optional.empty());
+            return new Effect(
+                    MessageJson.of("read_ok").set("value", MessageJson.parse(value.orElseThrow())), Optional.empty());
         }
         if (value.isPresent() && !value.get().equals(text("from"))) {
-            String text = "the value is %s, not %s".formatted(Bodies.shown(value.get()), Bodies.shown(text("from")));
+            String text = "the value is %s, not %s"
+                    .formatted(MessageJson.shown(value.get()), MessageJson.shown(text("from")));
             return new Effect(ErrorCode.PRECONDITION_FAILED.body(text), Optional.empty());
         }
-        return new Effect(Bodies.of("cas_ok"), Optional.of(text("to")));
+        return new Effect(MessageJson.of("cas_ok"), Optional.of(text("to")));
     }
 
     /// Estimates how many more bytes a store needs after replacing one value with another.
@@ -49,6 +51,6 @@ record StoreRequest(JsonNode body) {
     }
 
     private String text(String field) {
-        return Bodies.canonical(body.path(field));
+        return MessageJson.canonical(body.path(field));
     }
 }

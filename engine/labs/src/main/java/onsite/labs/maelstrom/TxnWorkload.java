@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// `txn-rw-register`: transactions read and write a few keys, and never write a value twice.
 ///
@@ -35,7 +35,7 @@ final class TxnWorkload implements Workload {
     @Override
     public ObjectNode request(int client) {
         int firstKey = sent++ / REQUESTS_PER_ROUND * KEYS;
-        ObjectNode request = Bodies.of("txn");
+        ObjectNode request = MessageJson.of("txn");
         ArrayNode steps = request.putArray("txn");
         for (int left = 1 + random.nextInt(STEPS_MAX); left > 0; left--) {
             int key = firstKey + random.nextInt(KEYS);
@@ -57,19 +57,19 @@ final class TxnWorkload implements Workload {
     }
 
     @Override
-    public Conclusion check(List<Exchange> finalReads, Budget budget) {
-        Optional<Conclusion> undecided = Optional.empty();
+    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+        Optional<RunVerdict> undecided = Optional.empty();
         for (List<Transaction> round : rounds.values()) {
-            Optional<Conclusion> found = new Anomalies(round, model).find(budget);
-            if (found.filter(Conclusion::isInvalid).isPresent()) {
+            Optional<RunVerdict> found = new AnomalyDetector(round, model).find(budget);
+            if (found.filter(RunVerdict::isInvalid).isPresent()) {
                 return found.get();
             }
             undecided = undecided.isPresent() ? undecided : found;
         }
         if (undecided.isEmpty() && !readAny) {
-            return Conclusion.unknown("No transaction read what another one wrote, so there's too little to check.");
+            return RunVerdict.unknown("No transaction read what another one wrote, so there's too little to check.");
         }
-        return undecided.orElseGet(() -> Conclusion.valid(
+        return undecided.orElseGet(() -> RunVerdict.valid(
                 switch (model) {
                     case READ_UNCOMMITTED -> "The answers show no dirty write (G0).";
                     case READ_COMMITTED -> "The answers show no dirty write (G0) and no dirty read (G1a, G1b, G1c).";

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// `unique-ids`: no two responses have the same ID, which may be any JSON value.
 final class UniqueIdsWorkload implements Workload {
@@ -17,7 +17,7 @@ final class UniqueIdsWorkload implements Workload {
 
     @Override
     public ObjectNode request(int client) {
-        return Bodies.of("generate");
+        return MessageJson.of("generate");
     }
 
     @Override
@@ -25,24 +25,24 @@ final class UniqueIdsWorkload implements Workload {
         if (!exchange.isOk()) {
             return;
         }
-        String id = Bodies.canonical(exchange.field("id"));
+        String id = MessageJson.canonical(exchange.field("id"));
         Issued earlier = issued.put(
                 UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)),
                 new Issued(exchange.node(), exchange.line()));
         if (earlier != null) {
             String who = earlier.node().equals(exchange.node()) ? "it" : earlier.node();
-            throw new RunStopped(Conclusion.invalid(
+            throw new RunStopped(RunVerdict.invalid(
                     "%s handed out the ID %s, which %s had handed out before."
-                            .formatted(exchange.node(), Bodies.shown(id), who),
+                            .formatted(exchange.node(), MessageJson.shown(id), who),
                     earlier.line(),
                     exchange.line()));
         }
     }
 
     @Override
-    public Conclusion check(List<Exchange> finalReads, Budget budget) {
+    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
         return issued.size() < 2
-                ? Conclusion.unknown("It takes two IDs to compare them. Raise --rate or --time-limit.")
-                : Conclusion.valid("All %d IDs were different.".formatted(issued.size()));
+                ? RunVerdict.unknown("It takes two IDs to compare them. Raise --rate or --time-limit.")
+                : RunVerdict.valid("All %d IDs were different.".formatted(issued.size()));
     }
 }

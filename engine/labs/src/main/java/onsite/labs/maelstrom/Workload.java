@@ -3,7 +3,7 @@ package onsite.labs.maelstrom;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// Generates requests, and checks the responses. One instance serves one run.
 interface Workload {
@@ -28,7 +28,7 @@ interface Workload {
     ///
     /// @param finalReads those that succeeded
     /// @throws RunStopped instead of returning an invalid conclusion, where that's simpler
-    Conclusion check(List<Exchange> finalReads, Budget budget);
+    RunVerdict check(List<Exchange> finalReads, SearchBudget budget);
 
     default Optional<RunReport.Latencies> propagation() {
         return Optional.empty();

@@ -1,7 +1,7 @@
 /// Runs a candidate's class in the sandbox, in lockstep with simulated runs.
 ///
-/// In: a [Source]. [RealWorld] rejects nondeterministic APIs, and [Build] compiles the source with the driver for its
-/// language, which is a resource of this package. Out: a [Program] that executes runs.
+/// In: a [LabSource]. [NondeterminismCheck] rejects nondeterministic APIs, and [LabCompiler] compiles the source with
+/// the driver for its language, which is a resource of this package. Out: a [LabProcess] that executes runs.
 @NullMarked
 package onsite.labs.program;
 

@@ -8,26 +8,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.labs.world.Answer;
 import onsite.labs.world.Benchmark;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import org.jspecify.annotations.Nullable;
 
 /// The B-tree lab: a store that updates pages in place. Stage 1 needs page splits, stage 2 has to reuse empty pages,
 /// and stage 3 has crashes in the middle of both.
 record BTreeRules(int stage) implements StoreRules {
-    /// A page next to a gap may be nearly empty. With more gaps, meeting the space limit would require merging pages,
-    /// which the statement doesn't ask for.
+    /// A page next to a gap may be nearly empty. With more gaps, meeting the space limit would require merging
+    /// pages, which the statement doesn't ask for.
     private static final int GAPS_MAX = 20;
 
     @Override
     public Story story(Random random, int size) {
-        return TreeStories.of(random, size, stage > 1, false);
+        return TreeStoryGenerator.of(random, size, stage > 1, false);
     }
 
     @Override
@@ -36,12 +36,12 @@ record BTreeRules(int stage) implements StoreRules {
     }
 
     @Override
-    public boolean allows(Request request) {
+    public boolean allows(ClientRequest request) {
         return request.client() == 1 && (stage > 1 || !request.method().equals("remove"));
     }
 
     @Override
-    public Stream<Optional<Mistake>> excesses(StoreCosts costs) {
+    public Stream<Optional<RuleViolation>> excesses(DiskCostChecker costs) {
         return Stream.of(
                 costs.discards(32_000),
                 costs.startReads(16_000),
@@ -52,11 +52,11 @@ record BTreeRules(int stage) implements StoreRules {
     }
 
     /// Returns the peak number of gaps: ranges of removed keys between present ones.
-    private static int mostGaps(Run run) {
+    private static int mostGaps(SimulatedRun run) {
         var present = new TreeMap<String, Boolean>();
         int stretches = 0; // of keys that are present
         int most = 0;
-        for (Answer each : run.answers()) {
+        for (CompletedRequest each : run.answers()) {
             String key = StoreRules.word(each.request(), 0);
             if (each.is("put") || (each.is("remove") && present.containsKey(key))) {
                 boolean before = isPresent(present.lowerEntry(key));
@@ -88,11 +88,11 @@ record BTreeRules(int stage) implements StoreRules {
 
     @Override
     public List<Measurement> measurements() {
-        return Amplification.all();
+        return AmplificationBenchmark.all();
     }
 
     @Override
     public List<Benchmark> benchmarks() {
-        return Amplification.REAL.systems();
+        return AmplificationBenchmark.REAL.systems();
     }
 }

@@ -8,44 +8,44 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Network;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
-import onsite.labs.world.Service;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedNetwork;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.SimulatedService;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 
-/// The saga lab: customers book [Trip]s at one server, which orders the parts from three [Vendor]s.
-record BookATripRules(int stage) implements Rules {
+/// The saga lab: customers book [TripChecker]s at one server, which orders the parts from three [TripVendor]s.
+record BookATripRules(int stage) implements LabRules {
     @Override
     public Story story(Random random, int size) {
-        return new TripStory(random, stage).of(size);
+        return new TripStoryGenerator(random, stage).of(size);
     }
 
     @Override
     public Set<Kind> faults() {
         return switch (stage) {
             case 1 -> Set.of();
-            case 2 -> Chaos.NETWORK;
+            case 2 -> RandomFaultInjector.NETWORK;
             default -> Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH);
         };
     }
 
     @Override
-    public Map<String, Service> services() {
-        return Vendor.NAMES.stream().collect(Collectors.toMap(name -> name, _ -> new Vendor()));
+    public Map<String, SimulatedService> services() {
+        return TripVendor.NAMES.stream().collect(Collectors.toMap(name -> name, _ -> new TripVendor()));
     }
 
     @Override
     public boolean isFair(Story story) {
-        return Mishaps.arePunctual(story);
+        return FaultGenerators.hasBoundedDelays(story);
     }
 
     @Override
@@ -55,12 +55,12 @@ record BookATripRules(int stage) implements Rules {
 
     /// A timer of exactly 2 seconds is still in time.
     @Override
-    public int patience() {
+    public int clientTimeoutMillis() {
         return 2_100;
     }
 
     @Override
-    public int recovery() {
+    public int recoveryMillis() {
         return 5_000;
     }
 
@@ -80,44 +80,45 @@ record BookATripRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        if (Vendor.NAMES.stream().anyMatch(it -> vendor(run, it).failsCancellations())) {
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        if (TripVendor.NAMES.stream().anyMatch(it -> vendor(run, it).failsCancellations())) {
             return Optional.empty(); // a shorter story has lost the request that ends the failures
         }
-        int settled = run.calmSince() + recovery();
-        Map<String, List<Answer>> trips = run.answers().stream()
-                .filter(it -> it.is(Trip.BOOK))
+        int settled = run.calmSince() + recoveryMillis();
+        Map<String, List<CompletedRequest>> trips = run.answers().stream()
+                .filter(it -> it.is(TripChecker.BOOK))
                 .collect(Collectors.groupingBy(
                         it -> String.valueOf(it.request().arguments().getFirst()),
                         LinkedHashMap::new,
                         Collectors.toList()));
         return unwanted(run, trips.keySet())
                 .or(() -> trips.entrySet().stream()
-                        .flatMap(it -> new Trip(run, it.getKey(), it.getValue(), settled).wrong().stream())
+                        .flatMap(it -> new TripChecker(run, it.getKey(), it.getValue(), settled).wrong().stream())
                         .findFirst())
                 .or(() -> restless(run, settled));
     }
 
-    private static Optional<Mistake> unwanted(Run run, Set<String> trips) {
-        return Vendor.NAMES.stream()
+    private static Optional<RuleViolation> unwanted(SimulatedRun run, Set<String> trips) {
+        return TripVendor.NAMES.stream()
                 .flatMap(it -> vendor(run, it).orders().stream())
                 .filter(it -> !trips.contains(it.trip()))
                 .findFirst()
-                .map(it -> Mistake.at(
+                .map(it -> RuleViolation.at(
                         it.at(),
-                        "n1 orders for the trip %s, which no customer asked for.".formatted(Values.text(it.trip()))));
+                        "n1 orders for the trip %s, which no customer asked for."
+                                .formatted(JsonValues.text(it.trip()))));
     }
 
-    private static Optional<Mistake> restless(Run run, int settled) {
+    private static Optional<RuleViolation> restless(SimulatedRun run, int settled) {
         int until = run.answers().stream()
-                .filter(Answer::last)
-                .mapToInt(Answer::start)
+                .filter(CompletedRequest::last)
+                .mapToInt(CompletedRequest::start)
                 .min()
                 .orElse(settled);
-        for (String name : Vendor.NAMES) {
-            for (Vendor.Contact each : vendor(run, name).contacts()) {
-                if (each.at() > settled + Network.MILLISECONDS && each.at() < until) {
-                    return Optional.of(Mistake.at(
+        for (String name : TripVendor.NAMES) {
+            for (TripVendor.Contact each : vendor(run, name).contacts()) {
+                if (each.at() > settled + SimulatedNetwork.MILLISECONDS && each.at() < until) {
+                    return Optional.of(RuleViolation.at(
                             each.at(),
                             "Everything has worked for 5 seconds, but n1 still sends “%s” to %s."
                                     .formatted(each.method(), name)));
@@ -127,20 +128,21 @@ record BookATripRules(int stage) implements Rules {
         return Optional.empty();
     }
 
-    private static Vendor vendor(Run run, String name) {
-        return run.service(name, Vendor.class);
+    private static TripVendor vendor(SimulatedRun run, String name) {
+        return run.service(name, TripVendor.class);
     }
 
     @Override
     public List<Measurement> measurements() {
-        Request rome = Request.of(10, 1, TripStory.AGENCY, Trip.BOOK, "Rome");
+        ClientRequest rome = ClientRequest.of(10, 1, TripStoryGenerator.AGENCY, TripChecker.BOOK, "Rome");
         var plain = new Story(1, 1, List.of(rome), List.of(), List.of());
-        var all = new ArrayList<>(List.of(Measurements.messagesPerRequest(plain), Measurements.responseTime(plain)));
+        var all = new ArrayList<>(
+                List.of(StandardMeasurements.messagesPerRequest(plain), StandardMeasurements.responseTime(plain)));
         if (stage > 1) {
             // The charge goes through, but for 5 seconds, no response gets back. It takes a request
             // to keep the fault going for that long.
-            Request end = Request.of(5_000, 2, Vendor.CARD, Vendor.REJECT, "Oslo");
-            Fault outage = Fault.of(Kind.LOST, 1, end.at(), 0, Vendor.CARD, TripStory.AGENCY);
+            ClientRequest end = ClientRequest.of(5_000, 2, TripVendor.CARD, TripVendor.REJECT, "Oslo");
+            Fault outage = Fault.of(Kind.LOST, 1, end.at(), 0, TripVendor.CARD, TripStoryGenerator.AGENCY);
             Story story = plain.with(List.of(rome, end), List.of(outage));
             all.add(new Measurement(
                     "Messages if the card service is silent for 5 seconds",
@@ -153,10 +155,10 @@ record BookATripRules(int stage) implements Rules {
         return all;
     }
 
-    private static int lastContact(Run run) {
-        return Vendor.NAMES.stream()
+    private static int lastContact(SimulatedRun run) {
+        return TripVendor.NAMES.stream()
                 .flatMap(it -> vendor(run, it).contacts().stream())
-                .mapToInt(Vendor.Contact::at)
+                .mapToInt(TripVendor.Contact::at)
                 .max()
                 .orElse(0);
     }

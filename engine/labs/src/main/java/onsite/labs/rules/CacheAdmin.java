@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import onsite.labs.world.Misuse;
-import onsite.labs.world.Service;
+import onsite.labs.world.ApiMisuseException;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.SimulatedService;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 
 /// A simulated admin for [GrowingCacheRules]: fills the cache, adds servers, and asks them which keys they hold. So
 /// loading a thousand keys, or notifying six servers, is a single request in a story.
-final class CacheAdmin implements Service {
+final class CacheAdmin implements SimulatedService {
     static final String NAME = "admin";
 
     /// Takes a prefix and a number of keys.
@@ -56,12 +56,12 @@ final class CacheAdmin implements Service {
     }
 
     @Override
-    public void start(Turn turn) {
+    public void start(CallContext turn) {
         servers = turn.value(1) instanceof List<?> all ? Story.names(all.size()) : List.of();
     }
 
     @Override
-    public void handle(Turn turn) {
+    public void handle(CallContext turn) {
         if (turn.is("keys")) {
             note(turn);
         } else if (turn.value(0) instanceof String sender && servers.contains(sender)) {
@@ -83,7 +83,7 @@ final class CacheAdmin implements Service {
         }
     }
 
-    private void fill(Turn turn) {
+    private void fill(CallContext turn) {
         for (int i = 0; i < turn.number(2); i++) {
             loaded.put(turn.text(1) + i, FIRST_VALUE);
         }
@@ -92,15 +92,15 @@ final class CacheAdmin implements Service {
         turn.reply(turn.text(0), null);
     }
 
-    private void inspect(Turn turn, boolean afterJoin) {
+    private void inspect(CallContext turn, boolean afterJoin) {
         inventories.add(new Inventory(turn.now(), Story.names(members), afterJoin, new TreeMap<>()));
         servers.forEach(server -> turn.send(server, "listKeys"));
     }
 
-    private void note(Turn turn) {
+    private void note(CallContext turn) {
         if (!(turn.value(1) instanceof List<?> list) || !list.stream().allMatch(String.class::isInstance)) {
-            throw new Misuse(
-                    "%s sends admin %s instead of a list of keys".formatted(turn.text(0), Values.text(turn.value(1))));
+            throw new ApiMisuseException("%s sends admin %s instead of a list of keys"
+                    .formatted(turn.text(0), JsonValues.text(turn.value(1))));
         }
         if (inventories.isEmpty()) {
             return;
@@ -124,7 +124,7 @@ final class CacheAdmin implements Service {
     }
 
     @Override
-    public Map<String, Object> knows() {
+    public Map<String, Object> visibleState() {
         return new TreeMap<>(Map.of("servers", Story.names(members), "keys", counts()));
     }
 }

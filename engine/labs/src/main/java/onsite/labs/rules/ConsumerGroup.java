@@ -78,7 +78,7 @@ record ConsumerGroup(Map<Integer, Integer> offsets, Map<String, Member> members,
         Comparator<Map.Entry<String, Member>> share = Comparator.comparingInt(ConsumerGroup::share);
         var most = Collections.max(members.entrySet(), share);
         var least = Collections.min(members.entrySet(), share);
-        return IntStream.range(0, Fetched.PARTITIONS)
+        return IntStream.range(0, PartitionReply.PARTITIONS)
                 .filter(it -> owner(it).isEmpty())
                 .mapToObj(it -> "no member owns partition " + it)
                 .findFirst()

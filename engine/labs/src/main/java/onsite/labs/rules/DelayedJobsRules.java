@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import onsite.labs.world.Answer;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 
 /// The delayed jobs lab: customers schedule jobs on one server, and workers take them. A dead worker is one that never
 /// reports. [JobQueueModel] defines the allowed replies.
-record DelayedJobsRules(int stage) implements Rules {
+record DelayedJobsRules(int stage) implements LabRules {
     static final String SCHEDULE = "schedule";
     static final String TAKE = "take";
     static final String CANCEL = "cancel";
@@ -27,12 +27,12 @@ record DelayedJobsRules(int stage) implements Rules {
 
     @Override
     public Story story(Random random, int size) {
-        return new DelayedJobsStory(random, stage).of(size);
+        return new DelayedJobsStoryGenerator(random, stage).of(size);
     }
 
     /// Customers cancel only confirmed jobs. A report gets the name of the worker's last job.
     @Override
-    public Optional<Request> completed(Request planned, List<Answer> earlier) {
+    public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         return switch (planned.method()) {
             case CANCEL -> Optional.of(planned).filter(_ -> earlier.stream().anyMatch(it -> confirms(it, planned)));
             case FINISH, FAIL -> report(planned, earlier);
@@ -40,21 +40,21 @@ record DelayedJobsRules(int stage) implements Rules {
         };
     }
 
-    private static boolean confirms(Answer answer, Request cancel) {
+    private static boolean confirms(CompletedRequest answer, ClientRequest cancel) {
         return answer.isOk()
                 && answer.is(SCHEDULE)
                 && Replies.argument(answer, 0).equals(cancel.arguments().getFirst());
     }
 
-    private static Optional<Request> report(Request planned, List<Answer> earlier) {
+    private static Optional<ClientRequest> report(ClientRequest planned, List<CompletedRequest> earlier) {
         String worker = String.valueOf(planned.arguments().getFirst());
-        for (Answer each : earlier.reversed()) {
+        for (CompletedRequest each : earlier.reversed()) {
             if (each.is(TAKE)
                     && Replies.argument(each, 0).equals(worker)
                     && each.result() instanceof String job
                     && !job.isEmpty()) {
-                return Optional.of(
-                        Request.of(planned.at(), planned.client(), planned.server(), planned.method(), worker, job));
+                return Optional.of(ClientRequest.of(
+                        planned.at(), planned.client(), planned.server(), planned.method(), worker, job));
             }
         }
         return Optional.empty();
@@ -81,15 +81,15 @@ record DelayedJobsRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
         Downtime downtime = Downtime.of(run);
         var model = new JobQueueModel(downtime, stage > 1);
         return Replies.malformed(run, DelayedJobsRules::expected)
                 .or(() -> downtime.unresponsive(run, _ -> false))
-                .or(() -> PossibleStates.check(run, Map.of(), model::next));
+                .or(() -> PossibleStatesChecker.check(run, Map.of(), model::next));
     }
 
-    private static String expected(Answer answer) {
+    private static String expected(CompletedRequest answer) {
         Object result = answer.result();
         return switch (answer.request().method()) {
             case TAKE -> result instanceof String ? "" : "a job's name or \"\"";
@@ -106,20 +106,20 @@ record DelayedJobsRules(int stage) implements Rules {
     @Override
     public List<Measurement> measurements() {
         int due = 1_010;
-        var requests = new ArrayList<>(List.of(Request.of(9, 1, Downtime.SERVER, SCHEDULE, "tea", due - 10)));
+        var requests = new ArrayList<>(List.of(ClientRequest.of(9, 1, Downtime.SERVER, SCHEDULE, "tea", due - 10)));
         for (int at = due - 100; at < due + 2 * JobQueueModel.SLACK; at += 20) {
-            requests.add(Request.of(at, 2, Downtime.SERVER, TAKE, "w1"));
+            requests.add(ClientRequest.of(at, 2, Downtime.SERVER, TAKE, "w1"));
         }
         var story = new Story(1, 1, requests, List.of(), List.of());
         return List.of(
                 new Measurement("Time from due to a worker", "ms", story, run -> handedOut(run) - due),
-                Measurements.responseTime(story));
+                StandardMeasurements.responseTime(story));
     }
 
-    private static int handedOut(Run run) {
+    private static int handedOut(SimulatedRun run) {
         return run.answers().stream()
                 .filter(it -> it.is(TAKE) && "tea".equals(it.result()))
-                .mapToInt(Answer::end)
+                .mapToInt(CompletedRequest::end)
                 .min()
                 .orElse(run.now());
     }

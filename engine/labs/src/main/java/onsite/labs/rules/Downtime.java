@@ -4,10 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import onsite.labs.world.Answer;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 
 /// The crashes of n1, in labs where it's the only server that clients call.
 ///
@@ -15,7 +15,7 @@ import onsite.labs.world.Run;
 record Downtime(List<Fault> crashes) {
     static final String SERVER = "n1";
 
-    static Downtime of(Run run) {
+    static Downtime of(SimulatedRun run) {
         return new Downtime(run.faults().stream()
                 .filter(it -> it.hits(Fault.Kind.CRASH, SERVER))
                 .sorted(Comparator.comparingInt(Fault::at))
@@ -30,8 +30,8 @@ record Downtime(List<Fault> crashes) {
     /// Finds a timeout or refusal that no crash explains.
     ///
     /// @param mayRefuse whether n1 has a valid reason to refuse
-    Optional<Mistake> unresponsive(Run run, Predicate<Answer> mayRefuse) {
-        for (Answer each :
+    Optional<RuleViolation> unresponsive(SimulatedRun run, Predicate<CompletedRequest> mayRefuse) {
+        for (CompletedRequest each :
                 run.answers().stream().filter(it -> it.server().equals(SERVER)).toList()) {
             int arrival = each.start() + 1;
             String does = switch (each.outcome()) {
@@ -43,7 +43,7 @@ record Downtime(List<Fault> crashes) {
                             : "refuses";
             };
             if (!does.isEmpty()) {
-                return Optional.of(Mistake.in(
+                return Optional.of(RuleViolation.in(
                         each,
                         "n1 is up, but %s client %d's “%s”."
                                 .formatted(
@@ -56,13 +56,13 @@ record Downtime(List<Fault> crashes) {
     }
 
     /// Ends an unanswered request at the crash, because it can only have taken effect before.
-    Answer untilItsCrash(Answer answer) {
+    CompletedRequest untilItsCrash(CompletedRequest answer) {
         int end = answer.isOk()
                 ? answer.end()
                 : firstCrash(answer.start() + 1, answer.end())
                         .map(it -> it.at() + 1)
                         .orElse(answer.end());
-        return new Answer(
+        return new CompletedRequest(
                 answer.request(),
                 answer.address(),
                 answer.last(),

@@ -6,19 +6,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 
 /// The group chat lab: clients post and read messages. From stage 2 on, replies must follow their questions (causal
 /// order), and stage 3 has many servers and a message budget.
-record GroupChatRules(int stage) implements Rules {
+record GroupChatRules(int stage) implements LabRules {
     static final String POST = "post";
     static final String READ = "read";
 
@@ -38,12 +38,12 @@ record GroupChatRules(int stage) implements Rules {
 
     @Override
     public Story story(Random random, int size) {
-        return new GroupChatStories(random, servers(), isLarge()).story(size);
+        return new GroupChatStoryGenerator(random, servers(), isLarge()).story(size);
     }
 
     @Override
     public Set<Fault.Kind> faults() {
-        return Chaos.NETWORK;
+        return RandomFaultInjector.NETWORK;
     }
 
     @Override
@@ -52,7 +52,7 @@ record GroupChatRules(int stage) implements Rules {
     }
 
     @Override
-    public int recovery() {
+    public int recoveryMillis() {
         return SPREAD;
     }
 
@@ -67,11 +67,11 @@ record GroupChatRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        return GroupChatHistory.malformed(run)
-                .or(() -> Checks.available(run, 1))
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return GroupChatChecker.malformed(run)
+                .or(() -> ConsistencyChecks.available(run, 1))
                 .or(() -> {
-                    var history = new GroupChatHistory(run);
+                    var history = new GroupChatChecker(run);
                     return history.surplus()
                             .or(history::missing)
                             .or(() -> stage > 1 ? history.replyFirst() : Optional.empty());
@@ -79,12 +79,12 @@ record GroupChatRules(int stage) implements Rules {
                 .or(() -> isLarge() ? overBudget(run) : Optional.empty());
     }
 
-    private static Optional<Mistake> overBudget(Run run) {
+    private static Optional<RuleViolation> overBudget(SimulatedRun run) {
         int allowed = BUDGET + BUDGET * run.now() / 1_000;
         if (!run.faults().isEmpty() || run.network().messages() <= allowed) {
             return Optional.empty();
         }
-        return Optional.of(Mistake.at(
+        return Optional.of(RuleViolation.at(
                 run.now(),
                 String.format(
                         Locale.US,
@@ -96,12 +96,13 @@ record GroupChatRules(int stage) implements Rules {
 
     @Override
     public List<Measurement> measurements() {
-        int posts = GroupChatStories.POSTS_MAX;
-        var requests = new ArrayList<Request>();
+        int posts = GroupChatStoryGenerator.POSTS_MAX;
+        var requests = new ArrayList<ClientRequest>();
         for (int i = 0; i < posts; i++) {
-            requests.add(Request.of(10 + 10 * i, 1 + i % 8, "n" + (1 + i % servers()), POST, GroupChatStories.text(i)));
+            requests.add(ClientRequest.of(
+                    10 + 10 * i, 1 + i % 8, "n" + (1 + i % servers()), POST, GroupChatStoryGenerator.text(i)));
         }
-        var busy = new Story(servers(), 1, requests, List.of(), Requests.toEach(servers(), 1, READ));
+        var busy = new Story(servers(), 1, requests, List.of(), RandomRequests.toEach(servers(), 1, READ));
         return List.of(
                 new Measurement(
                         "Messages per post",
@@ -119,10 +120,10 @@ record GroupChatRules(int stage) implements Rules {
     /// Returns a story with one post, and a reader on each server that polls every 20 ms.
     private Story watched() {
         int posted = 1_010;
-        var requests =
-                new ArrayList<>(List.of(Request.of(posted, servers() + 1, "n2", POST, GroupChatStories.text(0))));
+        var requests = new ArrayList<>(
+                List.of(ClientRequest.of(posted, servers() + 1, "n2", POST, GroupChatStoryGenerator.text(0))));
         for (int at = posted + 20; at <= posted + SPREAD; at += 20) {
-            for (Request read : Requests.toEach(servers(), 1, READ)) {
+            for (ClientRequest read : RandomRequests.toEach(servers(), 1, READ)) {
                 requests.add(read.at(at));
             }
         }
@@ -130,11 +131,11 @@ record GroupChatRules(int stage) implements Rules {
     }
 
     /// Returns the time from the post to the first round of reads that all show it.
-    private static double delay(Run run) {
+    private static double delay(SimulatedRun run) {
         int posted = run.story().requests().getFirst().at();
         int missed = run.answers().stream()
                 .filter(it -> it.is(READ) && it.result() instanceof List<?> texts && texts.isEmpty())
-                .mapToInt(Answer::start)
+                .mapToInt(CompletedRequest::start)
                 .max()
                 .orElse(posted);
         return missed + 20 - posted;

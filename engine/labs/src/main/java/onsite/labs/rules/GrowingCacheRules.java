@@ -1,10 +1,10 @@
 package onsite.labs.rules;
 
-import static onsite.labs.rules.GrowingCacheStories.BETWEEN_JOINS;
-import static onsite.labs.rules.GrowingCacheStories.GET;
-import static onsite.labs.rules.GrowingCacheStories.OPERATOR;
-import static onsite.labs.rules.GrowingCacheStories.PUT;
-import static onsite.labs.rules.GrowingCacheStories.toAdmin;
+import static onsite.labs.rules.GrowingCacheStoryGenerator.BETWEEN_JOINS;
+import static onsite.labs.rules.GrowingCacheStoryGenerator.GET;
+import static onsite.labs.rules.GrowingCacheStoryGenerator.OPERATOR;
+import static onsite.labs.rules.GrowingCacheStoryGenerator.PUT;
+import static onsite.labs.rules.GrowingCacheStoryGenerator.toAdmin;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,19 +15,19 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.labs.rules.CacheAdmin.Inventory;
-import onsite.labs.world.Answer;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
-import onsite.labs.world.Service;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.SimulatedService;
 import onsite.labs.world.Story;
 
 /// The sharded cache lab: clients put and get values, while a [CacheAdmin] adds servers. One rebalance must finish
-/// before the next begins, so faults are bounded, and all come from [GrowingCacheStories].
-record GrowingCacheRules(int stage) implements Rules {
+/// before the next begins, so faults are bounded, and all come from [GrowingCacheStoryGenerator].
+record GrowingCacheRules(int stage) implements LabRules {
     static final int PATIENCE = 2_000;
 
     /// Milliseconds without requests or faults after the admin fills the cache.
@@ -35,7 +35,7 @@ record GrowingCacheRules(int stage) implements Rules {
 
     @Override
     public Story story(Random random, int size) {
-        return new GrowingCacheStories(stage, random, size).story();
+        return new GrowingCacheStoryGenerator(stage, random, size).story();
     }
 
     @Override
@@ -44,7 +44,7 @@ record GrowingCacheRules(int stage) implements Rules {
     }
 
     @Override
-    public Map<String, Service> services() {
+    public Map<String, SimulatedService> services() {
         return Map.of(CacheAdmin.NAME, new CacheAdmin());
     }
 
@@ -54,12 +54,12 @@ record GrowingCacheRules(int stage) implements Rules {
     }
 
     @Override
-    public int patience() {
+    public int clientTimeoutMillis() {
         return PATIENCE;
     }
 
     @Override
-    public int recovery() {
+    public int recoveryMillis() {
         return stage == 1 ? PATIENCE : BETWEEN_JOINS;
     }
 
@@ -79,15 +79,15 @@ record GrowingCacheRules(int stage) implements Rules {
         return false;
     }
 
-    private static boolean isForAdmin(Request request) {
+    private static boolean isForAdmin(ClientRequest request) {
         return request.server().equals(CacheAdmin.NAME);
     }
 
     @Override
     public boolean isFair(Story story) {
-        List<Request> requests = story.requests();
+        List<ClientRequest> requests = story.requests();
         for (int i = 0; i < requests.size(); i++) {
-            Request first = requests.get(i);
+            ClientRequest first = requests.get(i);
             // Otherwise, the admin's requests would have to wait for others, and come later.
             if (isForAdmin(first) != (first.client() == OPERATOR)) {
                 return false;
@@ -102,10 +102,10 @@ record GrowingCacheRules(int stage) implements Rules {
                 return false;
             }
         }
-        return Hiccups.explain(story.faults());
+        return NetworkFaultBursts.areWithinLimits(story.faults());
     }
 
-    private boolean disturbs(Request other, Request toAdmin) {
+    private boolean disturbs(ClientRequest other, ClientRequest toAdmin) {
         int later = other.at() - toAdmin.at();
         if (toAdmin.method().equals(CacheAdmin.FILL)) {
             return later < FILLING;
@@ -117,34 +117,34 @@ record GrowingCacheRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        CachePlacement placement = CachePlacement.of(run);
-        List<Answer> answers =
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        CachePlacementChecker placement = CachePlacementChecker.of(run);
+        List<CompletedRequest> answers =
                 run.answers().stream().filter(it -> !isForAdmin(it.request())).toList();
-        var responses = new CacheResponses(answers, placement.admin().loaded());
+        var responses = new CacheResponseChecker(answers, placement.admin().loaded());
         return Stream.concat(responses.wrong().stream(), placement.wrong().stream())
-                .min(Comparator.comparingInt(Mistake::at))
+                .min(Comparator.comparingInt(RuleViolation::at))
                 .or(() -> responses.outOfOrder(run));
     }
 
     @Override
     public List<Measurement> measurements() {
         int servers = CacheAdmin.FIRST_SERVERS + (stage == 1 ? 0 : 1);
-        var growth = new ArrayList<>(List.of(toAdmin(10, CacheAdmin.FILL, "user", CachePlacement.MANY_KEYS)));
+        var growth = new ArrayList<>(List.of(toAdmin(10, CacheAdmin.FILL, "user", CachePlacementChecker.MANY_KEYS)));
         if (stage > 1) {
             growth.add(toAdmin(500, CacheAdmin.ADD_SERVER));
         }
-        var traffic = new ArrayList<Request>();
+        var traffic = new ArrayList<ClientRequest>();
         for (int i = 0; i < 100; i++) {
             String server = "n" + (1 + i % servers);
             traffic.add(
                     i % 2 == 0
-                            ? Request.of(400 + 5 * i, OPERATOR + 1 + i, server, PUT, "user" + i, "v" + (1 + i))
-                            : Request.of(400 + 5 * i, OPERATOR + 1 + i, server, GET, "user" + i));
+                            ? ClientRequest.of(400 + 5 * i, OPERATOR + 1 + i, server, PUT, "user" + i, "v" + (1 + i))
+                            : ClientRequest.of(400 + 5 * i, OPERATOR + 1 + i, server, GET, "user" + i));
         }
         var grows = new Story(servers, 1, growth, List.of(), List.of());
         var all = new ArrayList<Measurement>();
-        all.add(Measurements.messagesPerRequest(grows.with(traffic, List.of())));
+        all.add(StandardMeasurements.messagesPerRequest(grows.with(traffic, List.of())));
         all.add(new Measurement("Keys on the fullest server", "of 1,000", grows, GrowingCacheRules::fullest));
         if (stage > 1) {
             all.add(new Measurement("Keys that move when n4 joins", "of 1,000", grows, GrowingCacheRules::moved));
@@ -157,8 +157,8 @@ record GrowingCacheRules(int stage) implements Rules {
         return all;
     }
 
-    private static double fullest(Run run) {
-        CachePlacement placement = CachePlacement.of(run);
+    private static double fullest(SimulatedRun run) {
+        CachePlacementChecker placement = CachePlacementChecker.of(run);
         Inventory last = placement.admin().inventories().getLast();
         return last.members().stream()
                 .mapToLong(it -> placement.share(last, it))
@@ -166,13 +166,13 @@ record GrowingCacheRules(int stage) implements Rules {
                 .orElse(0);
     }
 
-    private static double moved(Run run) {
-        CachePlacement placement = CachePlacement.of(run);
+    private static double moved(SimulatedRun run) {
+        CachePlacementChecker placement = CachePlacementChecker.of(run);
         List<Inventory> inventories = placement.admin().inventories();
         return placement.moved(inventories.getFirst(), inventories.getLast());
     }
 
-    private static double slowest(Run run) {
+    private static double slowest(SimulatedRun run) {
         return run.answers().stream()
                 .mapToInt(it -> it.end() - it.start())
                 .max()

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Call;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 
 /// The transactions lab: transactions interleave on one server. One client makes all requests, so their order is
 /// deterministic.
-record IsolationRules(int stage) implements Rules {
+record IsolationRules(int stage) implements LabRules {
     static final String BEGIN = "begin";
     static final String READ = "read";
     static final String WRITE = "write";
@@ -35,25 +35,25 @@ record IsolationRules(int stage) implements Rules {
         return stage == 4;
     }
 
-    static String transaction(Request request) {
+    static String transaction(ClientRequest request) {
         return String.valueOf(request.arguments().getFirst());
     }
 
     @Override
     public Story story(Random random, int size) {
-        return told(Requests.seed(random), new IsolationStories(random).any(size));
+        return told(RandomRequests.seed(random), new IsolationStoryGenerator(random).any(size));
     }
 
-    private Story told(long seed, List<Request> requests) {
+    private Story told(long seed, List<ClientRequest> requests) {
         return new Story(1, seed, deletes() ? inTime(requests) : requests, List.of(), List.of());
     }
 
     /// Drops the requests that could arrive after their transaction has expired.
-    private static List<Request> inTime(List<Request> requests) {
+    private static List<ClientRequest> inTime(List<ClientRequest> requests) {
         var began = new HashMap<String, Integer>();
-        var kept = new ArrayList<Request>();
+        var kept = new ArrayList<ClientRequest>();
         int latest = 0;
-        for (Request request : requests) {
+        for (ClientRequest request : requests) {
             int at = Math.max(latest + PATIENCE + 1, request.at());
             began.putIfAbsent(transaction(request), request.at());
             if (at - began.getOrDefault(transaction(request), 0) < LIFETIME - 100) {
@@ -73,7 +73,7 @@ record IsolationRules(int stage) implements Rules {
 
     /// Skips a request whose transaction lost its `begin` through shrinking.
     @Override
-    public Optional<Request> completed(Request planned, List<Answer> earlier) {
+    public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         boolean begun = planned.method().equals(BEGIN)
                 || earlier.stream().anyMatch(it -> transaction(it.request()).equals(transaction(planned)));
         return begun ? Optional.of(planned) : Optional.empty();
@@ -90,14 +90,14 @@ record IsolationRules(int stage) implements Rules {
     }
 
     @Override
-    public int patience() {
+    public int clientTimeoutMillis() {
         return PATIENCE;
     }
 
-    /// Zero latency, because overlapping requests could take effect in either order, which would excuse a server that
-    /// orders them by its clock.
+    /// Zero latency, because overlapping requests could take effect in either order, which would excuse a server
+    /// that orders them by its clock.
     @Override
-    public int clientDistance() {
+    public int clientLatencyMillis() {
         return 0;
     }
 
@@ -117,31 +117,31 @@ record IsolationRules(int stage) implements Rules {
     }
 
     @Override
-    public int recovery() {
-        return LIFETIME + OldVersions.GRACE + 100;
+    public int recoveryMillis() {
+        return LIFETIME + OldVersionChecker.GRACE + 100;
     }
 
     @Override
-    public boolean inspects(Call call) {
+    public boolean inspects(HandlerCall call) {
         return deletes();
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        var history = new IsolationHistory(stage);
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        var history = new IsolationChecker(stage);
         return history.follow(run.answers())
-                .or(() -> deletes() ? OldVersions.kept(run, history.all()) : Optional.empty());
+                .or(() -> deletes() ? OldVersionChecker.kept(run, history.all()) : Optional.empty());
     }
 
     @Override
     public List<Measurement> measurements() {
-        Story story = told(1, new IsolationStories(new Random(1)).load());
+        Story story = told(1, new IsolationStoryGenerator(new Random(1)).load());
         var failed = new Measurement("Failed commits, of 100", "", story, run -> (double) run.answers().stream()
                 .filter(it -> it.is(COMMIT))
                 .filter(it -> Boolean.FALSE.equals(it.result()))
                 .count());
         if (deletes()) {
-            return List.of(failed, new Measurement("Most values in memory", "", story, OldVersions::most));
+            return List.of(failed, new Measurement("Most values in memory", "", story, OldVersionChecker::most));
         }
         return stage == 1 ? List.of() : List.of(failed);
     }

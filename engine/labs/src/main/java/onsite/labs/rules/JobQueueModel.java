@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import onsite.labs.rules.PossibleStates.Next;
-import onsite.labs.world.Answer;
+import onsite.labs.rules.PossibleStatesChecker.Next;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Values;
+import onsite.labs.world.JsonValues;
 
 /// The model of a correct job scheduler, which defines the allowed replies. Its state is the jobs by name.
 ///
@@ -56,7 +56,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
         return 1_000 << (attempt - 1);
     }
 
-    Next<Map<String, Job>> next(Map<String, Job> jobs, Answer answer) {
+    Next<Map<String, Job>> next(Map<String, Job> jobs, CompletedRequest answer) {
         return switch (answer.request().method()) {
             case DelayedJobsRules.SCHEDULE -> schedule(jobs, answer);
             case DelayedJobsRules.TAKE -> take(jobs, answer);
@@ -84,18 +84,18 @@ record JobQueueModel(Downtime downtime, boolean retries) {
     }
 
     /// Whether n1 must have acted on it before this request.
-    private boolean isOverdue(int time, Answer answer) {
+    private boolean isOverdue(int time, CompletedRequest answer) {
         return noticed(time) < answer.start()
                 && downtime.crashes().stream().noneMatch(it -> it.overlaps(answer.start() - SLACK, answer.end()));
     }
 
     /// Returns the job if a worker may still hold it.
-    private Optional<Job> held(Job job, Answer answer) {
+    private Optional<Job> held(Job job, CompletedRequest answer) {
         return Optional.of(job).filter(it -> it.phase == Phase.HELD && !isOverdue(it.latest, answer));
     }
 
     /// Returns the job's state after its attempt has expired; empty if a worker must still hold it.
-    private Optional<Job> released(Job job, Answer answer) {
+    private Optional<Job> released(Job job, CompletedRequest answer) {
         if (job.phase != Phase.HELD) {
             return Optional.of(job);
         }
@@ -104,18 +104,18 @@ record JobQueueModel(Downtime downtime, boolean retries) {
                 : Optional.of(job.failed(job.earliest, noticed(job.latest)));
     }
 
-    private Optional<Job> released(Job job, Answer answer, Phase phase) {
+    private Optional<Job> released(Job job, CompletedRequest answer, Phase phase) {
         return released(job, answer).filter(it -> it.phase == phase);
     }
 
-    private static Next<Map<String, Job>> schedule(Map<String, Job> jobs, Answer answer) {
+    private static Next<Map<String, Job>> schedule(Map<String, Job> jobs, CompletedRequest answer) {
         String name = Replies.argument(answer, 0);
         int delay = Replies.number(answer, 1);
         var job = new Job(Phase.WAITING, 0, "", answer.start() + delay, answer.end() + delay);
         return Next.of(jobs.containsKey(name) ? jobs : with(jobs, name, job));
     }
 
-    private Next<Map<String, Job>> take(Map<String, Job> jobs, Answer answer) {
+    private Next<Map<String, Job>> take(Map<String, Job> jobs, CompletedRequest answer) {
         if (!answer.isOk()) {
             return Next.anyOf(jobs.keySet().stream()
                     .flatMap(name -> handOut(jobs, name, answer).states().stream())
@@ -135,7 +135,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
     }
 
     /// Returns the job that has been due longest, among those that n1 must know are due.
-    private Optional<Map.Entry<String, Job>> longestDue(Map<String, Job> jobs, Answer answer) {
+    private Optional<Map.Entry<String, Job>> longestDue(Map<String, Job> jobs, CompletedRequest answer) {
         var due = new ArrayList<Map.Entry<String, Job>>();
         jobs.forEach((name, job) -> released(job, answer, Phase.WAITING)
                 .filter(it -> isOverdue(it.latest, answer))
@@ -143,9 +143,9 @@ record JobQueueModel(Downtime downtime, boolean retries) {
         return due.stream().min((a, b) -> a.getValue().latest - b.getValue().latest);
     }
 
-    private Next<Map<String, Job>> handOut(Map<String, Job> jobs, String name, Answer answer) {
+    private Next<Map<String, Job>> handOut(Map<String, Job> jobs, String name, CompletedRequest answer) {
         String worker = Replies.argument(answer, 0);
-        String gets = worker + " gets " + Values.text(name);
+        String gets = worker + " gets " + JsonValues.text(name);
         Job known = jobs.get(name);
         if (known == null) {
             return Next.wrong(gets + ", which no confirmed request has scheduled.");
@@ -164,7 +164,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
                                             gets,
                                             early,
                                             job.attempts,
-                                            Checks.count(backoff(job.attempts) / 1_000, "second")));
+                                            ConsistencyChecks.count(backoff(job.attempts) / 1_000, "second")));
         }
         var older = longestDue(jobs, answer).filter(it -> it.getValue().latest + SLACK < job.earliest);
         if (older.isPresent()) {
@@ -175,7 +175,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
         return Next.of(with(jobs, name, retries ? taken : taken.in(Phase.FINISHED)));
     }
 
-    private Next<Map<String, Job>> cancel(Map<String, Job> jobs, Answer answer) {
+    private Next<Map<String, Job>> cancel(Map<String, Job> jobs, CompletedRequest answer) {
         String name = Replies.argument(answer, 0);
         Job known = jobs.get(name);
         if (known == null) {
@@ -187,14 +187,15 @@ record JobQueueModel(Downtime downtime, boolean retries) {
             return !may || held(known, answer).isPresent()
                     ? Next.of(jobs)
                     : Next.wrong("n1 replies false to canceling %s, although %s."
-                            .formatted(Values.text(name), condition(job)));
+                            .formatted(JsonValues.text(name), condition(job)));
         }
         return may
                 ? Next.of(with(jobs, name, job.in(Phase.CANCELED)))
-                : Next.wrong("n1 says that %s is canceled, although %s.".formatted(Values.text(name), condition(job)));
+                : Next.wrong(
+                        "n1 says that %s is canceled, although %s.".formatted(JsonValues.text(name), condition(job)));
     }
 
-    private Next<Map<String, Job>> report(Map<String, Job> jobs, Answer answer) {
+    private Next<Map<String, Job>> report(Map<String, Job> jobs, CompletedRequest answer) {
         String worker = Replies.argument(answer, 0);
         String name = Replies.argument(answer, 1);
         Job job = jobs.get(name);
@@ -202,7 +203,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
             return Next.of(jobs);
         }
         boolean own = job.phase == Phase.HELD && job.worker.equals(worker);
-        String report = "%s's “%s” for %s".formatted(worker, answer.request().method(), Values.text(name));
+        String report = "%s's “%s” for %s".formatted(worker, answer.request().method(), JsonValues.text(name));
         if (answer.isOk() && !Replies.isTrue(answer)) {
             return own
                     ? released(job, answer)
@@ -222,12 +223,12 @@ record JobQueueModel(Downtime downtime, boolean retries) {
         return Next.of(with(jobs, name, succeeds ? job.in(Phase.FINISHED) : failed));
     }
 
-    private Next<Map<String, Job>> deadLetters(Map<String, Job> jobs, Answer answer) {
+    private Next<Map<String, Job>> deadLetters(Map<String, Job> jobs, CompletedRequest answer) {
         List<?> listed = answer.result() instanceof List<?> names ? names : List.of();
         Map<String, Job> after = jobs;
         for (Object name : listed) {
             Job job = jobs.get(String.valueOf(name));
-            String lists = "n1 lists " + Values.text(name) + " as a dead letter";
+            String lists = "n1 lists " + JsonValues.text(name) + " as a dead letter";
             if (job == null) {
                 return Next.wrong(lists + ", although no worker has had it.");
             }
@@ -245,7 +246,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
                     && held(each.getValue(), answer).isEmpty()
                     && released(each.getValue(), answer, Phase.DEAD).isPresent()) {
                 return Next.wrong("%s has failed four times, but isn't among the dead letters."
-                        .formatted(Values.text(each.getKey())));
+                        .formatted(JsonValues.text(each.getKey())));
             }
         }
         return Next.of(after);
@@ -263,7 +264,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
     }
 
     private static String subject(String name, Job job) {
-        return (job.attempts == 0 ? "" : "attempt " + (job.attempts + 1) + " of ") + Values.text(name);
+        return (job.attempts == 0 ? "" : "attempt " + (job.attempts + 1) + " of ") + JsonValues.text(name);
     }
 
     private static String millis(int milliseconds) {

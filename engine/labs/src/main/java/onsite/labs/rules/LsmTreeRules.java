@@ -6,10 +6,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.labs.world.Benchmark;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
+import onsite.labs.world.RuleViolation;
 import onsite.labs.world.Story;
 
 /// The LSM tree lab: a store with append-only files. Stage 1 needs sorted files, stage 2 compaction, and stage 3 has
@@ -17,7 +17,7 @@ import onsite.labs.world.Story;
 record LsmTreeRules(int stage) implements StoreRules {
     @Override
     public Story story(Random random, int size) {
-        return TreeStories.of(random, size, true, stage == 1);
+        return TreeStoryGenerator.of(random, size, true, stage == 1);
     }
 
     @Override
@@ -26,12 +26,12 @@ record LsmTreeRules(int stage) implements StoreRules {
     }
 
     @Override
-    public boolean allows(Request request) {
+    public boolean allows(ClientRequest request) {
         return request.client() == 1;
     }
 
     @Override
-    public Stream<Optional<Mistake>> excesses(StoreCosts costs) {
+    public Stream<Optional<RuleViolation>> excesses(DiskCostChecker costs) {
         return Stream.of(
                 costs.onlyAppends(),
                 costs.startReads(16_000),
@@ -49,11 +49,11 @@ record LsmTreeRules(int stage) implements StoreRules {
     /// Stage 1 has none, because the workload is too large without compaction.
     @Override
     public List<Measurement> measurements() {
-        return stage == 1 ? List.of() : Amplification.all();
+        return stage == 1 ? List.of() : AmplificationBenchmark.all();
     }
 
     @Override
     public List<Benchmark> benchmarks() {
-        return stage == 1 ? List.of() : Amplification.REAL.systems();
+        return stage == 1 ? List.of() : AmplificationBenchmark.REAL.systems();
     }
 }

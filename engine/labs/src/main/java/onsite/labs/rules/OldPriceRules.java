@@ -8,29 +8,29 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
-import onsite.labs.world.Script;
-import onsite.labs.world.Service;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.SimulatedService;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryScript;
 
 /// The cache invalidation lab: three shops read prices through a cache, and change them in a database.
-record OldPriceRules(int stage) implements Rules {
+record OldPriceRules(int stage) implements LabRules {
     static final String PRICE = "price";
     static final String CHANGE = "change";
 
     @Override
     public Story story(Random random, int size) {
-        return new OldPriceStories(random, stage).calm(size);
+        return new OldPriceStoryGenerator(random, stage).calm(size);
     }
 
     @Override
-    public Optional<Consumer<Script>> director(Random random) {
+    public Optional<Consumer<StoryScript>> director(Random random) {
         return stage > 1 && random.nextInt(5) == 0
                 ? Optional.empty()
-                : Optional.of(Playback.of(new OldPriceStories(random, stage).aimed()));
+                : Optional.of(StoryPlayback.of(new OldPriceStoryGenerator(random, stage).aimed()));
     }
 
     @Override
@@ -45,14 +45,14 @@ record OldPriceRules(int stage) implements Rules {
     @Override
     public boolean isFair(Story story) {
         return stage > 1
-                ? Disruption.areWithin(story, faults())
-                : Disruption.areWithin(story, Set.of(Kind.LATE))
+                ? FaultWindow.areWithin(story, faults())
+                : FaultWindow.areWithin(story, Set.of(Kind.LATE))
                         && story.faults().stream()
                                 .allMatch(it -> it.servers().getLast().equals(PriceDatabase.NAME));
     }
 
     @Override
-    public Map<String, Service> services() {
+    public Map<String, SimulatedService> services() {
         return Map.of(PriceCache.NAME, new PriceCache(), PriceDatabase.NAME, new PriceDatabase());
     }
 
@@ -62,13 +62,13 @@ record OldPriceRules(int stage) implements Rules {
     }
 
     @Override
-    public int patience() {
+    public int clientTimeoutMillis() {
         return 3_000;
     }
 
     @Override
-    public int recovery() {
-        return Mishaps.LATE_MAX + 200;
+    public int recoveryMillis() {
+        return FaultGenerators.LATE_MAX + 200;
     }
 
     @Override
@@ -82,13 +82,13 @@ record OldPriceRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        return new PriceChecks(run, stage).firstMistake();
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return new PriceChecker(run, stage).firstMistake();
     }
 
     @Override
     public List<Measurement> measurements() {
-        Story story = new OldPriceStories(new Random(1), stage).load();
+        Story story = new OldPriceStoryGenerator(new Random(1), stage).load();
         return List.of(
                 new Measurement(
                         "Selects per 1,000 reads",
@@ -106,7 +106,7 @@ record OldPriceRules(int stage) implements Rules {
                         run -> times(run, CHANGE).average().orElse(0)));
     }
 
-    private static IntStream times(Run run, String method) {
+    private static IntStream times(SimulatedRun run, String method) {
         return run.answers().stream().filter(it -> it.is(method)).mapToInt(it -> it.end() - it.start());
     }
 }

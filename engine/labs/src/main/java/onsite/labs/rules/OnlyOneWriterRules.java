@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import onsite.labs.world.Answer;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 import org.jspecify.annotations.Nullable;
 
 /// The leases and fencing lab. Clients are workers that lease a lock from n1, and from stage 2 on, write a report on
 /// n2. Each gets the lock at most once, and a paused worker is one whose next request comes late.
-record OnlyOneWriterRules(int stage) implements Rules {
+record OnlyOneWriterRules(int stage) implements LabRules {
     static final String ACQUIRE = "acquire";
     static final String RENEW = "renew";
     static final String RELEASE = "release";
@@ -33,18 +33,19 @@ record OnlyOneWriterRules(int stage) implements Rules {
 
     @Override
     public Story story(Random random, int size) {
-        return new OnlyOneWriterStories(random, stage > 1, stage > 2).story(servers(), size);
+        return new OnlyOneWriterStoryGenerator(random, stage > 1, stage > 2).story(servers(), size);
     }
 
     /// Adds the worker's token. A worker without one can only acquire, and one that has released
     /// doesn't renew.
     @Override
-    public Optional<Request> completed(Request planned, List<Answer> earlier) {
+    public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         String method = planned.method();
-        List<Answer> own = earlier.stream()
+        List<CompletedRequest> own = earlier.stream()
                 .filter(it -> it.request().client() == planned.client())
                 .toList();
-        Optional<Answer> grant = own.stream().filter(Leases::isGrant).findFirst();
+        Optional<CompletedRequest> grant =
+                own.stream().filter(LeaseChecker::isGrant).findFirst();
         List<@Nullable Object> arguments = new ArrayList<>(planned.arguments());
         if (method.equals(ACQUIRE)) {
             if (grant.isPresent()) {
@@ -56,7 +57,7 @@ record OnlyOneWriterRules(int stage) implements Rules {
             }
             arguments.addFirst(grant.get().result());
         }
-        return Optional.of(new Request(planned.at(), planned.client(), serverFor(method), method, arguments));
+        return Optional.of(new ClientRequest(planned.at(), planned.client(), serverFor(method), method, arguments));
     }
 
     static String serverFor(String method) {
@@ -88,19 +89,19 @@ record OnlyOneWriterRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
         return run.answers().stream()
-                .filter(Answer::isOk)
+                .filter(CompletedRequest::isOk)
                 .flatMap(it -> malformed(it).stream())
                 .findFirst()
-                .or(() -> Checks.available(run, 1))
+                .or(() -> ConsistencyChecks.available(run, 1))
                 .or(() -> {
-                    var leases = new Leases(run, stage > 2);
-                    return leases.wrong().or(() -> new Fencing(run, leases).wrong());
+                    var leases = new LeaseChecker(run, stage > 2);
+                    return leases.wrong().or(() -> new FencingChecker(run, leases).wrong());
                 });
     }
 
-    private static Optional<Mistake> malformed(Answer answer) {
+    private static Optional<RuleViolation> malformed(CompletedRequest answer) {
         Object result = answer.result();
         String expected = switch (answer.request().method()) {
             case ACQUIRE -> (result instanceof Long token && token >= 0) ? "" : "a positive token or 0";
@@ -110,23 +111,27 @@ record OnlyOneWriterRules(int stage) implements Rules {
         };
         return expected.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Mistake.in(
+                : Optional.of(RuleViolation.in(
                         answer,
                         "%s responds to %s with %s instead of %s."
-                                .formatted(answer.server(), answer.request().method(), Values.text(result), expected)));
+                                .formatted(
+                                        answer.server(),
+                                        answer.request().method(),
+                                        JsonValues.text(result),
+                                        expected)));
     }
 
     /// One worker renews ten times and dies, and another one tries every 20 ms.
     @Override
     public List<Measurement> measurements() {
-        int start = 2 * Leases.FREE;
-        var requests = new ArrayList<>(List.of(Request.of(start, 1, LOCK, ACQUIRE)));
+        int start = 2 * LeaseChecker.FREE;
+        var requests = new ArrayList<>(List.of(ClientRequest.of(start, 1, LOCK, ACQUIRE)));
         for (int i = 1; i <= 10; i++) {
-            requests.add(Request.of(start + 300 * i, 1, LOCK, RENEW));
+            requests.add(ClientRequest.of(start + 300 * i, 1, LOCK, RENEW));
         }
         int dies = requests.getLast().at();
-        for (int at = dies + 20; at <= dies + 2 * Leases.FREE; at += 20) {
-            requests.add(Request.of(at, 2, LOCK, ACQUIRE));
+        for (int at = dies + 20; at <= dies + 2 * LeaseChecker.FREE; at += 20) {
+            requests.add(ClientRequest.of(at, 2, LOCK, ACQUIRE));
         }
         var story = new Story(servers(), 1, requests, List.of(), List.of());
         return List.of(
@@ -135,6 +140,6 @@ record OnlyOneWriterRules(int stage) implements Rules {
                         "ms",
                         story,
                         run -> run.answers().getLast().start() - dies),
-                Measurements.responseTime(story));
+                StandardMeasurements.responseTime(story));
     }
 }

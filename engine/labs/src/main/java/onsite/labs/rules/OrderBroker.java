@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Service;
+import onsite.labs.world.SimulatedService;
 
 /// The simulated message broker between shop and warehouse. It confirms stored messages, and redelivers each until it's
 /// acknowledged.
-final class OrderBroker implements Service {
+final class OrderBroker implements SimulatedService {
     static final String NAME = "broker";
     static final String WAREHOUSE = "n2";
 
@@ -61,7 +61,7 @@ final class OrderBroker implements Service {
 
     /// Requeues unacknowledged messages on a restart, because a crash loses the timers.
     @Override
-    public void start(Turn turn) {
+    public void start(CallContext turn) {
         if (turn.now() == 0 && outage.isPresent()) {
             turn.after(outage.get().at(), "disconnect");
             turn.after(outage.get().until(), "connect");
@@ -71,7 +71,7 @@ final class OrderBroker implements Service {
     }
 
     @Override
-    public void handle(Turn turn) {
+    public void handle(CallContext turn) {
         if (turn.is("publish")) {
             String order = turn.number(1) + " " + turn.text(2);
             queue.publish(++messages, order);
@@ -91,7 +91,7 @@ final class OrderBroker implements Service {
         deliver(turn);
     }
 
-    private void timer(Turn turn) {
+    private void timer(CallContext turn) {
         if (turn.is("timeOut") && turn.value(0) instanceof Long tag) {
             Long id = tags.get(tag);
             if (id != null && tag.equals(latest.get(id))) {
@@ -108,7 +108,7 @@ final class OrderBroker implements Service {
         }
     }
 
-    private void deliver(Turn turn) {
+    private void deliver(CallContext turn) {
         for (OrderQueue.Delivery each : queue.deliveries()) {
             long tag = tags.size() + 1L;
             tags.put(tag, each.id());
@@ -122,7 +122,7 @@ final class OrderBroker implements Service {
     }
 
     @Override
-    public Map<String, Object> knows() {
+    public Map<String, Object> visibleState() {
         return Map.of("messages", List.copyOf(open.values()));
     }
 }

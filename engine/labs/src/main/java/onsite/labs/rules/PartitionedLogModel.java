@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.labs.rules.ConsumerGroup.Member;
-import onsite.labs.rules.PossibleStates.Next;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Values;
+import onsite.labs.rules.PossibleStatesChecker.Next;
+import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.JsonValues;
 
 /// The model of a correct broker, which defines the allowed replies. The broker chooses the partition of each key and
 /// of each consumer, so the model learns both from its replies.
@@ -23,7 +23,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
     /// How many milliseconds n1 may be late in expiring a session.
     static final int SLACK = 250;
 
-    static final State EMPTY = new State(Collections.nCopies(Fetched.PARTITIONS, List.of()), Map.of(), Map.of());
+    static final State EMPTY = new State(Collections.nCopies(PartitionReply.PARTITIONS, List.of()), Map.of(), Map.of());
 
     private static final int BATCH = 5;
 
@@ -39,18 +39,18 @@ record PartitionedLogModel(Downtime downtime, int stage) {
             return new State(longer, known, groups);
         }
 
-        ConsumerGroup group(Answer answer) {
+        ConsumerGroup group(CompletedRequest answer) {
             return groups.getOrDefault(Replies.argument(answer, 0), ConsumerGroup.NEW);
         }
 
-        State with(Answer answer, ConsumerGroup group) {
+        State with(CompletedRequest answer, ConsumerGroup group) {
             var all = new TreeMap<>(groups);
             all.put(Replies.argument(answer, 0), group);
             return new State(partitions, keys, all);
         }
     }
 
-    Next<State> next(State state, Answer answer) {
+    Next<State> next(State state, CompletedRequest answer) {
         return switch (answer.request().method()) {
             case SmallKafkaRules.PUBLISH -> publish(state, answer);
             case SmallKafkaRules.POLL -> answer.isOk() ? poll(state, answer) : leave(state, answer);
@@ -59,54 +59,58 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         };
     }
 
-    private static Next<State> publish(State state, Answer answer) {
+    private static Next<State> publish(State state, CompletedRequest answer) {
         String key = Replies.argument(answer, 0);
         String value = Replies.argument(answer, 1);
         Integer home = state.keys.get(key);
         if (!answer.isOk()) {
-            return Next.anyOf(IntStream.range(0, Fetched.PARTITIONS)
+            return Next.anyOf(IntStream.range(0, PartitionReply.PARTITIONS)
                     .filter(it -> home == null || home == it)
                     .mapToObj(it -> state.appended(it, key, value))
                     .toList());
         }
-        Fetched position = Fetched.position(answer).orElseThrow();
+        PartitionReply position = PartitionReply.position(answer).orElseThrow();
         int partition = position.partition();
         if (home != null && home != partition) {
             return Next.wrong("The key %s goes to partition %d, although its earlier values are in partition %d."
-                    .formatted(Values.text(key), partition, home));
+                    .formatted(JsonValues.text(key), partition, home));
         }
         int length = state.partitions.get(partition).size();
         return position.offset() == length
                 ? Next.of(state.appended(partition, key, value))
                 : Next.wrong("%s gets offset %d, although partition %d had %s before it."
-                        .formatted(Values.text(value), position.offset(), partition, Checks.count(length, "value")));
+                        .formatted(
+                                JsonValues.text(value),
+                                position.offset(),
+                                partition,
+                                ConsistencyChecks.count(length, "value")));
     }
 
     /// Removes a consumer from its group. Also used for a poll that a crash interrupts, which may have revoked the
     /// consumer's partitions.
-    private static Next<State> leave(State state, Answer answer) {
+    private static Next<State> leave(State state, CompletedRequest answer) {
         String consumer = Replies.argument(answer, 1);
         return Next.of(state.with(answer, state.group(answer).without(consumer)));
     }
 
-    private boolean mayBeOut(Member member, Answer answer) {
+    private boolean mayBeOut(Member member, CompletedRequest answer) {
         return (stage > 2 && answer.end() >= member.start() + SESSION)
                 || downtime.firstCrash(member.start(), answer.end()).isPresent();
     }
 
-    private boolean isOut(Member member, Answer answer) {
+    private boolean isOut(Member member, CompletedRequest answer) {
         return (stage > 2 && answer.start() > member.end() + SESSION + SLACK) || hasCrashedSince(member, answer);
     }
 
     /// Whether n1 crashed since the member's last poll. Requests and replies each take a millisecond.
-    private boolean hasCrashedSince(Member member, Answer answer) {
+    private boolean hasCrashedSince(Member member, CompletedRequest answer) {
         return downtime.firstCrash(member.end() - 1, answer.start()).isPresent();
     }
 
-    private Next<State> poll(State state, Answer answer) {
+    private Next<State> poll(State state, CompletedRequest answer) {
         String consumer = Replies.argument(answer, 1);
-        List<Fetched> entries = Fetched.all(answer).orElseThrow();
-        if (stage == 1 && entries.size() < Fetched.PARTITIONS) {
+        List<PartitionReply> entries = PartitionReply.all(answer).orElseThrow();
+        if (stage == 1 && entries.size() < PartitionReply.PARTITIONS) {
             return Next.wrong("%s's poll returns %d of the 4 partitions.".formatted(consumer, entries.size()));
         }
         ConsumerGroup group = state.group(answer);
@@ -115,7 +119,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
             changes |= mayBeOut(member.getValue(), answer);
             group = isOut(member.getValue(), answer) ? group.without(member.getKey()) : group;
         }
-        for (Fetched entry : entries) {
+        for (PartitionReply entry : entries) {
             var owner = group.owner(entry.partition()).filter(it -> !it.getKey().equals(consumer));
             if (owner.isPresent()) {
                 Member former = owner.get().getValue();
@@ -130,7 +134,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
                 return Next.wrong(wrong.get());
             }
         }
-        Set<Integer> owned = entries.stream().map(Fetched::partition).collect(Collectors.toSet());
+        Set<Integer> owned = entries.stream().map(PartitionReply::partition).collect(Collectors.toSet());
         group = group.with(consumer, new Member(answer.start(), answer.end(), owned));
         group = changes ? group.unsettled() : group.polledBy(consumer);
         return group.unfairness()
@@ -139,7 +143,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
                 .orElse(Next.of(state.with(answer, group)));
     }
 
-    private static Optional<String> wrongValues(State state, Answer answer, Fetched entry) {
+    private static Optional<String> wrongValues(State state, CompletedRequest answer, PartitionReply entry) {
         String consumer = Replies.argument(answer, 1);
         int offset = state.group(answer).offset(entry.partition());
         if (entry.offset() != offset) {
@@ -172,10 +176,10 @@ record PartitionedLogModel(Downtime downtime, int stage) {
     }
 
     private static String valueAt(List<String> values, int index) {
-        return index < values.size() ? Values.text(values.get(index)) : "nothing";
+        return index < values.size() ? JsonValues.text(values.get(index)) : "nothing";
     }
 
-    private Next<State> done(State state, Answer answer) {
+    private Next<State> done(State state, CompletedRequest answer) {
         String consumer = Replies.argument(answer, 1);
         int partition = Replies.number(answer, 2);
         ConsumerGroup group = state.group(answer);

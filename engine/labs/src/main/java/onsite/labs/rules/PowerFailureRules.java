@@ -7,13 +7,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.labs.world.DiskUse;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.DiskEvent;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 
 /// The write-ahead log lab. Stage 1 has crashes, stage 2 torn writes, stage 3 a space limit, stage 4 a full disk, and
@@ -24,11 +24,11 @@ record PowerFailureRules(int stage) implements StoreRules {
     private static final int CROWD = 40;
 
     /// The extra latency that makes a sync take 100 ms.
-    private static final int SLOWEST = 100 - Run.SYNC_MILLISECONDS;
+    private static final int SLOWEST = 100 - SimulatedRun.SYNC_MILLISECONDS;
 
     @Override
     public Story story(Random random, int size) {
-        var story = new StoreStory(random);
+        var story = new StoreStoryBuilder(random);
         boolean crowded = stage >= 5 && size % 5 == 1;
         if (crowded) {
             crowd(story, random, 1 + size / 6);
@@ -37,13 +37,13 @@ record PowerFailureRules(int stage) implements StoreRules {
         } else if (size == 8 && stage >= 3) {
             turnover(story, random);
         } else if (size > (stage >= 3 ? 8 : 12)) {
-            mixed(story, random, Requests.between(random, 50, 160), true);
+            mixed(story, random, RandomRequests.logUniform(random, 50, 160), true);
         } else {
             mixed(story, random, size, random.nextInt(4) == 0);
         }
         int end = story.now();
         if (crowded || random.nextInt(5) == 0) {
-            int extra = crowded ? SLOWEST : Requests.between(random, 10, SLOWEST);
+            int extra = crowded ? SLOWEST : RandomRequests.logUniform(random, 10, SLOWEST);
             story.add(Kind.SLOW_DISK, 1, end + PATIENCE, extra);
         }
         if (stage >= 4 && random.nextInt(3) > 0) {
@@ -57,10 +57,10 @@ record PowerFailureRules(int stage) implements StoreRules {
     }
 
     /// Adds periods with a full disk, often with room for some more records, but not for a copy of everything.
-    private static void fill(StoreStory story, Random random, int end) {
+    private static void fill(StoreStoryBuilder story, Random random, int end) {
         int at = 1 + random.nextInt(end);
         while (at < end) {
-            int until = at + Requests.between(random, 30, 2_000);
+            int until = at + RandomRequests.logUniform(random, 30, 2_000);
             int room = random.nextInt(3) == 0 ? random.nextInt(30) : random.nextInt(1_200);
             story.add(Kind.FULL_DISK, at, until, room);
             at = until + 1 + random.nextInt(end);
@@ -71,7 +71,7 @@ record PowerFailureRules(int stage) implements StoreRules {
         return (large ? "account-100000000" : "k") + number;
     }
 
-    private static void mixed(StoreStory story, Random random, int count, boolean large) {
+    private static void mixed(StoreStoryBuilder story, Random random, int count, boolean large) {
         int keys = count > 20 ? random.nextInt(KEYS / 2, KEYS + 1) : 1 + random.nextInt(3);
         int clients = random.nextBoolean() ? 1 : FEW_CLIENTS;
         for (int i = 0; i < count; i++) {
@@ -79,13 +79,13 @@ record PowerFailureRules(int stage) implements StoreRules {
                 story.restart();
             }
             if (clients > 1) {
-                story.next(1 + random.nextInt(clients), Requests.between(random, 1, 80));
+                story.next(1 + random.nextInt(clients), RandomRequests.logUniform(random, 1, 80));
             }
             any(story, random, key(1 + random.nextInt(keys), large), large);
         }
     }
 
-    private static void any(StoreStory story, Random random, String key, boolean large) {
+    private static void any(StoreStoryBuilder story, Random random, String key, boolean large) {
         int roll = random.nextInt(large ? 12 : 7);
         if (roll == 0) {
             story.ask("remove", key);
@@ -97,7 +97,7 @@ record PowerFailureRules(int stage) implements StoreRules {
     }
 
     /// Puts and removes many short-lived keys, so that leftovers of removed ones add up.
-    private static void sessions(StoreStory story, Random random) {
+    private static void sessions(StoreStoryBuilder story, Random random) {
         int open = 2 + random.nextInt(6);
         for (int i = 100; i < 400; i++) {
             story.put(key(i, true), 4, 40);
@@ -105,10 +105,10 @@ record PowerFailureRules(int stage) implements StoreRules {
         }
     }
 
-    /// Removes keys for good, and reads each soon after a restart, to catch a cleanup that reuses an interrupted one's
-    /// leftovers. The end is long enough to check space.
-    private static void turnover(StoreStory story, Random random) {
-        int batch = Mishaps.any(random, List.of(1, 2, 3, 6, 6));
+    /// Removes keys for good, and reads each soon after a restart, to catch a cleanup that reuses an interrupted
+    /// one's leftovers. The end is long enough to check space.
+    private static void turnover(StoreStoryBuilder story, Random random) {
+        int batch = FaultGenerators.any(random, List.of(1, 2, 3, 6, 6));
         int keys = 5 * KEYS;
         story.put(key(0, true), 90, 100);
         for (int next = batch; next <= keys; next += batch) {
@@ -121,7 +121,7 @@ record PowerFailureRules(int stage) implements StoreRules {
         }
     }
 
-    private static void crowd(StoreStory story, Random random, int rounds) {
+    private static void crowd(StoreStoryBuilder story, Random random, int rounds) {
         boolean large = random.nextBoolean();
         for (int i = 0; i < rounds * CROWD; i++) {
             story.next(1 + i % CROWD, random.nextInt(3));
@@ -142,12 +142,12 @@ record PowerFailureRules(int stage) implements StoreRules {
     }
 
     @Override
-    public boolean allows(Request request) {
+    public boolean allows(ClientRequest request) {
         return !request.method().equals("scan") && request.client() <= (stage >= 5 ? CROWD : FEW_CLIENTS);
     }
 
     @Override
-    public Stream<Optional<Mistake>> excesses(StoreCosts costs) {
+    public Stream<Optional<RuleViolation>> excesses(DiskCostChecker costs) {
         return Stream.of(
                 costs.writes(600, 4_000), costs.files(8), stage >= 3 ? costs.spaceByBytes(2, 4_000) : Optional.empty());
     }
@@ -161,21 +161,21 @@ record PowerFailureRules(int stage) implements StoreRules {
     public List<Measurement> measurements() {
         Story story = steady();
         var all = new ArrayList<Measurement>();
-        all.add(Amplification.ofWrites(story));
+        all.add(AmplificationBenchmark.ofWrites(story));
         all.add(new Measurement(
                 "Syncs per 100 writes",
                 "",
                 story,
                 run -> 100.0
-                        * new StoreCosts(run).uses(DiskUse.Kind.SYNC).count()
+                        * new DiskCostChecker(run).uses(DiskEvent.Kind.SYNC).count()
                         / run.answers().size()));
-        all.add(Measurements.responseTime(story));
+        all.add(StandardMeasurements.responseTime(story));
         return all;
     }
 
     /// Returns a workload in which each client writes as fast as it gets replies.
     private Story steady() {
-        var story = new StoreStory(new Random(1));
+        var story = new StoreStoryBuilder(new Random(1));
         int clients = stage >= 5 ? CROWD : FEW_CLIENTS;
         for (int i = 0; i < 240; i++) {
             story.next(1 + i % clients, 0);

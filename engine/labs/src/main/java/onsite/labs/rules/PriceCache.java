@@ -2,11 +2,11 @@ package onsite.labs.rules;
 
 import java.util.Map;
 import java.util.TreeMap;
-import onsite.labs.world.Misuse;
-import onsite.labs.world.Service;
+import onsite.labs.world.ApiMisuseException;
+import onsite.labs.world.SimulatedService;
 
 /// A simulated string cache, like Redis or Memcached. The empty string means no entry.
-final class PriceCache implements Service {
+final class PriceCache implements SimulatedService {
     static final String NAME = "cache";
 
     /// A request that stories use to make the cache lose all entries.
@@ -17,7 +17,7 @@ final class PriceCache implements Service {
     private final Map<String, Entry> entries = new TreeMap<>();
 
     @Override
-    public void handle(Turn turn) {
+    public void handle(CallContext turn) {
         entries.values().removeIf(entry -> entry.expires <= turn.now());
         String sender = turn.text(0);
         if (turn.is(RESTART) && sender.startsWith("c")) {
@@ -49,15 +49,15 @@ final class PriceCache implements Service {
         return entry == null ? "" : entry.value;
     }
 
-    private void store(Turn turn, String value, long ttl) {
+    private void store(CallContext turn, String value, long ttl) {
         if (ttl < 1 && !value.isEmpty()) {
-            throw new Misuse("cache needs a ttl of at least 1 ms, not " + ttl);
+            throw new ApiMisuseException("cache needs a ttl of at least 1 ms, not " + ttl);
         }
         entries.put(turn.text(2), new Entry(value, turn.now() + Math.min(ttl, Integer.MAX_VALUE)));
     }
 
     @Override
-    public Map<String, Object> knows() {
+    public Map<String, Object> visibleState() {
         var values = new TreeMap<String, String>();
         entries.forEach((key, entry) -> values.put(key, entry.value));
         return Map.of("entries", values);

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import onsite.labs.world.Service;
+import onsite.labs.world.SimulatedService;
 
 /// A simulated price database. It reads or writes as soon as a message arrives, and responds after a delay.
-final class PriceDatabase implements Service {
+final class PriceDatabase implements SimulatedService {
     static final String NAME = "db";
     static final int SELECT_MILLISECONDS = 50;
 
@@ -40,7 +40,7 @@ final class PriceDatabase implements Service {
     }
 
     @Override
-    public void handle(Turn turn) {
+    public void handle(CallContext turn) {
         if (turn.is("select")) {
             List<Version> all = versions(turn.text(2));
             selects.add(new Select(turn.now(), turn.text(2)));
@@ -56,12 +56,12 @@ final class PriceDatabase implements Service {
         }
     }
 
-    private static void respond(Turn turn, int after, String method, String price, int version) {
+    private static void respond(CallContext turn, int after, String method, String price, int version) {
         turn.after(after, "respond", turn.text(0), method, turn.text(1), turn.text(2), price, version);
     }
 
     @Override
-    public Map<String, Object> knows() {
+    public Map<String, Object> visibleState() {
         var prices = new TreeMap<>(FIRST_PRICES);
         versions.forEach((product, all) -> prices.put(product, all.getLast().price));
         prices.values().removeIf(String::isEmpty);

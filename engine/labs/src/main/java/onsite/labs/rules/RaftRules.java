@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LoggedEvent;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Note;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
-import onsite.labs.world.Script;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryScript;
 
 /// The Raft lab: five servers elect a leader, and act as one key-value store.
-record RaftRules(int stage) implements Rules {
+record RaftRules(int stage) implements LabRules {
     static final int SERVERS = 5;
     static final int MAJORITY = 3;
 
@@ -36,35 +36,35 @@ record RaftRules(int stage) implements Rules {
     /// In every fourth story, requests begin at the time by which a fault-free cluster must be stable.
     @Override
     public Story story(Random random, int size) {
-        var clients = new RaftClients(stage, random);
-        var requests = new ArrayList<Request>();
-        int at = size % 4 == 0 ? RaftSettling.AFTER_THE_START : 250;
+        var clients = new RaftRequestGenerator(stage, random);
+        var requests = new ArrayList<ClientRequest>();
+        int at = size % 4 == 0 ? RaftLivenessChecker.AFTER_THE_START : 250;
         for (int i = 0; i < size; i++) {
-            at += Requests.pause(random);
-            requests.add(clients.any().request(at, 1 + random.nextInt(3), Requests.anyServer(random, SERVERS)));
+            at += RandomRequests.pause(random);
+            requests.add(clients.any().request(at, 1 + random.nextInt(3), RandomRequests.anyServer(random, SERVERS)));
         }
         if (stage >= SNAPSHOTS && size % 4 == 0) {
-            String server = Requests.anyServer(random, SERVERS);
+            String server = RandomRequests.anyServer(random, SERVERS);
             for (int i = 0; i < 2; i++) {
-                requests.add(clients.put(RaftClients.KEY).request(at + 100, 1, server));
+                requests.add(clients.put(RaftRequestGenerator.KEY).request(at + 100, 1, server));
                 at += 400;
-                requests.add(RaftClients.COMPACTION.request(at, 1, server));
+                requests.add(RaftRequestGenerator.COMPACTION.request(at, 1, server));
             }
         }
-        return new Story(SERVERS, Requests.seed(random), requests, List.of(), clients.last());
+        return new Story(SERVERS, RandomRequests.seed(random), requests, List.of(), clients.last());
     }
 
     @Override
-    public Optional<Consumer<Script>> director(Random random) {
+    public Optional<Consumer<StoryScript>> director(Random random) {
         return random.nextInt(6) == 0
                 ? Optional.empty()
-                : Optional.of(script -> new RaftDirector(stage, random, script).begin());
+                : Optional.of(script -> new RaftStoryGenerator(stage, random, script).begin());
     }
 
     @Override
     public Set<Fault.Kind> faults() {
         var kinds = EnumSet.of(Fault.Kind.PAUSE, Fault.Kind.SAME_LUCK);
-        kinds.addAll(stage < RESTARTS ? Chaos.NETWORK : Chaos.NETWORK_AND_SERVERS);
+        kinds.addAll(stage < RESTARTS ? RandomFaultInjector.NETWORK : RandomFaultInjector.NETWORK_AND_SERVERS);
         return kinds;
     }
 
@@ -84,32 +84,33 @@ record RaftRules(int stage) implements Rules {
 
     /// A little longer than followers may take to apply what the last requests added.
     @Override
-    public int recovery() {
-        return RaftSettling.LAG + 100;
+    public int recoveryMillis() {
+        return RaftLivenessChecker.LAG + 100;
     }
 
     @Override
-    public boolean repeatsLast(Run run) {
-        return new RaftSettling(run).needsMoreTime();
+    public boolean repeatsLast(SimulatedRun run) {
+        return new RaftLivenessChecker(run).needsMoreTime();
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        var logs = new RaftLogs(run);
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        var logs = new RaftSafetyChecker(run);
         return logs.wrong()
-                .or(() -> new RaftHistory(run).wrong())
+                .or(() -> new RaftHistoryChecker(run).wrong())
                 .or(logs::leftOnDisk)
-                .or(() -> new RaftSettling(run).wrong());
+                .or(() -> new RaftLivenessChecker(run).wrong());
     }
 
     @Override
     public List<Measurement> measurements() {
         var recovery = new Measurement("Time to replace a leader", "ms", silences(), RaftRules::replacement);
-        var clients = new RaftClients(stage, new Random(1));
-        var requests = new ArrayList<Request>();
+        var clients = new RaftRequestGenerator(stage, new Random(1));
+        var requests = new ArrayList<ClientRequest>();
         for (int i = 0; i < 40; i++) {
-            RaftClients.Wish wish = i % 2 == 0 ? clients.write() : clients.read();
-            requests.add(wish.request(RaftSettling.AFTER_THE_START + 50 * i, 1 + i % 4, "n" + (1 + i % SERVERS)));
+            RaftRequestGenerator.RequestTemplate wish = i % 2 == 0 ? clients.write() : clients.read();
+            requests.add(
+                    wish.request(RaftLivenessChecker.AFTER_THE_START + 50 * i, 1 + i % 4, "n" + (1 + i % SERVERS)));
         }
         var story = new Story(SERVERS, 1, requests, List.of(), clients.last());
         return stage < STORE
@@ -120,13 +121,16 @@ record RaftRules(int stage) implements Rules {
                                 "",
                                 story,
                                 run -> 1_000.0 * run.network().messages() / run.now()))
-                : List.of(recovery, Measurements.messagesPerRequest(story), Measurements.responseTime(story));
+                : List.of(
+                        recovery,
+                        StandardMeasurements.messagesPerRequest(story),
+                        StandardMeasurements.responseTime(story));
     }
 
     /// Returns a story that silences each server in turn, so the leader is hit at least once.
     private static Story silences() {
         var faults = new ArrayList<Fault>();
-        int at = RaftSettling.AFTER_THE_START;
+        int at = RaftLivenessChecker.AFTER_THE_START;
         for (String from : Story.names(SERVERS)) {
             for (String to : Story.names(SERVERS)) {
                 if (!to.equals(from)) {
@@ -135,12 +139,12 @@ record RaftRules(int stage) implements Rules {
             }
             at += SILENCE;
         }
-        return new Story(SERVERS, 1, List.of(RaftClients.QUESTION.request(at, 1, "n1")), faults, List.of());
+        return new Story(SERVERS, 1, List.of(RaftRequestGenerator.QUESTION.request(at, 1, "n1")), faults, List.of());
     }
 
     /// Returns the mean failover time, from the start of a leader's silence to the next leader.
-    private static double replacement(Run run) {
-        List<Note> leaders = RaftLogs.notes(run, RaftLogs.LEADS);
+    private static double replacement(SimulatedRun run) {
+        List<LoggedEvent> leaders = RaftSafetyChecker.notes(run, RaftSafetyChecker.LEADS);
         var times = new ArrayList<Integer>();
         for (int i = 1; i < leaders.size(); i++) {
             String old = leaders.get(i - 1).server();

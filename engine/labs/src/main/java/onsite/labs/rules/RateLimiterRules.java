@@ -9,19 +9,19 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
-import onsite.labs.world.Script;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
+import onsite.labs.world.StoryScript;
 
 /// The distributed rate limiter lab: each user may make ten requests a second, across all servers.
-record RateLimiterRules(int stage) implements Rules {
+record RateLimiterRules(int stage) implements LabRules {
     static final String ALLOW = "allow";
 
     /// Milliseconds for which the network must be stable before refusals are checked.
@@ -37,8 +37,8 @@ record RateLimiterRules(int stage) implements Rules {
     private static final int SHARED_MIN = 8;
     private static final int CUT_OFF_MIN = 3;
 
-    private RateLimiterStories stories(Random random) {
-        return new RateLimiterStories(random, stage);
+    private RateLimiterStoryGenerator stories(Random random) {
+        return new RateLimiterStoryGenerator(random, stage);
     }
 
     @Override
@@ -47,10 +47,10 @@ record RateLimiterRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Consumer<Script>> director(Random random) {
+    public Optional<Consumer<StoryScript>> director(Random random) {
         return stage == 1 || random.nextInt(4) == 0
                 ? Optional.empty()
-                : Optional.of(Playback.of(stories(random).aimed()));
+                : Optional.of(StoryPlayback.of(stories(random).aimed()));
     }
 
     @Override
@@ -58,13 +58,13 @@ record RateLimiterRules(int stage) implements Rules {
         return switch (stage) {
             case 1 -> Set.of();
             case 2 -> Set.of(Kind.LOST, Kind.LATE, Kind.TWICE);
-            default -> Chaos.NETWORK;
+            default -> RandomFaultInjector.NETWORK;
         };
     }
 
     @Override
     public boolean isFair(Story story) {
-        return Disruption.areWithin(story, faults());
+        return FaultWindow.areWithin(story, faults());
     }
 
     @Override
@@ -74,13 +74,13 @@ record RateLimiterRules(int stage) implements Rules {
 
     /// Stage 2 may reply late during faults, and a late `true` counts, too.
     @Override
-    public int patience() {
-        return stage == 2 ? 2 * Mishaps.LATE_MAX + RESPONSE_MAX : RESPONSE_MAX;
+    public int clientTimeoutMillis() {
+        return stage == 2 ? 2 * FaultGenerators.LATE_MAX + RESPONSE_MAX : RESPONSE_MAX;
     }
 
     @Override
-    public int recovery() {
-        return SETTLING + Mishaps.LATE_MAX + 100;
+    public int recoveryMillis() {
+        return SETTLING + FaultGenerators.LATE_MAX + 100;
     }
 
     @Override
@@ -94,14 +94,14 @@ record RateLimiterRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        List<Disruption> disruptions = Disruption.all(run);
-        Map<String, List<Answer>> users = new TreeMap<>();
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        List<FaultWindow> disruptions = FaultWindow.all(run);
+        Map<String, List<CompletedRequest>> users = new TreeMap<>();
         run.answers()
                 .forEach(it ->
                         users.computeIfAbsent(user(it), _ -> new ArrayList<>()).add(it));
-        var mistakes = new ArrayList<Mistake>();
-        for (List<Answer> own : users.values()) {
+        var mistakes = new ArrayList<RuleViolation>();
+        for (List<CompletedRequest> own : users.values()) {
             overTheLimit(own).ifPresent(mistakes::add);
             own.stream()
                     .filter(it -> !isAllowed(it) || isOverdue(it))
@@ -109,25 +109,26 @@ record RateLimiterRules(int stage) implements Rules {
                     .findFirst()
                     .ifPresent(mistakes::add);
         }
-        return mistakes.stream().min(Comparator.comparingInt(Mistake::at));
+        return mistakes.stream().min(Comparator.comparingInt(RuleViolation::at));
     }
 
-    private static String user(Answer answer) {
+    private static String user(CompletedRequest answer) {
         return String.valueOf(answer.request().arguments().getFirst());
     }
 
-    private static boolean isAllowed(Answer answer) {
+    private static boolean isAllowed(CompletedRequest answer) {
         return Boolean.TRUE.equals(answer.result());
     }
 
-    /// Checks the limit. A server may decide at any time between a request's arrival and its reply, so a slow request
-    /// may count toward either of two seconds, but those two together allow only 20.
-    private static Optional<Mistake> overTheLimit(List<Answer> own) {
-        List<Answer> allowed = own.stream().filter(RateLimiterRules::isAllowed).toList();
+    /// Checks the limit. A server may decide at any time between a request's arrival and its reply, so a slow
+    /// request may count toward either of two seconds, but those two together allow only 20.
+    private static Optional<RuleViolation> overTheLimit(List<CompletedRequest> own) {
+        List<CompletedRequest> allowed =
+                own.stream().filter(RateLimiterRules::isAllowed).toList();
         return allowed.stream()
                 .flatMap(first -> tooMany(first, allowed).stream())
                 .min(Comparator.comparingInt(List::size))
-                .map(all -> Mistake.in(
+                .map(all -> RuleViolation.in(
                         all,
                         "%s gets %d requests through within %d ms."
                                 .formatted(user(all.getFirst()), all.size(), Math.max(1, span(all)))));
@@ -136,9 +137,9 @@ record RateLimiterRules(int stage) implements Rules {
     /// Returns the fewest requests, from `first` on, that exceed the limit for their time span.
     ///
     /// @param allowed in the order in which they ended
-    private static Optional<List<Answer>> tooMany(Answer first, List<Answer> allowed) {
-        var since = new ArrayList<Answer>();
-        for (Answer each : allowed) {
+    private static Optional<List<CompletedRequest>> tooMany(CompletedRequest first, List<CompletedRequest> allowed) {
+        var since = new ArrayList<CompletedRequest>();
+        for (CompletedRequest each : allowed) {
             if (each.start() >= first.start()) {
                 since.add(each);
                 if (since.size() > LIMIT * (1 + span(first.start(), each.end()) / SECOND)) {
@@ -149,9 +150,9 @@ record RateLimiterRules(int stage) implements Rules {
         return Optional.empty();
     }
 
-    private static int span(List<Answer> all) {
+    private static int span(List<CompletedRequest> all) {
         return span(
-                all.stream().mapToInt(Answer::start).min().orElseThrow(),
+                all.stream().mapToInt(CompletedRequest::start).min().orElseThrow(),
                 all.getLast().end());
     }
 
@@ -160,18 +161,18 @@ record RateLimiterRules(int stage) implements Rules {
         return end - start - 2;
     }
 
-    private static boolean isOverdue(Answer answer) {
-        return answer.outcome() == Answer.Outcome.UNKNOWN || answer.end() - answer.start() >= RESPONSE_MAX;
+    private static boolean isOverdue(CompletedRequest answer) {
+        return answer.outcome() == CompletedRequest.Outcome.UNKNOWN || answer.end() - answer.start() >= RESPONSE_MAX;
     }
 
     /// Returns when it ended, or should have.
-    private static int due(Answer answer) {
+    private static int due(CompletedRequest answer) {
         return Math.min(answer.end(), answer.start() + RESPONSE_MAX);
     }
 
-    private Optional<Mistake> turnedAway(
-            Answer answer, List<Answer> own, List<Disruption> disruptions, List<String> servers) {
-        List<Disruption> recent = disruptions.stream()
+    private Optional<RuleViolation> turnedAway(
+            CompletedRequest answer, List<CompletedRequest> own, List<FaultWindow> disruptions, List<String> servers) {
+        List<FaultWindow> recent = disruptions.stream()
                 .filter(it -> it.touches(answer.start() - SETTLING, due(answer)))
                 .toList();
         if (!answer.isOk() || isOverdue(answer)) {
@@ -187,7 +188,8 @@ record RateLimiterRules(int stage) implements Rules {
         if (!(answer.result() instanceof Boolean)) {
             return mistake(
                     answer,
-                    "%s returns %s instead of true or false.".formatted(answer.server(), Values.text(answer.result())));
+                    "%s returns %s instead of true or false."
+                            .formatted(answer.server(), JsonValues.text(answer.result())));
         }
         if (!recent.stream().allMatch(it -> isSteadyCut(it, answer))) {
             return Optional.empty();
@@ -220,17 +222,17 @@ record RateLimiterRules(int stage) implements Rules {
                                         : "only " + used + " of this user's requests"));
     }
 
-    private static Optional<Mistake> mistake(Answer answer, String sentence) {
-        return Optional.of(Mistake.in(answer, sentence));
+    private static Optional<RuleViolation> mistake(CompletedRequest answer, String sentence) {
+        return Optional.of(RuleViolation.in(answer, sentence));
     }
 
-    private static boolean isSteadyCut(Disruption disruption, Answer answer) {
+    private static boolean isSteadyCut(FaultWindow disruption, CompletedRequest answer) {
         return disruption.is(Kind.CUT)
                 && disruption.fault().at() <= answer.start() - SETTLING
                 && disruption.over() > answer.end();
     }
 
-    private static boolean reaches(String server, String other, List<Disruption> cuts) {
+    private static boolean reaches(String server, String other, List<FaultWindow> cuts) {
         return cuts.stream()
                 .map(it -> it.fault().servers())
                 .allMatch(part -> part.contains(server) == part.contains(other));
@@ -243,6 +245,9 @@ record RateLimiterRules(int stage) implements Rules {
                 (double) run.answers().stream().filter(it -> !isAllowed(it)).count());
         return stage == 1
                 ? List.of(refused)
-                : List.of(refused, Measurements.messagesPerRequest(story), Measurements.responseTime(story));
+                : List.of(
+                        refused,
+                        StandardMeasurements.messagesPerRequest(story),
+                        StandardMeasurements.responseTime(story));
     }
 }

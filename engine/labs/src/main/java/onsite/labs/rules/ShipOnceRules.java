@@ -7,23 +7,23 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
-import onsite.labs.world.Service;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.SimulatedService;
 import onsite.labs.world.Story;
 
-/// The exactly-once delivery lab: customers order at n1, and n2 ships what the [OrderBroker] delivers. [Shipments]
-/// checks the result.
+/// The exactly-once delivery lab: customers order at n1, and n2 ships what the [OrderBroker] delivers.
+/// [ShipmentChecker] checks the result.
 ///
 /// @param brokers a new one for each run
-record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules {
+record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements LabRules {
     static final String ORDER = "order";
 
     /// Milliseconds after the last fault and request by which all work must be finished.
@@ -33,39 +33,39 @@ record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules 
         this(stage, () -> new OrderBroker(new SimulatedOrderQueue(), Optional.empty()));
     }
 
-    static OrderBroker broker(Run run) {
+    static OrderBroker broker(SimulatedRun run) {
         return run.service(OrderBroker.NAME, OrderBroker.class);
     }
 
     @Override
     public Story story(Random random, int size) {
-        return new ShipOnceStory(random, stage).of(size);
+        return new ShipOnceStoryGenerator(random, stage).of(size);
     }
 
     /// Variations swap the servers, but customers always go to the shop.
     @Override
-    public Optional<Request> completed(Request planned, List<Answer> earlier) {
+    public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         return Optional.of(planned.method().equals(ORDER) ? planned.to(Downtime.SERVER) : planned);
     }
 
-    /// [Chaos] would crash both servers, so stage 2 has only the crashes of its stories.
+    /// [RandomFaultInjector] would crash both servers, so stage 2 has only the crashes of its stories.
     @Override
     public Set<Kind> faults() {
         return switch (stage) {
             case 1 -> Set.of();
-            case 2 -> Chaos.NETWORK;
+            case 2 -> RandomFaultInjector.NETWORK;
             default -> Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH);
         };
     }
 
     @Override
     public boolean isFair(Story story) {
-        return Mishaps.arePunctual(story)
+        return FaultGenerators.hasBoundedDelays(story)
                 && (stage > 2 || story.faults().stream().noneMatch(it -> it.hits(Kind.CRASH, OrderBroker.WAREHOUSE)));
     }
 
     @Override
-    public Map<String, Service> services() {
+    public Map<String, SimulatedService> services() {
         return Map.of(OrderBroker.NAME, brokers.get());
     }
 
@@ -76,13 +76,13 @@ record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules 
 
     /// A timer of exactly a second is still in time.
     @Override
-    public int patience() {
+    public int clientTimeoutMillis() {
         return 1_100;
     }
 
     /// Longer than [#SETTLING], to detect messages that never stop.
     @Override
-    public int recovery() {
+    public int recoveryMillis() {
         return SETTLING + 2_100;
     }
 
@@ -102,19 +102,20 @@ record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules 
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        return Replies.malformed(run, ShipOnceRules::expected).or(() -> new Shipments(run, stage != 2).wrong());
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return Replies.malformed(run, ShipOnceRules::expected).or(() -> new ShipmentChecker(run, stage != 2).wrong());
     }
 
-    private static String expected(Answer answer) {
+    private static String expected(CompletedRequest answer) {
         return !answer.is(ORDER) || (answer.result() instanceof Long number && number > 0) ? "" : "a positive integer";
     }
 
     @Override
     public List<Measurement> measurements() {
-        Request tea = Request.of(10, 1, Downtime.SERVER, ORDER, "ann", "k1", "tea");
+        ClientRequest tea = ClientRequest.of(10, 1, Downtime.SERVER, ORDER, "ann", "k1", "tea");
         var plain = new Story(2, 1, List.of(tea), List.of(), List.of());
-        var all = new ArrayList<>(List.of(Measurements.messagesPerRequest(plain), Measurements.responseTime(plain)));
+        var all = new ArrayList<>(
+                List.of(StandardMeasurements.messagesPerRequest(plain), StandardMeasurements.responseTime(plain)));
         if (stage > 1) {
             Fault outage = Fault.crash(1, 5_000, OrderBroker.NAME);
             Story story = plain.with(List.of(tea), List.of(outage));

@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import onsite.labs.world.Answer;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 
 /// The Kafka lab: producers and consumers use one broker. A dead or paused consumer is one whose next request never
 /// comes, or comes late. [PartitionedLogModel] defines the allowed replies.
-record SmallKafkaRules(int stage) implements Rules {
+record SmallKafkaRules(int stage) implements LabRules {
     static final String PUBLISH = "publish";
     static final String POLL = "poll";
     static final String DONE = "done";
@@ -31,30 +31,30 @@ record SmallKafkaRules(int stage) implements Rules {
 
     @Override
     public Story story(Random random, int size) {
-        return new SmallKafkaStory(random, stage).of(size);
+        return new SmallKafkaStoryGenerator(random, stage).of(size);
     }
 
-    /// Resolves a planned `done` to a partition and an offset. The plan has the group, the consumer, how many nonempty
-    /// polls to go back, and which of that poll's values it processed last.
+    /// Resolves a planned `done` to a partition and an offset. The plan has the group, the consumer, how many
+    /// nonempty polls to go back, and which of that poll's values it processed last.
     @Override
-    public Optional<Request> completed(Request planned, List<Answer> earlier) {
+    public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
         if (!planned.method().equals(DONE)) {
             return Optional.of(planned);
         }
         List<?> who = planned.arguments().subList(0, 2);
-        List<List<Fetched>> polls = earlier.reversed().stream()
+        List<List<PartitionReply>> polls = earlier.reversed().stream()
                 .filter(it -> it.is(POLL) && it.request().arguments().equals(who))
-                .map(it -> Fetched.all(it).orElse(List.of()))
+                .map(it -> PartitionReply.all(it).orElse(List.of()))
                 .filter(all -> all.stream().anyMatch(it -> !it.values().isEmpty()))
                 .limit(1 + plannedNumber(planned, 2))
                 .toList();
         if (polls.isEmpty()) {
             return Optional.empty();
         }
-        var choices = new ArrayList<Request>();
-        for (Fetched each : polls.getLast()) {
+        var choices = new ArrayList<ClientRequest>();
+        for (PartitionReply each : polls.getLast()) {
             for (int count = 1; count <= each.values().size(); count++) {
-                choices.add(Request.of(
+                choices.add(ClientRequest.of(
                         planned.at(),
                         planned.client(),
                         planned.server(),
@@ -68,7 +68,7 @@ record SmallKafkaRules(int stage) implements Rules {
         return Optional.of(choices.get(Math.floorMod(plannedNumber(planned, 3), choices.size())));
     }
 
-    private static int plannedNumber(Request planned, int index) {
+    private static int plannedNumber(ClientRequest planned, int index) {
         return Integer.parseInt(String.valueOf(planned.arguments().get(index)));
     }
 
@@ -93,21 +93,21 @@ record SmallKafkaRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
         Downtime downtime = Downtime.of(run);
         var model = new PartitionedLogModel(downtime, stage);
         return Replies.malformed(run, SmallKafkaRules::expected)
                 .or(() -> downtime.unresponsive(run, _ -> false))
-                .or(() -> PossibleStates.check(run, PartitionedLogModel.EMPTY, model::next))
+                .or(() -> PossibleStatesChecker.check(run, PartitionedLogModel.EMPTY, model::next))
                 .or(() -> unused(run));
     }
 
-    private static String expected(Answer answer) {
+    private static String expected(CompletedRequest answer) {
         return switch (answer.request().method()) {
             case PUBLISH ->
-                Fetched.position(answer).isPresent() ? "" : "[partition, offset], with a partition from 0 to 3";
+                PartitionReply.position(answer).isPresent() ? "" : "[partition, offset], with a partition from 0 to 3";
             case POLL ->
-                Fetched.all(answer).isPresent()
+                PartitionReply.all(answer).isPresent()
                         ? ""
                         : "a list of [partition, offset, values], for different partitions from 0 to 3";
             case DONE -> answer.result() instanceof Boolean ? "" : "true or false";
@@ -115,18 +115,18 @@ record SmallKafkaRules(int stage) implements Rules {
         };
     }
 
-    private static Optional<Mistake> unused(Run run) {
+    private static Optional<RuleViolation> unused(SimulatedRun run) {
         var keys = new HashSet<String>();
         var used = new HashSet<Integer>();
-        for (Answer each : run.answers()) {
+        for (CompletedRequest each : run.answers()) {
             if (each.isOk() && each.is(PUBLISH)) {
                 keys.add(Replies.argument(each, 0));
-                used.add(Fetched.position(each).orElseThrow().partition());
+                used.add(PartitionReply.position(each).orElseThrow().partition());
             }
         }
-        return IntStream.range(0, Fetched.PARTITIONS)
+        return IntStream.range(0, PartitionReply.PARTITIONS)
                 .filter(it -> keys.size() >= MANY_KEYS && !used.contains(it))
-                .mapToObj(it -> Mistake.at(
+                .mapToObj(it -> RuleViolation.at(
                         run.now(), "None of %d different keys goes to partition %d.".formatted(keys.size(), it)))
                 .findFirst();
     }
@@ -134,27 +134,28 @@ record SmallKafkaRules(int stage) implements Rules {
     /// Four consumers join in turn, and the group rebalances each time.
     @Override
     public List<Measurement> measurements() {
-        List<String> consumers = SmallKafkaStory.CONSUMERS.subList(0, stage == 1 ? 1 : 4);
-        var requests = new ArrayList<>(List.of(Request.of(10, 1, Downtime.SERVER, PUBLISH, "order-1", "paid")));
+        List<String> consumers = SmallKafkaStoryGenerator.CONSUMERS.subList(0, stage == 1 ? 1 : 4);
+        var requests = new ArrayList<>(List.of(ClientRequest.of(10, 1, Downtime.SERVER, PUBLISH, "order-1", "paid")));
         for (int members = 1; members <= consumers.size(); members++) {
             for (int i = 0; i < 4 * members; i++) {
                 int at = requests.getLast().at() + 30;
                 String consumer = consumers.get(i % members);
-                requests.add(Request.of(at, 1, Downtime.SERVER, POLL, "billing", consumer));
+                requests.add(ClientRequest.of(at, 1, Downtime.SERVER, POLL, "billing", consumer));
             }
         }
         var story = new Story(1, 1, requests, List.of(), List.of());
-        Measurement time = Measurements.responseTime(story);
+        Measurement time = StandardMeasurements.responseTime(story);
         String label = "Partitions moved as a group grows to four";
         return stage == 1 ? List.of(time) : List.of(new Measurement(label, "", story, SmallKafkaRules::moves), time);
     }
 
-    private static int moves(Run run) {
+    private static int moves(SimulatedRun run) {
         Map<Integer, String> owners = new HashMap<>();
         int moves = 0;
-        for (Answer poll : run.answers().stream().filter(it -> it.is(POLL)).toList()) {
+        for (CompletedRequest poll :
+                run.answers().stream().filter(it -> it.is(POLL)).toList()) {
             String consumer = Replies.argument(poll, 1);
-            for (Fetched each : Fetched.all(poll).orElse(List.of())) {
+            for (PartitionReply each : PartitionReply.all(poll).orElse(List.of())) {
                 String former = owners.put(each.partition(), consumer);
                 moves += former == null || former.equals(consumer) ? 0 : 1;
             }

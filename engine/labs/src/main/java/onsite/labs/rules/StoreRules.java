@@ -8,40 +8,40 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.labs.world.Answer;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 
 /// Shared rules of the storage labs, in which one server keeps keys and values on its disk.
-interface StoreRules extends Rules {
+interface StoreRules extends LabRules {
     String SERVER = "n1";
     int PATIENCE = 2_000;
     int REST = 1_500;
 
     /// How many arguments each request has.
-    Map<String, Integer> METHODS = Map.of("put", 2, "get", 1, "remove", 1, "scan", 2, Request.RESTART, 0);
+    Map<String, Integer> METHODS = Map.of("put", 2, "get", 1, "remove", 1, "scan", 2, ClientRequest.RESTART, 0);
 
     Pattern WORD = Pattern.compile("[a-z0-9-]{1,100}");
 
     /// Checks the run against this stage's resource limits.
-    Stream<Optional<Mistake>> excesses(StoreCosts costs);
+    Stream<Optional<RuleViolation>> excesses(DiskCostChecker costs);
 
     /// Whether this stage's statement allows the request.
-    boolean allows(Request request);
+    boolean allows(ClientRequest request);
 
     default boolean allows(Fault fault) {
         return faults().contains(fault.kind());
     }
 
     @Override
-    default Optional<Mistake> wrong(Run run) {
-        return Stream.concat(Stream.of(StoreHistory.wrong(run)), excesses(new StoreCosts(run)))
+    default Optional<RuleViolation> wrong(SimulatedRun run) {
+        return Stream.concat(Stream.of(StoreHistoryChecker.wrong(run)), excesses(new DiskCostChecker(run)))
                 .flatMap(Optional::stream)
-                .min(Comparator.comparingInt(Mistake::at));
+                .min(Comparator.comparingInt(RuleViolation::at));
     }
 
     @Override
@@ -52,34 +52,36 @@ interface StoreRules extends Rules {
                         .allMatch(it -> isWellFormed(it) && allows(it));
     }
 
-    private static boolean isWellFormed(Request request) {
+    private static boolean isWellFormed(ClientRequest request) {
         return request.arguments().size() == METHODS.getOrDefault(request.method(), -1)
                 && request.arguments().stream()
                         .allMatch(it ->
                                 it instanceof String word && WORD.matcher(word).matches());
     }
 
-    static boolean writes(Request request) {
+    static boolean writes(ClientRequest request) {
         return request.method().equals("put") || request.method().equals("remove");
     }
 
-    static String word(Request request, int place) {
+    static String word(ClientRequest request, int place) {
         return String.valueOf(request.arguments().get(place));
     }
 
-    /// Shrinks storage stories. A compaction or page split needs many writes, so most stories can't drop any. They can
-    /// drop their end, their other reads, and all crashes but one.
+    /// Shrinks storage stories. A compaction or page split needs many writes, so most stories can't drop any. They
+    /// can drop their end, their other reads, and all crashes but one.
     @Override
-    default List<Story> shorter(Run failed) {
-        Mistake mistake = failed.mistake().orElseThrow();
-        List<Request> shown = mistake.answers().stream().map(Answer::request).toList();
-        Predicate<Request> needed = it -> writes(it) || it.method().equals(Request.RESTART) || shown.contains(it);
-        Story story = until(failed.told(), mistake.at());
+    default List<Story> shorter(SimulatedRun failed) {
+        RuleViolation mistake = failed.mistake().orElseThrow();
+        List<ClientRequest> shown =
+                mistake.answers().stream().map(CompletedRequest::request).toList();
+        Predicate<ClientRequest> needed =
+                it -> writes(it) || it.method().equals(ClientRequest.RESTART) || shown.contains(it);
+        Story story = until(failed.recordedStory(), mistake.at());
         Story quiet = only(story, needed);
         var stories = new ArrayList<>(List.of(story, quiet));
         stories.add(new Story(1, story.seed(), quiet.requests(), quiet.faults(), List.of()));
         stories.add(quiet.with(quiet.requests(), List.of()));
-        stories.add(only(quiet, it -> !it.method().equals(Request.RESTART)));
+        stories.add(only(quiet, it -> !it.method().equals(ClientRequest.RESTART)));
         if (!shown.isEmpty()) {
             String key = word(shown.getFirst(), 0);
             stories.add(only(quiet, it -> !writes(it) || word(it, 0).equals(key)));
@@ -104,7 +106,7 @@ interface StoreRules extends Rules {
                 story.faults().stream().filter(it -> it.at() <= time).toList());
     }
 
-    private static Story only(Story story, Predicate<Request> kept) {
+    private static Story only(Story story, Predicate<ClientRequest> kept) {
         return new Story(
                 story.servers(),
                 story.seed(),
@@ -125,17 +127,17 @@ interface StoreRules extends Rules {
     }
 
     @Override
-    default boolean isAboutDisks() {
+    default boolean isStorageLab() {
         return true;
     }
 
     @Override
-    default int patience() {
+    default int clientTimeoutMillis() {
         return PATIENCE;
     }
 
     @Override
-    default int recovery() {
+    default int recoveryMillis() {
         return REST;
     }
 

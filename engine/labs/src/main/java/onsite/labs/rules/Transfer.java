@@ -2,21 +2,21 @@ package onsite.labs.rules;
 
 import java.util.List;
 import java.util.Objects;
-import onsite.labs.world.Request;
+import onsite.labs.world.ClientRequest;
 
 /// A money transfer from one bank to another.
 record Transfer(String source, String target, long amount) {
     static final String METHOD = "transfer";
 
-    static Transfer of(Request request) {
+    static Transfer of(ClientRequest request) {
         return new Transfer(
                 String.valueOf(request.arguments().get(0)),
                 String.valueOf(request.arguments().get(1)),
                 (Long) Objects.requireNonNull(request.arguments().get(2)));
     }
 
-    Request request(int at, int client, String coordinator) {
-        return Request.of(at, client, coordinator, METHOD, source, target, amount);
+    ClientRequest request(int at, int client, String coordinator) {
+        return ClientRequest.of(at, client, coordinator, METHOD, source, target, amount);
     }
 
     List<String> banks() {

@@ -5,35 +5,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import onsite.labs.world.Answer;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 
 /// The distributed transactions lab: clients transfer money between banks, and read balances. In stage 3, one bank may
 /// crash permanently.
-record TwoBanksRules(int stage) implements Rules {
+record TwoBanksRules(int stage) implements LabRules {
     /// Milliseconds after its response for which a transfer may still block other requests.
     static final int APART = 1_000;
 
     @Override
     public Story story(Random random, int size) {
-        return new TransferStory(random, stage).of(size);
+        return new TransferStoryGenerator(random, stage).of(size);
     }
 
     @Override
     public Set<Fault.Kind> faults() {
-        return stage == 1 ? Chaos.NETWORK : Chaos.NETWORK_AND_SERVERS;
+        return stage == 1 ? RandomFaultInjector.NETWORK : RandomFaultInjector.NETWORK_AND_SERVERS;
     }
 
     @Override
     public boolean isFair(Story story) {
-        return Mishaps.arePunctual(story);
+        return FaultGenerators.hasBoundedDelays(story);
     }
 
     @Override
@@ -42,12 +42,12 @@ record TwoBanksRules(int stage) implements Rules {
     }
 
     @Override
-    public int patience() {
+    public int clientTimeoutMillis() {
         return 2_000;
     }
 
     @Override
-    public int recovery() {
+    public int recoveryMillis() {
         return 5_000;
     }
 
@@ -62,28 +62,29 @@ record TwoBanksRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        return Balances.impossible(run)
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return BalanceChecker.impossible(run)
                 .or(() -> blocked(run))
-                .or(() -> Balances.outOfOrder(run, answer -> hasNoExcuse(run, answer)));
+                .or(() -> BalanceChecker.outOfOrder(run, answer -> hasNoExcuse(run, answer)));
     }
 
-    /// Finds a request that's blocked without reason. [Balances] decides whether a refused transfer lacked funds.
-    private static Optional<Mistake> blocked(Run run) {
-        for (Answer each : run.answers()) {
-            boolean silent = each.outcome() == Answer.Outcome.UNKNOWN;
-            if ((silent || (!each.isOk() && each.is(Balances.METHOD))) && hasNoExcuse(run, each)) {
+    /// Finds a request that's blocked without reason. [BalanceChecker] decides whether a refused transfer lacked
+    /// funds.
+    private static Optional<RuleViolation> blocked(SimulatedRun run) {
+        for (CompletedRequest each : run.answers()) {
+            boolean silent = each.outcome() == CompletedRequest.Outcome.UNKNOWN;
+            if ((silent || (!each.isOk() && each.is(BalanceChecker.METHOD))) && hasNoExcuse(run, each)) {
                 String does = each.is(Transfer.METHOD)
                         ? "neither confirms nor refuses the transfer"
                         : silent ? "doesn't return its balance" : "refuses to return its balance";
                 return Optional.of(
-                        Mistake.in(each, "%s, but %s %s.".formatted(situation(run, each), each.server(), does)));
+                        RuleViolation.in(each, "%s, but %s %s.".formatted(situation(run, each), each.server(), does)));
             }
         }
         return Optional.empty();
     }
 
-    private static String situation(Run run, Answer answer) {
+    private static String situation(SimulatedRun run, CompletedRequest answer) {
         if (isSpared(run, answer)) {
             return "Nothing has gone wrong";
         }
@@ -92,7 +93,7 @@ record TwoBanksRules(int stage) implements Rules {
                 .orElse("Everything has worked for 5 seconds");
     }
 
-    private static boolean hasNoExcuse(Run run, Answer answer) {
+    private static boolean hasNoExcuse(SimulatedRun run, CompletedRequest answer) {
         if (!answer.last() && !isSpared(run, answer)) {
             return false;
         }
@@ -108,23 +109,23 @@ record TwoBanksRules(int stage) implements Rules {
     }
 
     /// Whether no fault had begun when the request ended.
-    private static boolean isSpared(Run run, Answer answer) {
+    private static boolean isSpared(SimulatedRun run, CompletedRequest answer) {
         return run.faults().stream().allMatch(it -> it.at() > answer.end());
     }
 
-    private static boolean isInTheWay(Answer transfer, Answer answer) {
+    private static boolean isInTheWay(CompletedRequest transfer, CompletedRequest answer) {
         return transfer.last() == answer.last()
-                && (transfer.outcome() == Answer.Outcome.UNKNOWN || transfer.end() + APART >= answer.start());
+                && (transfer.outcome() == CompletedRequest.Outcome.UNKNOWN || transfer.end() + APART >= answer.start());
     }
 
-    private static boolean mayWaitForever(Answer transfer, Optional<String> gone, List<String> needed) {
+    private static boolean mayWaitForever(CompletedRequest transfer, Optional<String> gone, List<String> needed) {
         List<String> banks = Transfer.of(transfer.request()).banks();
         return gone.filter(banks::contains).isPresent() && banks.stream().anyMatch(needed::contains);
     }
 
-    /// Returns the permanently crashed bank. A crash doesn't hit a server that's already down, so that one comes back
-    /// after all.
-    private static Optional<String> gone(Run run) {
+    /// Returns the permanently crashed bank. A crash doesn't hit a server that's already down, so that one comes
+    /// back after all.
+    private static Optional<String> gone(SimulatedRun run) {
         return run.faults().stream()
                 .filter(it -> it.until() == Fault.FOREVER && !run.isUp(it.server()))
                 .map(Fault::server)
@@ -133,12 +134,13 @@ record TwoBanksRules(int stage) implements Rules {
 
     @Override
     public List<Measurement> measurements() {
-        var requests = new ArrayList<Request>();
+        var requests = new ArrayList<ClientRequest>();
         for (int i = 0; i < 20; i++) {
             requests.add(new Transfer("n1", "n2", 1).request(10 + 200 * i, 1, "n3"));
         }
-        var story = new Story(TransferStory.BANKS.size(), 1, requests, List.of(), List.of());
-        var all = new ArrayList<>(List.of(Measurements.messagesPerRequest(story), Measurements.responseTime(story)));
+        var story = new Story(TransferStoryGenerator.BANKS.size(), 1, requests, List.of(), List.of());
+        var all = new ArrayList<>(
+                List.of(StandardMeasurements.messagesPerRequest(story), StandardMeasurements.responseTime(story)));
         if (stage > 1) {
             all.add(new Measurement(
                     "Longest lock if the coordinator is down for a second",
@@ -149,27 +151,28 @@ record TwoBanksRules(int stage) implements Rules {
         return all;
     }
 
-    /// Returns a story in which n3 crashes a little later in each transfer, while clients keep reading n1's balance.
+    /// Returns a story in which n3 crashes a little later in each transfer, while clients keep reading n1's
+    /// balance.
     private static Story outages() {
-        var requests = new ArrayList<Request>();
+        var requests = new ArrayList<ClientRequest>();
         var faults = new ArrayList<Fault>();
         for (int i = 0; i < 4; i++) {
             int at = 10 + 4_000 * i;
             requests.add(new Transfer("n1", "n2", 1).request(at, 1, "n3"));
             faults.add(Fault.crash(at + 1 + 10 * i, at + 1_001 + 10 * i, "n3"));
             for (int later = 10; later < 4_000; later += 50) {
-                requests.add(Request.of(at + later, 2, "n1", Balances.METHOD));
+                requests.add(ClientRequest.of(at + later, 2, "n1", BalanceChecker.METHOD));
             }
         }
-        return new Story(TransferStory.BANKS.size(), 1, requests, faults, List.of());
+        return new Story(TransferStoryGenerator.BANKS.size(), 1, requests, faults, List.of());
     }
 
     /// Returns the longest time from a balance request to the next successful one.
-    private static double longestLock(Run run) {
+    private static double longestLock(SimulatedRun run) {
         int longest = 0;
         int next = run.now();
-        for (Answer each : run.answers().reversed()) {
-            if (each.is(Balances.METHOD)) {
+        for (CompletedRequest each : run.answers().reversed()) {
+            if (each.is(BalanceChecker.METHOD)) {
                 next = each.isOk() ? each.end() : next;
                 longest = Math.max(longest, next - each.start());
             }

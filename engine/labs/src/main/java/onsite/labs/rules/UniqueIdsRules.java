@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import onsite.labs.world.Answer;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 
 /// The unique IDs lab: no ID may repeat, and from stage 2 on, IDs sort by time.
-record UniqueIdsRules(int stage) implements Rules {
+record UniqueIdsRules(int stage) implements LabRules {
     /// IDs issued more than this many milliseconds apart must be in order, across servers.
     static final int ROUGHLY = 10_000;
 
@@ -37,7 +37,7 @@ record UniqueIdsRules(int stage) implements Rules {
 
     @Override
     public Story story(Random random, int size) {
-        return new UniqueIdsStories(random, isSorted()).story(size);
+        return new UniqueIdsStoryGenerator(random, isSorted()).story(size);
     }
 
     @Override
@@ -56,7 +56,7 @@ record UniqueIdsRules(int stage) implements Rules {
             return alike.filter(it -> it.lasts(fault.at()))
                             .mapToInt(Fault::amount)
                             .sum()
-                    <= UniqueIdsStories.BEHIND_MAX;
+                    <= UniqueIdsStoryGenerator.BEHIND_MAX;
         }
         return fault.kind() != Fault.Kind.CRASH || alike.count() <= CRASHES_MAX;
     }
@@ -67,7 +67,7 @@ record UniqueIdsRules(int stage) implements Rules {
     }
 
     @Override
-    public int recovery() {
+    public int recoveryMillis() {
         return ROUGHLY + 1;
     }
 
@@ -88,8 +88,9 @@ record UniqueIdsRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        List<Answer> ids = run.answers().stream().filter(Answer::isOk).toList();
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        List<CompletedRequest> ids =
+                run.answers().stream().filter(CompletedRequest::isOk).toList();
         return ids.stream()
                 .flatMap(it -> malformed(it).stream())
                 .findFirst()
@@ -99,7 +100,7 @@ record UniqueIdsRules(int stage) implements Rules {
                 .or(() -> isSorted() ? unsorted(run, ids) : Optional.empty());
     }
 
-    private Optional<Mistake> malformed(Answer answer) {
+    private Optional<RuleViolation> malformed(CompletedRequest answer) {
         Object id = answer.result();
         boolean fits = isSorted()
                 ? id instanceof Long number && number >= 0 && number <= ID_MAX
@@ -112,17 +113,17 @@ record UniqueIdsRules(int stage) implements Rules {
                         ? "is negative"
                         : "needs " + (Long.SIZE - Long.numberOfLeadingZeros(number)) + " bits instead of 53")
                 : (isSorted() ? "isn't an integer" : "is neither a string nor an integer");
-        return Optional.of(Mistake.in(
-                answer, "%s returns the ID %s, which %s.".formatted(answer.server(), Values.text(id), flaw)));
+        return Optional.of(RuleViolation.in(
+                answer, "%s returns the ID %s, which %s.".formatted(answer.server(), JsonValues.text(id), flaw)));
     }
 
-    private static Optional<Mistake> repeated(List<Answer> ids) {
-        Map<String, Answer> seen = new HashMap<>();
-        for (Answer each : ids) {
-            Answer first = seen.putIfAbsent(String.valueOf(each.result()), each);
+    private static Optional<RuleViolation> repeated(List<CompletedRequest> ids) {
+        Map<String, CompletedRequest> seen = new HashMap<>();
+        for (CompletedRequest each : ids) {
+            CompletedRequest first = seen.putIfAbsent(String.valueOf(each.result()), each);
             if (first != null) {
-                String id = Values.text(each.result());
-                return Optional.of(Mistake.in(
+                String id = JsonValues.text(each.result());
+                return Optional.of(RuleViolation.in(
                         List.of(first, each),
                         first.server().equals(each.server())
                                 ? "%s returns the ID %s twice.".formatted(each.server(), id)
@@ -133,37 +134,37 @@ record UniqueIdsRules(int stage) implements Rules {
     }
 
     /// Finds IDs built from the client's address, which is unique in a simulation, but not in reality.
-    private static Optional<Mistake> borrowed(List<Answer> ids) {
+    private static Optional<RuleViolation> borrowed(List<CompletedRequest> ids) {
         if (!ids.stream().allMatch(it -> it.result() instanceof String id && id.contains(it.address()))
                 || ids.stream().map(it -> it.request().client()).distinct().count() < ADDRESSES) {
             return Optional.empty();
         }
-        Answer last = ids.getLast();
-        return Optional.of(Mistake.in(
+        CompletedRequest last = ids.getLast();
+        return Optional.of(RuleViolation.in(
                 last,
                 "%s builds the ID %s from the client's address, which real clients reuse."
-                        .formatted(last.server(), Values.text(last.result()))));
+                        .formatted(last.server(), JsonValues.text(last.result()))));
     }
 
     /// Checks availability. Only a crash excuses a missing response.
-    private static Optional<Mistake> closed(Run run) {
+    private static Optional<RuleViolation> closed(SimulatedRun run) {
         return run.answers().stream()
                 .filter(it -> !it.isOk())
                 .filter(it -> run.faults().stream()
-                        .noneMatch(
-                                fault -> fault.hits(Fault.Kind.CRASH, it.server()) && Checks.matters(run, fault, it)))
+                        .noneMatch(fault ->
+                                fault.hits(Fault.Kind.CRASH, it.server()) && ConsistencyChecks.matters(run, fault, it)))
                 .findFirst()
-                .map(it -> Mistake.in(
+                .map(it -> RuleViolation.in(
                         it,
                         "%s is up, but client %d gets no ID from it."
                                 .formatted(it.server(), it.request().client())));
     }
 
-    private static Optional<Mistake> unsorted(Run run, List<Answer> ids) {
+    private static Optional<RuleViolation> unsorted(SimulatedRun run, List<CompletedRequest> ids) {
         for (String server : run.servers()) {
-            List<Answer> own =
+            List<CompletedRequest> own =
                     ids.stream().filter(it -> it.server().equals(server)).toList();
-            Optional<Mistake> found = smaller(own, Answer::before, "before");
+            Optional<RuleViolation> found = smaller(own, CompletedRequest::before, "before");
             if (found.isPresent()) {
                 return found;
             }
@@ -175,11 +176,12 @@ record UniqueIdsRules(int stage) implements Rules {
     /// thousands.
     ///
     /// @param ids in the order in which they ended
-    private static Optional<Mistake> smaller(List<Answer> ids, BiPredicate<Answer, Answer> precedes, String when) {
+    private static Optional<RuleViolation> smaller(
+            List<CompletedRequest> ids, BiPredicate<CompletedRequest, CompletedRequest> precedes, String when) {
         int preceding = 0;
-        Answer largest = null;
-        for (Answer each : ids.stream()
-                .sorted(Comparator.comparingInt(Answer::startPosition))
+        CompletedRequest largest = null;
+        for (CompletedRequest each : ids.stream()
+                .sorted(Comparator.comparingInt(CompletedRequest::startPosition))
                 .toList()) {
             for (; precedes.test(ids.get(preceding), each); preceding++) {
                 if (largest == null || number(ids.get(preceding)) > number(largest)) {
@@ -188,7 +190,7 @@ record UniqueIdsRules(int stage) implements Rules {
             }
             if (largest != null && number(each) < number(largest)) {
                 String who = largest.server().equals(each.server()) ? "it" : largest.server();
-                return Optional.of(Mistake.in(
+                return Optional.of(RuleViolation.in(
                         List.of(largest, each),
                         "%s returns %d, but %s returned the larger ID %d %s."
                                 .formatted(each.server(), number(each), who, number(largest), when)));
@@ -197,18 +199,18 @@ record UniqueIdsRules(int stage) implements Rules {
         return Optional.empty();
     }
 
-    private static long number(Answer answer) {
+    private static long number(CompletedRequest answer) {
         return (Long) Objects.requireNonNull(answer.result());
     }
 
     /// Every 100 ms, eight clients ask the same server.
     @Override
     public List<Measurement> measurements() {
-        var requests = new ArrayList<Request>();
+        var requests = new ArrayList<ClientRequest>();
         for (int i = 0; i < 160; i++) {
-            requests.add(Request.of(100 + i / 8 * 100, 1 + i % 8, "n1", UniqueIdsStories.NEW_ID));
+            requests.add(ClientRequest.of(100 + i / 8 * 100, 1 + i % 8, "n1", UniqueIdsStoryGenerator.NEW_ID));
         }
-        return List.of(
-                Measurements.responseTime(new Story(UniqueIdsStories.SERVERS, 1, requests, List.of(), List.of())));
+        return List.of(StandardMeasurements.responseTime(
+                new Story(UniqueIdsStoryGenerator.SERVERS, 1, requests, List.of(), List.of())));
     }
 }

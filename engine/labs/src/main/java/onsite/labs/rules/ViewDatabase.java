@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import onsite.labs.world.Misuse;
-import onsite.labs.world.Service;
-import onsite.labs.world.Values;
+import onsite.labs.world.ApiMisuseException;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.SimulatedService;
 
 /// A simulated database that adds batches of views to its counts, idempotently by batch.
-final class ViewDatabase implements Service {
+final class ViewDatabase implements SimulatedService {
     static final String NAME = "db";
 
     private final Set<String> batches = new HashSet<>();
@@ -33,15 +33,15 @@ final class ViewDatabase implements Service {
     }
 
     @Override
-    public void handle(Turn turn) {
+    public void handle(CallContext turn) {
         if (!turn.is("add")) {
             throw turn.unknown();
         }
         String batch = turn.text(1);
         if (!(turn.value(2) instanceof Map<?, ?> views)
                 || !views.values().stream().allMatch(it -> it instanceof Long n && n >= 0 && n < 1L << 40)) {
-            throw new Misuse(
-                    "db needs a map from videos to numbers of views for add, not " + Values.text(turn.value(2)));
+            throw new ApiMisuseException(
+                    "db needs a map from videos to numbers of views for add, not " + JsonValues.text(turn.value(2)));
         }
         if (batches.add(batch)) {
             views.forEach((video, more) -> add(String.valueOf(video), (Long) more, turn.now()));
@@ -55,7 +55,7 @@ final class ViewDatabase implements Service {
     }
 
     @Override
-    public Map<String, Object> knows() {
+    public Map<String, Object> visibleState() {
         var now = new TreeMap<String, Long>();
         counts.keySet().forEach(video -> now.put(video, count(video, Integer.MAX_VALUE)));
         return Map.of("counts", now);

@@ -7,20 +7,20 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import onsite.labs.world.Answer;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 
 /// The failure detection lab: clients ask which servers are up. Nobody can tell a dead server from a slow one unless
-/// faults are bounded, so all of them come from [WhosAliveStories].
-record WhosAliveRules(int stage) implements Rules {
+/// faults are bounded, so all of them come from [WhosAliveStoryGenerator].
+record WhosAliveRules(int stage) implements LabRules {
     private static final int MESSAGES_PER_SECOND_MAX = 50;
 
     /// The maximum number of crashed servers and broken links, combined.
@@ -28,7 +28,7 @@ record WhosAliveRules(int stage) implements Rules {
 
     @Override
     public Story story(Random random, int size) {
-        return new WhosAliveStories(stage, random, size).story();
+        return new WhosAliveStoryGenerator(stage, random, size).story();
     }
 
     @Override
@@ -81,7 +81,7 @@ record WhosAliveRules(int stage) implements Rules {
                 passing.add(fault);
             }
         }
-        return broken.size() <= BROKEN_MAX && Hiccups.explain(passing);
+        return broken.size() <= BROKEN_MAX && NetworkFaultBursts.areWithinLimits(passing);
     }
 
     /// Returns the crashes that keep the server down at some time from `from` to `to`.
@@ -92,31 +92,31 @@ record WhosAliveRules(int stage) implements Rules {
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
         return run.answers().stream()
-                .filter(Answer::isOk)
-                .flatMap(answer -> wrongList(run, answer).map(it -> Mistake.in(answer, it)).stream())
+                .filter(CompletedRequest::isOk)
+                .flatMap(answer -> wrongList(run, answer).map(it -> RuleViolation.in(answer, it)).stream())
                 .findFirst()
-                .or(() -> Checks.available(run, 1))
+                .or(() -> ConsistencyChecks.available(run, 1))
                 .or(() -> tooManyMessages(run));
     }
 
-    private static Optional<String> wrongList(Run run, Answer answer) {
+    private static Optional<String> wrongList(SimulatedRun run, CompletedRequest answer) {
         String asked = answer.server();
         if (!(answer.result() instanceof List<?> listed)) {
             return Optional.of(
-                    "%s returns %s instead of a list of servers.".formatted(asked, Values.text(answer.result())));
+                    "%s returns %s instead of a list of servers.".formatted(asked, JsonValues.text(answer.result())));
         }
         var seen = new HashSet<String>();
         for (Object each : listed) {
             if (!(each instanceof String name) || !run.servers().contains(name)) {
-                return Optional.of("%s lists %s, but there's no such server.".formatted(asked, Values.text(each)));
+                return Optional.of("%s lists %s, but there's no such server.".formatted(asked, JsonValues.text(each)));
             }
             if (!seen.add(name)) {
                 return Optional.of("%s lists %s twice.".formatted(asked, name));
             }
         }
-        int since = answer.start() - WhosAliveStories.NOTICE;
+        int since = answer.start() - WhosAliveStoryGenerator.NOTICE;
         if (!crashes(run.faults(), asked, since, answer.end()).isEmpty()) {
             return Optional.empty();
         }
@@ -127,21 +127,21 @@ record WhosAliveRules(int stage) implements Rules {
     }
 
     /// Explains why the server shouldn't be on the list.
-    private static Optional<String> dead(Run run, Answer answer, String server) {
+    private static Optional<String> dead(SimulatedRun run, CompletedRequest answer, String server) {
         return crashes(run.faults(), server, answer.end(), answer.end()).stream()
-                .filter(crash -> crash.at() <= answer.start() - WhosAliveStories.NOTICE)
+                .filter(crash -> crash.at() <= answer.start() - WhosAliveStoryGenerator.NOTICE)
                 .findFirst()
                 .map(crash -> "%s has been down for %s, but %s lists it."
                         .formatted(server, seconds(answer.start() - crash.at()), answer.server()));
     }
 
     /// Explains why the server should be on the list.
-    private static Optional<String> alive(Run run, Answer answer, String server) {
+    private static Optional<String> alive(SimulatedRun run, CompletedRequest answer, String server) {
         int back = crashes(run.faults(), server, 0, answer.end()).stream()
                 .mapToInt(Fault::until)
                 .max()
                 .orElse(0);
-        if (back > 0 && back > answer.start() - WhosAliveStories.NOTICE) {
+        if (back > 0 && back > answer.start() - WhosAliveStoryGenerator.NOTICE) {
             return Optional.empty();
         }
         if (server.equals(answer.server())) {
@@ -152,12 +152,12 @@ record WhosAliveRules(int stage) implements Rules {
     }
 
     /// Checks the message rate, with one extra second's allowance, because a story may end right after a burst.
-    private static Optional<Mistake> tooManyMessages(Run run) {
+    private static Optional<RuleViolation> tooManyMessages(SimulatedRun run) {
         double allowed = MESSAGES_PER_SECOND_MAX * (1 + run.now() / 1_000.0);
         return run.servers().stream()
                 .filter(server -> run.network().messagesFrom(server) > allowed)
                 .findFirst()
-                .map(server -> Mistake.at(
+                .map(server -> RuleViolation.at(
                         run.now(),
                         "%s sends %d messages in %s, but the limit is %d a second."
                                 .formatted(
@@ -175,12 +175,12 @@ record WhosAliveRules(int stage) implements Rules {
 
     @Override
     public List<Measurement> measurements() {
-        int servers = stage == 1 ? WhosAliveStories.FEW : WhosAliveStories.MANY;
+        int servers = stage == 1 ? WhosAliveStoryGenerator.FEW : WhosAliveStoryGenerator.MANY;
         Fault crash = Fault.crash(1_050, Fault.FOREVER, "n" + servers);
-        var requests = new ArrayList<Request>();
-        for (int at = crash.at(); at <= crash.at() + WhosAliveStories.NOTICE; at += 100) {
+        var requests = new ArrayList<ClientRequest>();
+        for (int at = crash.at(); at <= crash.at() + WhosAliveStoryGenerator.NOTICE; at += 100) {
             for (int i = 1; i < servers; i++) {
-                requests.add(Request.of(at, i, "n" + i, WhosAliveStories.LIST));
+                requests.add(ClientRequest.of(at, i, "n" + i, WhosAliveStoryGenerator.LIST));
             }
         }
         var story = new Story(servers, 1, requests, List.of(crash), List.of());
@@ -195,7 +195,7 @@ record WhosAliveRules(int stage) implements Rules {
     }
 
     /// Returns the start of the first round of requests from which on nobody listed the server.
-    private static int noticed(Run run, Fault crash) {
+    private static int noticed(SimulatedRun run, Fault crash) {
         return run.answers().stream()
                 .filter(it -> it.result() instanceof List<?> listed && listed.contains(crash.server()))
                 .mapToInt(it -> it.start() + 100)

@@ -6,31 +6,31 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
-import onsite.labs.world.Call;
 import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.LabRules;
 import onsite.labs.world.Measurement;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
-import onsite.labs.world.Script;
-import onsite.labs.world.Service;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.SimulatedService;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryScript;
 
 /// The write-behind lab: one server counts views, and writes them to a database in batches.
-record WriteLaterRules(int stage) implements Rules {
+record WriteLaterRules(int stage) implements LabRules {
     static final String VIEW = "view";
     static final String VIEWS = "views";
 
     @Override
     public Story story(Random random, int size) {
-        return new WriteLaterStories(random, stage).calm(size);
+        return new WriteLaterStoryGenerator(random, stage).calm(size);
     }
 
     @Override
-    public Optional<Consumer<Script>> director(Random random) {
+    public Optional<Consumer<StoryScript>> director(Random random) {
         return random.nextInt(3) > 0
                 ? Optional.empty()
-                : Optional.of(Playback.of(new WriteLaterStories(random, stage).aimed()));
+                : Optional.of(StoryPlayback.of(new WriteLaterStoryGenerator(random, stage).aimed()));
     }
 
     @Override
@@ -42,11 +42,11 @@ record WriteLaterRules(int stage) implements Rules {
 
     @Override
     public boolean isFair(Story story) {
-        return Disruption.areWithin(story, faults());
+        return FaultWindow.areWithin(story, faults());
     }
 
     @Override
-    public Map<String, Service> services() {
+    public Map<String, SimulatedService> services() {
         return Map.of(ViewDatabase.NAME, new ViewDatabase());
     }
 
@@ -61,8 +61,8 @@ record WriteLaterRules(int stage) implements Rules {
     }
 
     @Override
-    public int recovery() {
-        return ViewChecks.CATCHING_UP + Mishaps.LATE_MAX + 100;
+    public int recoveryMillis() {
+        return ViewCountChecker.CATCHING_UP + FaultGenerators.LATE_MAX + 100;
     }
 
     @Override
@@ -76,18 +76,18 @@ record WriteLaterRules(int stage) implements Rules {
     }
 
     @Override
-    public boolean inspects(Call call) {
+    public boolean inspects(HandlerCall call) {
         return stage == 3 && call.method().equals(VIEWS);
     }
 
     @Override
-    public Optional<Mistake> wrong(Run run) {
-        return new ViewChecks(run).firstMistake();
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return new ViewCountChecker(run).firstMistake();
     }
 
     @Override
     public List<Measurement> measurements() {
-        Story story = new WriteLaterStories(new Random(1), stage).load();
+        Story story = new WriteLaterStoryGenerator(new Random(1), stage).load();
         return List.of(
                 new Measurement(
                         "Writes per 1,000 views",
@@ -98,7 +98,8 @@ record WriteLaterRules(int stage) implements Rules {
                                         .timesSent("n1", ViewDatabase.NAME)
                                         .size()
                                 / run.answers().size()),
-                new Measurement("Longest wait for the database", "ms", story, run -> new ViewChecks(run).longestLag()),
-                Measurements.responseTime(story));
+                new Measurement(
+                        "Longest wait for the database", "ms", story, run -> new ViewCountChecker(run).longestLag()),
+                StandardMeasurements.responseTime(story));
     }
 }

@@ -31,35 +31,35 @@ final class Cluster {
     /// The names of the servers that run the candidate's code.
     final List<String> names;
 
-    final List<Note> notes = new ArrayList<>();
-    private final Run run;
-    private final Agenda agenda;
-    private final Faults faults;
-    private final Recording recording;
-    private final Disks disks;
-    private final Map<String, Server> servers = new LinkedHashMap<>();
-    private Optional<Call> waiting = Optional.empty();
+    final List<LoggedEvent> notes = new ArrayList<>();
+    private final SimulatedRun run;
+    private final EventScheduler agenda;
+    private final FaultSchedule faults;
+    private final ReplayRecorder recording;
+    private final DiskOperations disks;
+    private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
+    private Optional<HandlerCall> waiting = Optional.empty();
 
-    Cluster(Run run) {
+    Cluster(SimulatedRun run) {
         this.run = run;
         this.agenda = run.agenda;
         this.faults = run.faults;
         this.recording = run.recording;
         this.disks = run.disks;
         this.names = Story.names(run.story().servers());
-        names.forEach(name -> servers.put(name, new Server(name, Optional.empty())));
+        names.forEach(name -> servers.put(name, new SimulatedServer(name, Optional.empty())));
         new TreeMap<>(run.rules.services())
-                .forEach((name, service) -> servers.put(name, new Server(name, Optional.of(service))));
+                .forEach((name, service) -> servers.put(name, new SimulatedServer(name, Optional.of(service))));
         servers.values().forEach(server -> agenda.at(0, () -> start(server)));
     }
 
     /// Returns the call that the candidate's code has to handle before time advances.
-    Optional<Call> waiting() {
+    Optional<HandlerCall> waiting() {
         return waiting;
     }
 
-    void did(List<Action> actions) {
-        Server server = server(waiting.orElseThrow().server());
+    void did(List<ServerAction> actions) {
+        SimulatedServer server = server(waiting.orElseThrow().server());
         waiting = Optional.empty();
         perform(server, actions);
     }
@@ -68,20 +68,20 @@ final class Cluster {
         return agenda.now();
     }
 
-    Server server(String name) {
-        Server server = servers.get(name);
+    SimulatedServer server(String name) {
+        SimulatedServer server = servers.get(name);
         if (server == null) {
-            throw new Misuse("there's no server " + Values.text(name));
+            throw new ApiMisuseException("there's no server " + JsonValues.text(name));
         }
         return server;
     }
 
-    void start(Server server) {
+    void start(SimulatedServer server) {
         server.up = true;
         List<String> others =
                 names.stream().filter(it -> !it.equals(server.name)).toList();
-        String arguments = Values.json(List.of(server.name, others, server.disk.content()));
-        call(server.name, Cause.ITSELF, Call.START, arguments);
+        String arguments = JsonValues.json(List.of(server.name, others, server.disk.content()));
+        call(server.name, Cause.ITSELF, HandlerCall.START, arguments);
     }
 
     boolean has(String server) {
@@ -90,14 +90,14 @@ final class Cluster {
 
     /// Calls a method as soon as the server is free.
     void call(String name, Cause cause, String method, String arguments) {
-        Server server = server(name);
+        SimulatedServer server = server(name);
         whenFree(server, () -> begin(server, cause, method, arguments));
     }
 
-    void whenFree(Server server, Runnable what) {
+    void whenFree(SimulatedServer server, Runnable what) {
         if (server.busy || !server.calls.isEmpty()) {
             server.calls.add(what);
-            if (server.calls.size() > Run.EVENTS_MAX) {
+            if (server.calls.size() > SimulatedRun.EVENTS_MAX) {
                 run.fail(server.name + " gets more calls than it can handle.", 0);
             }
         } else {
@@ -105,16 +105,16 @@ final class Cluster {
         }
     }
 
-    private void begin(Server server, Cause cause, String method, String arguments) {
+    private void begin(SimulatedServer server, Cause cause, String method, String arguments) {
         server.busy = true;
-        server.cause = method.equals(Call.START) ? method : cause.request();
-        disks.count(server, DiskUse.Kind.CALL, server.cause, 0);
+        server.cause = method.equals(HandlerCall.START) ? method : cause.request();
+        disks.count(server, DiskEvent.Kind.CALL, server.cause, 0);
         int now = now();
         String lucky = faults.isLuckShared(now) ? "" : server.name;
-        var next = new Call(
+        var next = new HandlerCall(
                 server.name,
                 run.rules.epoch() + now - faults.amount(Fault.Kind.CLOCK, server.name, now),
-                Luck.ofCall(lucky, now, server.called(now), run.story().seed()),
+                Seeds.ofCall(lucky, now, server.called(now), run.story().seed()),
                 method,
                 arguments,
                 disks.room(server));
@@ -126,29 +126,29 @@ final class Cluster {
         }
     }
 
-    private void serve(Server server, Service service, Call next) {
+    private void serve(SimulatedServer server, SimulatedService service, HandlerCall next) {
         try {
-            var turn = new Service.Turn(next, now());
-            if (next.method().equals(Call.START)) {
+            var turn = new SimulatedService.CallContext(next, now());
+            if (next.method().equals(HandlerCall.START)) {
                 service.start(turn);
             } else {
                 service.handle(turn);
             }
             recording.knows(server, service);
             perform(server, turn.actions());
-        } catch (Misuse misuse) {
+        } catch (ApiMisuseException misuse) {
             run.fail(misuse.getMessage() + ".", 0);
         }
     }
 
-    void free(Server server) {
+    void free(SimulatedServer server) {
         server.busy = now() < server.pausedUntil;
         if (server.busy) {
             later(server, server.pausedUntil, () -> free(server));
         } else if (!server.calls.isEmpty()) {
             int life = server.life;
             server.busy = true;
-            agenda.early(now(), Agenda.Early.NEXT_CALL, () -> {
+            agenda.early(now(), EventScheduler.Early.NEXT_CALL, () -> {
                 if (life == server.life) {
                     server.calls.remove().run();
                 }
@@ -157,7 +157,7 @@ final class Cluster {
     }
 
     /// Schedules a task, which is dropped if the server crashes first.
-    private void later(Server server, int time, Runnable what) {
+    private void later(SimulatedServer server, int time, Runnable what) {
         int life = server.life;
         agenda.at(time, () -> {
             if (life == server.life) {
@@ -166,9 +166,9 @@ final class Cluster {
         });
     }
 
-    private void perform(Server server, List<Action> actions) {
-        var sends = new ArrayList<Action>();
-        for (Action action : actions) {
+    private void perform(SimulatedServer server, List<ServerAction> actions) {
+        var sends = new ArrayList<ServerAction>();
+        for (ServerAction action : actions) {
             switch (action.kind()) {
                 case KNOWS, PRINT -> recording.showed(server, action);
                 case READ -> disks.read(server, action);
@@ -184,22 +184,22 @@ final class Cluster {
     }
 
     /// Queues the sends sorted by target, because Go's map iteration order is random.
-    private static void queue(Server server, List<Action> sends) {
-        sends.sort(Comparator.comparing(Action::target));
+    private static void queue(SimulatedServer server, List<ServerAction> sends) {
+        sends.sort(Comparator.comparing(ServerAction::target));
         server.todo.addAll(sends);
         sends.clear();
     }
 
     /// Applies the pending actions one by one. Syncs take time, and a crash can come between any two actions.
-    private void carryOn(Server server) {
+    private void carryOn(SimulatedServer server) {
         while (!server.todo.isEmpty() && !run.hasFailed()) {
             run.strikes.before(server, server.todo.element());
             if (run.strikes.crashes(server)) {
                 return;
             }
-            Action action = server.next(now());
-            if (action.kind() == Action.Kind.SYNC) {
-                int takes = Run.SYNC_MILLISECONDS + faults.amount(Fault.Kind.SLOW_DISK, server.name, now());
+            ServerAction action = server.next(now());
+            if (action.kind() == ServerAction.Kind.SYNC) {
+                int takes = SimulatedRun.SYNC_MILLISECONDS + faults.amount(Fault.Kind.SLOW_DISK, server.name, now());
                 later(server, now() + takes, () -> {
                     disks.sync(server);
                     recording.stored(server, now(), action);
@@ -209,14 +209,14 @@ final class Cluster {
             }
             try {
                 carryOut(server, action);
-            } catch (Misuse misuse) {
+            } catch (ApiMisuseException misuse) {
                 run.fail("%s can't go on: %s.".formatted(server.name, misuse.getMessage()), 0);
             }
         }
         free(server);
     }
 
-    private void carryOut(Server server, Action action) {
+    private void carryOut(SimulatedServer server, ServerAction action) {
         String target = action.target();
         switch (action.kind()) {
             case SEND -> {
@@ -230,14 +230,14 @@ final class Cluster {
                         () -> call(server.name, Cause.ITSELF, action.method(), action.value()));
             case REPLY -> {
                 run.clients.reply(target, server.name, action.value());
-                disks.count(server, DiskUse.Kind.REPLY, target, 0);
+                disks.count(server, DiskEvent.Kind.REPLY, target, 0);
             }
             case REFUSE -> run.clients.refuse(target, server.name, action.text());
             case APPEND -> disks.append(server, action);
             case WRITE -> disks.write(server, action);
             case RENAME, DELETE -> disks.renameOrDelete(server, action);
             case FULL -> {} // only the story shows it
-            case LOG -> notes.add(new Note(now(), server.name, target, Values.list(action.value())));
+            case LOG -> notes.add(new LoggedEvent(now(), server.name, target, JsonValues.list(action.value())));
             case FAIL -> {
                 String where = target.equals("0") ? "" : " at line " + target;
                 run.fail("%s stops%s: %s".formatted(server.name, where, action.text()), Integer.parseInt(target));

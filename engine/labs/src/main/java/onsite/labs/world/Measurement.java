@@ -6,4 +6,4 @@ import java.util.function.ToDoubleFunction;
 ///
 /// @param label such as `Messages per post`
 /// @param unit such as `ms`; may be empty
-public record Measurement(String label, String unit, Story story, ToDoubleFunction<Run> value) {}
+public record Measurement(String label, String unit, Story story, ToDoubleFunction<SimulatedRun> value) {}

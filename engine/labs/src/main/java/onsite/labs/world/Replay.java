@@ -49,13 +49,14 @@ public record Replay(
             String arguments,
             int start,
             int end,
-            Answer.Outcome outcome,
+            CompletedRequest.Outcome outcome,
             String result,
             boolean last,
             boolean wrong,
             boolean offending) {}
 
-    /// One call of a handler. It's a timer or a [start][Call#START] if neither a request nor a message caused it.
+    /// One call of a handler. It's a timer or a [start][HandlerCall#START] if neither a request nor a message
+    /// caused it.
     ///
     /// @param request the address of the client that caused it, or empty
     /// @param message the index of the message that caused it, or -1
@@ -87,14 +88,15 @@ public record Replay(
     /// A reply, disk operation, log event or crash.
     ///
     /// @param target the subject, with details in `text`; see [Kind]
-    /// @param stepsBefore how many steps had begun, and `messagesBefore` how many messages had been sent; this orders
-    ///     events within a millisecond
+    /// @param stepsBefore how many steps had begun, and `messagesBefore` how many messages had been sent; this
+    ///     orders events within a millisecond
     public record Event(
             Kind kind, int at, String server, String target, String text, int stepsBefore, int messagesBefore) {
         public enum Kind {
             /// Target: a client's address. Text: the value.
             REPLY,
-            /// Target: a client's address. Text: the reason, not as JSON. A server that's down refuses, too.
+            /// Target: a client's address. Text: the reason, not as JSON. A server that's down refuses,
+            /// too.
             REFUSE,
             /// Target: a file. Text: the appended string.
             APPEND,
@@ -113,8 +115,8 @@ public record Replay(
             LOG,
             /// Target: the time of the restart. Text: the files that survive.
             CRASH,
-            /// Follows a crash, once per lost write. Target: the file. Text: the saved and the total bytes, separated
-            /// by a space.
+            /// Follows a crash, once per lost write. Target: the file. Text: the saved and the total bytes,
+            /// separated by a space.
             LOSS
         }
     }
@@ -129,11 +131,11 @@ public record Replay(
         events = List.copyOf(events);
     }
 
-    /// Builds a run's replay. Unless the run was [shown][Run#shown], it has only requests and faults.
-    public static Replay of(Run run) {
-        Optional<Mistake> mistake = run.mistake();
-        int end = mistake.map(Mistake::at).orElse(run.now());
-        List<Answer> wrong = mistake.map(Mistake::answers).orElse(List.of());
+    /// Builds a run's replay. Unless the run was [shown][SimulatedRun#shown], it has only requests and faults.
+    public static Replay of(SimulatedRun run) {
+        Optional<RuleViolation> mistake = run.mistake();
+        int end = mistake.map(RuleViolation::at).orElse(run.now());
+        List<CompletedRequest> wrong = mistake.map(RuleViolation::answers).orElse(List.of());
         Stream<Fault> faults = run.faults().stream()
                 .filter(it -> it.at() <= end)
                 .map(it ->
@@ -142,7 +144,7 @@ public record Replay(
                 run.strikes.restarts.stream().filter(it -> it.at() <= end).toList();
         boolean staysCalm = restarts.stream().allMatch(it -> it.at() < run.calmSince());
         return new Replay(
-                mistake.map(Mistake::sentence).orElse(""),
+                mistake.map(RuleViolation::sentence).orElse(""),
                 end,
                 run.isShown() ? Math.min(end, run.recording.fullAt()) : 0,
                 staysCalm ? run.calmSince() : Fault.FOREVER,
@@ -160,18 +162,18 @@ public record Replay(
                 run.recording.events().stream().takeWhile(it -> it.at() <= end).toList());
     }
 
-    private static Asked asked(Answer answer, List<Answer> wrong) {
-        Request request = answer.request();
+    private static Asked asked(CompletedRequest answer, List<CompletedRequest> wrong) {
+        ClientRequest request = answer.request();
         return new Asked(
                 answer.address(),
                 request.client(),
                 request.server(),
                 request.method(),
-                Values.json(request.arguments()),
+                JsonValues.json(request.arguments()),
                 answer.start(),
                 answer.end(),
                 answer.outcome(),
-                Values.cut(Values.json(answer.result()), 300),
+                JsonValues.cut(JsonValues.json(answer.result()), 300),
                 answer.last(),
                 wrong.contains(answer),
                 !wrong.isEmpty() && wrong.getLast().equals(answer));
@@ -179,10 +181,10 @@ public record Replay(
 
     /// @throws IllegalArgumentException if it isn't what [#json] writes
     public static Replay read(String json) {
-        return Values.read(json, Replay.class);
+        return JsonValues.read(json, Replay.class);
     }
 
     public String json() {
-        return Values.json(this);
+        return JsonValues.json(this);
     }
 }

@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 /// @param seed for the servers' random numbers
 /// @param last the requests sent once all faults are over and the servers had time to recover; their times count from
 ///     then
-public record Story(int servers, long seed, List<Request> requests, List<Fault> faults, List<Request> last) {
+public record Story(
+        int servers, long seed, List<ClientRequest> requests, List<Fault> faults, List<ClientRequest> last) {
     private static final int SERVERS_MAX = 64;
 
     public Story {
@@ -28,7 +29,7 @@ public record Story(int servers, long seed, List<Request> requests, List<Fault> 
 
     /// @throws IllegalArgumentException if it isn't what [#json] writes
     public static Story read(String json) {
-        return Values.read(json, Story.class);
+        return JsonValues.read(json, Story.class);
     }
 
     /// Serializes it with one line for each request and fault.
@@ -38,7 +39,7 @@ public record Story(int servers, long seed, List<Request> requests, List<Fault> 
     }
 
     private static String lines(List<?> values) {
-        return values.stream().map(each -> "\n  " + Values.json(each)).collect(Collectors.joining(",", "[", "]"));
+        return values.stream().map(each -> "\n  " + JsonValues.json(each)).collect(Collectors.joining(",", "[", "]"));
     }
 
     /// `n1`, `n2` and so on.
@@ -55,7 +56,7 @@ public record Story(int servers, long seed, List<Request> requests, List<Fault> 
         return new Story(servers, otherSeed, requests, faults, last);
     }
 
-    public Story with(List<Request> otherRequests, List<Fault> otherFaults) {
+    public Story with(List<ClientRequest> otherRequests, List<Fault> otherFaults) {
         return new Story(servers, seed, otherRequests, otherFaults, last);
     }
 

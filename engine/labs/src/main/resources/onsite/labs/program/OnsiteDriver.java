@@ -7,7 +7,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /// Runs a candidate's servers: reads one call per line, and prints what the server did.
-/// `Program.java` describes the lines.
+/// `LabProcess.java` describes the lines.
 final class OnsiteDriver {
     /// Its message is a sentence for the candidate.
     static final class Misuse extends RuntimeException {

@@ -1,5 +1,5 @@
 // Runs a candidate's servers: reads one call per line, and prints what the server did.
-// Program.java describes the lines. It shares a package with the candidate's code, so its own names
+// LabProcess.java describes the lines. It shares a package with the candidate's code, so its own names
 // begin with "onsite".
 package main
 

@@ -1,6 +1,6 @@
 """Runs a candidate's servers: reads one call per line, and prints what the server did.
 
-Program.java describes the lines.
+LabProcess.java describes the lines.
 """
 
 import builtins

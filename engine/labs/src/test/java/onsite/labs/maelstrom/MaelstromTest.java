@@ -45,7 +45,11 @@ class MaelstromTest {
 
     private static RunReport run(RunSettings settings, String bin, String... arguments) throws Exception {
         return Maelstrom.run(
-                Fixture.workshop(), NodeCommand.of(bin, List.of(arguments), NODES), settings, new Random(1), _ -> {});
+                Fixture.workshop(),
+                NodeLaunchSpec.of(bin, List.of(arguments), NODES),
+                settings,
+                new Random(1),
+                _ -> {});
     }
 
     private static RunReport echo(String bin, String... arguments) throws Exception {

@@ -22,7 +22,7 @@ class MessageRouterTest {
         var links = new RunSettings.Links(latency, RunSettings.Distribution.CONSTANT, Optional.empty());
         var router = new MessageRouter(loop, links, List.of("n0", "n1"), new Random(1));
         List.of("n0", "n1")
-                .forEach(node -> router.connect(node, delivery -> delivered.add(Bodies.parse(delivery.line()))));
+                .forEach(node -> router.connect(node, delivery -> delivered.add(MessageJson.parse(delivery.line()))));
         return router;
     }
 
@@ -53,7 +53,7 @@ class MessageRouterTest {
         MessageRouter router = router(Duration.ofMillis(1));
 
         assertThat(router.fromNode("n0", message("n0", "n1", "{}"))).isEmpty();
-        router.fromClient(new Envelope("c1", "n1", Bodies.of("read")));
+        router.fromClient(new Envelope("c1", "n1", MessageJson.of("read")));
         loop.runUntil(() -> delivered.size() == 2);
 
         assertThat(delivered).map(it -> it.path("src").asText()).containsExactly("c1", "n0");
@@ -102,13 +102,13 @@ class MessageRouterTest {
     void aLateAnswerIsNotTakenForTheNextOne() throws InterruptedException {
         var clients = new ClientPool(loop, router(Duration.ZERO));
         var ended = new ArrayList<Exchange>();
-        clients.ask(1, "n0", Bodies.of("read"), Duration.ZERO, ended::add);
+        clients.ask(1, "n0", MessageJson.of("read"), Duration.ZERO, ended::add);
         loop.runUntil(clients::isIdle);
-        clients.ask(1, "n0", Bodies.of("read"), Duration.ofHours(1), ended::add);
+        clients.ask(1, "n0", MessageJson.of("read"), Duration.ofHours(1), ended::add);
 
         for (int id = 1; id <= 3; id++) {
             clients.receive(new Envelope(
-                    "n1", "c1", Bodies.of("read_ok").put("value", id).put("in_reply_to", id)));
+                    "n1", "c1", MessageJson.of("read_ok").put("value", id).put("in_reply_to", id)));
         }
 
         assertThat(ended).map(it -> it.response().path("value").asInt()).containsExactly(0, 2);

@@ -3,7 +3,7 @@ package onsite.labs.maelstrom;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 
 /// A hand-made history. JSON is written with single quotes.
 final class Script {
@@ -17,7 +17,7 @@ final class Script {
     }
 
     static JsonNode json(String text) {
-        return Bodies.parse(text.replace('\'', '"'));
+        return MessageJson.parse(text.replace('\'', '"'));
     }
 
     static String error(int code) {
@@ -58,11 +58,11 @@ final class Script {
 
     /// Such as `INVALID: n0 echoed…`.
     String result() {
-        return result(Budget.states(100_000));
+        return result(SearchBudget.states(100_000));
     }
 
-    String result(Budget budget) {
-        Conclusion conclusion;
+    String result(SearchBudget budget) {
+        RunVerdict conclusion;
         try {
             exchanges.forEach(workload::see);
             conclusion = workload.check(finalReads, budget);

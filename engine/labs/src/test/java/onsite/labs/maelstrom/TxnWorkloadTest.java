@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,7 +74,7 @@ class TxnWorkloadTest {
 
     @Test
     void aSearchThatGivesUpIsNotValid() {
-        assertThat(history(ConsistencyModel.SERIALIZABLE, "w0=1 ; w0=2 ; r0=1").result(Budget.states(0)))
+        assertThat(history(ConsistencyModel.SERIALIZABLE, "w0=1 ; w0=2 ; r0=1").result(SearchBudget.states(0)))
                 .startsWith("UNKNOWN");
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import onsite.linearizability.Budget;
+import onsite.linearizability.SearchBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,7 +164,7 @@ class WorkloadsTest {
         assertThat(written()
                         .then(1, "{'type':'write','key':0,'value':2}", OK)
                         .then(2, READ_KEY, "{'value':1}")
-                        .result(Budget.states(0)))
+                        .result(SearchBudget.states(0)))
                 .startsWith("UNKNOWN");
     }
 

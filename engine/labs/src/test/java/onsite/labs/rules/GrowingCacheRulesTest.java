@@ -1,23 +1,23 @@
 package onsite.labs.rules;
 
-import static onsite.labs.rules.GrowingCacheStories.toAdmin;
+import static onsite.labs.rules.GrowingCacheStoryGenerator.toAdmin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
-import onsite.labs.world.Request;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Story;
 import org.junit.jupiter.api.Test;
 
 class GrowingCacheRulesTest {
-    private static final Request JOIN = toAdmin(3_000, CacheAdmin.ADD_SERVER);
+    private static final ClientRequest JOIN = toAdmin(3_000, CacheAdmin.ADD_SERVER);
 
-    private static boolean isFair(int stage, Request... requests) {
+    private static boolean isFair(int stage, ClientRequest... requests) {
         return new GrowingCacheRules(stage).isFair(new Story(5, 1, List.of(requests), List.of(), List.of()));
     }
 
-    private static Request get(int at) {
-        return Request.of(at, 2, "n1", GrowingCacheStories.GET, "user1");
+    private static ClientRequest get(int at) {
+        return ClientRequest.of(at, 2, "n1", GrowingCacheStoryGenerator.GET, "user1");
     }
 
     /// An unfair story would pass every program without a word.
@@ -47,7 +47,7 @@ class GrowingCacheRulesTest {
 
     @Test
     void nobodyAsksBeforeTheCacheIsFilled() {
-        Request fill = toAdmin(10, CacheAdmin.FILL, "user", 24);
+        ClientRequest fill = toAdmin(10, CacheAdmin.FILL, "user", 24);
         assertThat(isFair(1, fill, get(110))).isTrue();
         assertThat(isFair(1, get(5), fill)).isFalse();
     }

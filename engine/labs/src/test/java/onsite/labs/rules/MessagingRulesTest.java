@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import onsite.labs.world.Action;
-import onsite.labs.world.Call;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.ServerAction;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 import org.junit.jupiter.api.Test;
 
 /// Plays stories with a server whose responses are given. An empty one means none.
@@ -23,25 +23,31 @@ class MessagingRulesTest {
     private static final String ALL = "[[0,0,[]],[1,0,[]],[2,0,[]],[3,0,[]]]";
 
     /// Empty if nothing is wrong.
-    private static String mistake(Rules rules, List<Request> requests, List<Fault> faults, String... responses) {
+    private static String mistake(
+            LabRules rules, List<ClientRequest> requests, List<Fault> faults, String... responses) {
         int servers = rules instanceof ShipOnceRules ? 2 : 1;
-        Run run = Run.of(rules, new Story(servers, 1, requests, faults, List.of()));
+        SimulatedRun run = SimulatedRun.of(rules, new Story(servers, 1, requests, faults, List.of()));
         var left = new ArrayDeque<>(List.of(responses));
-        for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
-            String client = String.valueOf(Values.list(call.get().arguments()).getFirst());
-            String response = call.get().method().equals(Call.START) ? "" : left.remove();
-            run.did(response.isEmpty() ? List.of() : List.of(new Action(Action.Kind.REPLY, client, "", response)));
+        for (Optional<HandlerCall> call = run.next(); call.isPresent(); call = run.next()) {
+            String client =
+                    String.valueOf(JsonValues.list(call.get().arguments()).getFirst());
+            String response = call.get().method().equals(HandlerCall.START) ? "" : left.remove();
+            run.did(
+                    response.isEmpty()
+                            ? List.of()
+                            : List.of(new ServerAction(ServerAction.Kind.REPLY, client, "", response)));
         }
-        return run.mistake().map(Mistake::sentence).orElse("");
+        return run.mistake().map(RuleViolation::sentence).orElse("");
     }
 
     /// Each from another client.
-    private static Request ask(int at, String method, Object... arguments) {
-        return Request.of(at, at, "n1", method, arguments);
+    private static ClientRequest ask(int at, String method, Object... arguments) {
+        return ClientRequest.of(at, at, "n1", method, arguments);
     }
 
     private static String retry(int at, String response) {
-        List<Request> requests = List.of(ask(10, "schedule", "tea", 0), ask(100, "take", "w1"), ask(at, "take", "w2"));
+        List<ClientRequest> requests =
+                List.of(ask(10, "schedule", "tea", 0), ask(100, "take", "w1"), ask(at, "take", "w2"));
         return mistake(new DelayedJobsRules(2), requests, List.of(), "null", TEA, response);
     }
 
@@ -56,7 +62,7 @@ class MessagingRulesTest {
 
     @Test
     void aTakeThatACrashInterruptsMayHaveUsedAnAttemptOrNot() {
-        List<Request> requests =
+        List<ClientRequest> requests =
                 List.of(ask(10, "schedule", "tea", 0), ask(100, "take", "w1"), ask(1_000, "take", "w2"));
         List<Fault> crash = List.of(Fault.crash(105, 110, "n1"));
         var rules = new DelayedJobsRules(3);
@@ -69,7 +75,7 @@ class MessagingRulesTest {
     }
 
     private static String secondConsumer(int stage, int at, List<Fault> faults) {
-        List<Request> polls = List.of(ask(10, "poll", "billing", "ann"), ask(at, "poll", "billing", "ben"));
+        List<ClientRequest> polls = List.of(ask(10, "poll", "billing", "ann"), ask(at, "poll", "billing", "ben"));
         return mistake(new SmallKafkaRules(stage), polls, faults, ALL, ALL);
     }
 
@@ -86,7 +92,7 @@ class MessagingRulesTest {
     @Test
     void requestsThatOverlapMayTakeEffectInEitherOrder() {
         var rules = new SmallKafkaRules(1);
-        Request first = ask(10, "publish", "a", "paid");
+        ClientRequest first = ask(10, "publish", "a", "paid");
 
         assertThat(mistake(rules, List.of(first, first.by(2)), List.of(), "[0,1]", "[0,0]"))
                 .isEmpty();
@@ -96,14 +102,14 @@ class MessagingRulesTest {
 
     @Test
     void aReplyOfTheWrongTypeGetsASentence() {
-        List<Request> poll = List.of(ask(10, "poll", "billing", "ann"), ask(50, "done", "billing", "ann", 0, 0));
+        List<ClientRequest> poll = List.of(ask(10, "poll", "billing", "ann"), ask(50, "done", "billing", "ann", 0, 0));
         for (String wrong : List.of("7", "[7]", "[[4,0,[]]]", "[[0,0,[1]]]", "[[null,0,[]]]")) {
             assertThat(mistake(new SmallKafkaRules(2), poll, List.of(), wrong))
                     .startsWith("n1 responds to poll with " + wrong + " instead of");
         }
         assertThat(mistake(new DelayedJobsRules(2), List.of(ask(1, "deadLetters")), List.of(), "[1]"))
                 .endsWith("instead of a list of names.");
-        List<Request> order = List.of(ask(10, "order", "ann", "k1", "tea"));
+        List<ClientRequest> order = List.of(ask(10, "order", "ann", "k1", "tea"));
         assertThat(mistake(new ShipOnceRules(1), order, List.of(), "0"))
                 .isEqualTo("n1 responds to order with 0 instead of a positive integer.");
     }

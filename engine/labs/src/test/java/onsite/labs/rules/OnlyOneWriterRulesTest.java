@@ -5,38 +5,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import onsite.labs.world.Action;
-import onsite.labs.world.Call;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Run;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.ServerAction;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 import org.junit.jupiter.api.Test;
 
 /// Plays stories with servers whose responses are given.
 class OnlyOneWriterRulesTest {
-    private static Run played(List<Request> requests, List<Fault> faults, String... responses) {
-        Run run = Run.of(new OnlyOneWriterRules(3), new Story(2, 1, requests, faults, List.of()));
+    private static SimulatedRun played(List<ClientRequest> requests, List<Fault> faults, String... responses) {
+        SimulatedRun run = SimulatedRun.of(new OnlyOneWriterRules(3), new Story(2, 1, requests, faults, List.of()));
         var left = new ArrayDeque<>(List.of(responses));
-        for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
-            String client = String.valueOf(Values.list(call.get().arguments()).getFirst());
+        for (Optional<HandlerCall> call = run.next(); call.isPresent(); call = run.next()) {
+            String client =
+                    String.valueOf(JsonValues.list(call.get().arguments()).getFirst());
             run.did(
-                    call.get().method().equals(Call.START)
+                    call.get().method().equals(HandlerCall.START)
                             ? List.of()
-                            : List.of(new Action(Action.Kind.REPLY, client, "", left.remove())));
+                            : List.of(new ServerAction(ServerAction.Kind.REPLY, client, "", left.remove())));
         }
         return run;
     }
 
-    private static Request ask(int at, int worker, String method, Object... arguments) {
-        return Request.of(at, worker, "n1", method, arguments);
+    private static ClientRequest ask(int at, int worker, String method, Object... arguments) {
+        return ClientRequest.of(at, worker, "n1", method, arguments);
     }
 
     @Test
     void aWorkerSendsItsTokenAndOneWithoutATokenSkipsTheWrite() {
-        Run run = played(
+        SimulatedRun run = played(
                 List.of(
                         ask(10, 1, "acquire"),
                         ask(20, 2, "acquire"),
@@ -48,7 +49,7 @@ class OnlyOneWriterRulesTest {
                 "true");
 
         assertThat(run.answers()).hasSize(3);
-        assertThat(run.answers().getLast().request()).isEqualTo(Request.of(40, 1, "n2", "write", 7, "a"));
+        assertThat(run.answers().getLast().request()).isEqualTo(ClientRequest.of(40, 1, "n2", "write", 7, "a"));
         assertThat(run.mistake()).isEmpty();
     }
 
@@ -59,20 +60,20 @@ class OnlyOneWriterRulesTest {
                 .isEmpty();
         assertThat(played(List.of(ask(10, 1, "acquire"), ask(1_007, 2, "acquire")), List.of(), "1", "2")
                         .mistake()
-                        .map(Mistake::sentence))
+                        .map(RuleViolation::sentence))
                 .contains("Client 2 gets the lock, but client 1's lease lasts for another 1 ms.");
     }
 
     @Test
     void onlyARecentRestartExcusesALockThatNobodyGets() {
-        List<Request> requests = List.of(ask(3_000, 1, "acquire"));
+        List<ClientRequest> requests = List.of(ask(3_000, 1, "acquire"));
 
         assertThat(played(requests, List.of(Fault.crash(1_400, 1_600, "n1")), "0")
                         .mistake())
                 .isEmpty();
         assertThat(played(requests, List.of(Fault.crash(1_400, 1_500, "n1")), "0")
                         .mistake()
-                        .map(Mistake::sentence))
+                        .map(RuleViolation::sentence))
                 .contains("Client 1 can't get the lock, although nobody has it.");
     }
 }

@@ -8,48 +8,49 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import onsite.labs.world.Action;
-import onsite.labs.world.Call;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.ServerAction;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 import org.junit.jupiter.api.Test;
 
 /// The limits of Transactions, Shared rate limiter, The old price and Write later.
 class SharedStateRulesTest {
-    private static Optional<String> judged(Rules rules, Story story, Function<Call, List<Action>> program) {
-        Run run = Run.of(rules, story);
-        for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
-            run.did(call.get().method().equals(Call.START) ? List.of() : program.apply(call.get()));
+    private static Optional<String> judged(
+            LabRules rules, Story story, Function<HandlerCall, List<ServerAction>> program) {
+        SimulatedRun run = SimulatedRun.of(rules, story);
+        for (Optional<HandlerCall> call = run.next(); call.isPresent(); call = run.next()) {
+            run.did(call.get().method().equals(HandlerCall.START) ? List.of() : program.apply(call.get()));
         }
         assertThat(rules.isFair(story)).isTrue();
-        return run.mistake().map(Mistake::sentence);
+        return run.mistake().map(RuleViolation::sentence);
     }
 
-    private static Action reply(Call call, String json) {
-        String client = String.valueOf(Values.list(call.arguments()).getFirst());
-        return new Action(Action.Kind.REPLY, client, "", json);
+    private static ServerAction reply(HandlerCall call, String json) {
+        String client = String.valueOf(JsonValues.list(call.arguments()).getFirst());
+        return new ServerAction(ServerAction.Kind.REPLY, client, "", json);
     }
 
-    private static Function<Call, List<Action>> always(String json) {
+    private static Function<HandlerCall, List<ServerAction>> always(String json) {
         return call -> List.of(reply(call, json));
     }
 
-    private static Story story(int servers, List<Request> requests, Fault... faults) {
+    private static Story story(int servers, List<ClientRequest> requests, Fault... faults) {
         return new Story(servers, 1, requests, List.of(faults), List.of());
     }
 
     /// @param steps such as `write T1 a plum1`
     private static Story transactions(String... steps) {
-        var requests = new ArrayList<Request>();
+        var requests = new ArrayList<ClientRequest>();
         for (String step : steps) {
             List<String> words = List.of(step.split(" ", -1));
             Object[] arguments = words.subList(1, words.size()).toArray();
-            requests.add(Request.of(30 * (requests.size() + 1), 1, "n1", words.getFirst(), arguments));
+            requests.add(ClientRequest.of(30 * (requests.size() + 1), 1, "n1", words.getFirst(), arguments));
         }
         return story(1, requests);
     }
@@ -62,12 +63,12 @@ class SharedStateRulesTest {
             int stage = 1 + i % 3;
             var isolation = new IsolationRules(stage + 1);
             assertThat(isolation.isFair(isolation.story(random, 2 + i % 12))).isTrue();
-            assertThat(new OldPriceRules(stage).isFair(new OldPriceStories(random, stage).aimed()))
+            assertThat(new OldPriceRules(stage).isFair(new OldPriceStoryGenerator(random, stage).aimed()))
                     .isTrue();
-            assertThat(new WriteLaterRules(stage).isFair(new WriteLaterStories(random, stage).aimed()))
+            assertThat(new WriteLaterRules(stage).isFair(new WriteLaterStoryGenerator(random, stage).aimed()))
                     .isTrue();
             int shared = 2 + i % 2;
-            assertThat(new RateLimiterRules(shared).isFair(new RateLimiterStories(random, shared).aimed()))
+            assertThat(new RateLimiterRules(shared).isFair(new RateLimiterStoryGenerator(random, shared).aimed()))
                     .isTrue();
         }
     }
@@ -83,7 +84,7 @@ class SharedStateRulesTest {
                 "write T2 a plum2",
                 "commit T1",
                 "commit T2");
-        Function<Call, List<Action>> commitsAll =
+        Function<HandlerCall, List<ServerAction>> commitsAll =
                 call -> List.of(reply(call, call.method().equals("commit") ? "true" : "null"));
 
         assertThat(judged(new IsolationRules(2), skew, commitsAll)).isEmpty();
@@ -95,8 +96,8 @@ class SharedStateRulesTest {
     @Test
     void aDeadValueIsFoundInTheServersFields() {
         Story aborted = transactions("begin T1", "write T1 a plum1", "abort T1");
-        Function<String, Function<Call, List<Action>>> keeping =
-                json -> call -> List.of(reply(call, "null"), new Action(Action.Kind.KNOWS, "old", "", json));
+        Function<String, Function<HandlerCall, List<ServerAction>>> keeping = json ->
+                call -> List.of(reply(call, "null"), new ServerAction(ServerAction.Kind.KNOWS, "old", "", json));
 
         assertThat(judged(new IsolationRules(4), aborted, keeping.apply("[\"plum12\"]")))
                 .isEmpty();
@@ -109,7 +110,7 @@ class SharedStateRulesTest {
         Function<Integer, Story> lastAt = last -> story(
                 1,
                 IntStream.range(0, 11)
-                        .mapToObj(i -> Request.of(i < 10 ? 10 : last, 1 + i, "n1", "allow", "Ann"))
+                        .mapToObj(i -> ClientRequest.of(i < 10 ? 10 : last, 1 + i, "n1", "allow", "Ann"))
                         .toList());
 
         assertThat(judged(new RateLimiterRules(1), lastAt.apply(1_010), always("true")))
@@ -119,18 +120,18 @@ class SharedStateRulesTest {
     }
 
     /// n1 allows everything at once, and n2 after 1,100 ms.
-    private static List<Action> allowsSlowlyOnN2(Call call) {
+    private static List<ServerAction> allowsSlowlyOnN2(HandlerCall call) {
         return call.server().equals("n2") && call.method().equals("allow")
-                ? List.of(new Action(Action.Kind.AFTER, "1100", "later", call.arguments()))
+                ? List.of(new ServerAction(ServerAction.Kind.AFTER, "1100", "later", call.arguments()))
                 : List.of(reply(call, "true"));
     }
 
     @Test
     void aRequestThatWaitsNeedsRoomInOneOfTheSecondsAroundIt() {
         Function<Integer, Story> secondBurstAt = at -> {
-            var requests = new ArrayList<>(List.of(Request.of(500, 21, "n2", "allow", "Ann")));
+            var requests = new ArrayList<>(List.of(ClientRequest.of(500, 21, "n2", "allow", "Ann")));
             for (int i = 1; i <= 20; i++) {
-                requests.add(Request.of(i <= 10 ? 10 : at, i, "n1", "allow", "Ann"));
+                requests.add(ClientRequest.of(i <= 10 ? 10 : at, i, "n1", "allow", "Ann"));
             }
             return story(3, requests, Fault.of(Fault.Kind.LATE, 490, 510, 1_100, "n2", "n1"));
         };
@@ -143,7 +144,7 @@ class SharedStateRulesTest {
 
     @Test
     void aLateYesIsTooLateInGoodTimes() {
-        Story story = story(3, List.of(Request.of(10, 1, "n2", "allow", "Ann")));
+        Story story = story(3, List.of(ClientRequest.of(10, 1, "n2", "allow", "Ann")));
         assertThat(judged(new RateLimiterRules(2), story, SharedStateRulesTest::allowsSlowlyOnN2))
                 .hasValue("n2 takes over half a second to respond to Ann.");
     }
@@ -151,7 +152,7 @@ class SharedStateRulesTest {
     @Test
     void aServerThatIsCutOffHasThreeSecondsToOpenAgain() {
         Fault cut = Fault.of(Fault.Kind.CUT, 1, 9_000, 0, "n3");
-        Function<Integer, Story> at = time -> story(3, List.of(Request.of(time, 1, "n3", "allow", "Ann")), cut);
+        Function<Integer, Story> at = time -> story(3, List.of(ClientRequest.of(time, 1, "n3", "allow", "Ann")), cut);
 
         assertThat(judged(new RateLimiterRules(3), at.apply(2_900), always("false")))
                 .isEmpty();
@@ -161,7 +162,7 @@ class SharedStateRulesTest {
 
     @Test
     void aChangeThatTheDatabaseNeverGotCannotBeConfirmed() {
-        Story change = story(3, List.of(Request.of(10, 1, "n1", "change", "tea", "3.50")));
+        Story change = story(3, List.of(ClientRequest.of(10, 1, "n1", "change", "tea", "3.50")));
 
         assertThat(judged(new OldPriceRules(1), change, always("null")))
                 .hasValue("n1 confirms the price \"3.50\", but the database doesn't have it.");
@@ -169,7 +170,7 @@ class SharedStateRulesTest {
 
     @Test
     void aViewHasToReachTheDatabaseEvenIfNobodyAsksForIt() {
-        Story view = story(1, List.of(Request.of(10, 1, "n1", "view", "cats")));
+        Story view = story(1, List.of(ClientRequest.of(10, 1, "n1", "view", "cats")));
 
         assertThat(judged(new WriteLaterRules(1), view, always("null")))
                 .hasValue("n1 confirmed 1 view of cats, but 2 seconds later, the database has 0.");
@@ -185,20 +186,22 @@ class SharedStateRulesTest {
     void aBeginAndACommitCanArriveInTheSameMillisecond() {
         Story slow = transactions("begin T1", "begin T2", "commit T1");
         Story fast = slow.with(slow.requests().stream().map(it -> it.at(30)).toList(), List.of());
-        var calls = new ArrayList<Call>();
-        Function<Call, List<Action>> noting = call -> {
+        var calls = new ArrayList<HandlerCall>();
+        Function<HandlerCall, List<ServerAction>> noting = call -> {
             calls.add(call);
             return List.of(reply(call, "true"));
         };
 
         assertThat(judged(new IsolationRules(1), fast, noting)).isEmpty();
-        assertThat(calls).extracting(Call::method).containsExactly("begin", "begin", "commit");
-        assertThat(calls).extracting(Call::clock).containsOnly(calls.getFirst().clock());
+        assertThat(calls).extracting(HandlerCall::method).containsExactly("begin", "begin", "commit");
+        assertThat(calls)
+                .extracting(HandlerCall::clock)
+                .containsOnly(calls.getFirst().clock());
     }
 
     @Test
     void resultsOfTheWrongTypeGetASentence() {
-        Function<String, Story> asking = method -> story(1, List.of(Request.of(10, 1, "n1", method, "cats")));
+        Function<String, Story> asking = method -> story(1, List.of(ClientRequest.of(10, 1, "n1", method, "cats")));
 
         assertThat(judged(new IsolationRules(1), transactions("begin T1", "commit T1"), always("[]")))
                 .hasValue("T1's commit returns [] instead of true or false.");

@@ -13,66 +13,67 @@ import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import onsite.labs.world.Action;
-import onsite.labs.world.Action.Kind;
-import onsite.labs.world.Call;
-import onsite.labs.world.Chaos;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Mistake;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.Replay;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.ServerAction;
+import onsite.labs.world.ServerAction.Kind;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Plays stories with servers that do what each test tells them to.
 class StoreRulesTest {
-    private static final Rules LOG = new PowerFailureRules(5);
-    private static final Rules LSM = new LsmTreeRules(3);
-    private static final Action SYNC = new Action(Kind.SYNC, "", "", "null");
-    private static final Request RESTART = ask(100, Request.RESTART);
+    private static final LabRules LOG = new PowerFailureRules(5);
+    private static final LabRules LSM = new LsmTreeRules(3);
+    private static final ServerAction SYNC = new ServerAction(Kind.SYNC, "", "", "null");
+    private static final ClientRequest RESTART = ask(100, ClientRequest.RESTART);
 
-    private static Request ask(int at, String method, Object... arguments) {
-        return Request.of(at, 1, "n1", method, arguments);
+    private static ClientRequest ask(int at, String method, Object... arguments) {
+        return ClientRequest.of(at, 1, "n1", method, arguments);
     }
 
-    private static Action reply(String client, @Nullable Object value) {
-        return new Action(Kind.REPLY, client, "", Values.json(value));
+    private static ServerAction reply(String client, @Nullable Object value) {
+        return new ServerAction(Kind.REPLY, client, "", JsonValues.json(value));
     }
 
-    private static Action read(int bytes) {
-        return new Action(Kind.READ, "" + bytes, "", "null");
+    private static ServerAction read(int bytes) {
+        return new ServerAction(Kind.READ, "" + bytes, "", "null");
     }
 
-    private static Action append(String file, int bytes) {
-        return new Action(Kind.APPEND, file, "", Values.json("x".repeat(bytes)));
+    private static ServerAction append(String file, int bytes) {
+        return new ServerAction(Kind.APPEND, file, "", JsonValues.json("x".repeat(bytes)));
     }
 
-    private static Story story(List<Fault> faults, Request... requests) {
+    private static Story story(List<Fault> faults, ClientRequest... requests) {
         return new Story(1, 1, List.of(requests), faults, List.of());
     }
 
     /// @param server gets the method and its first argument
-    private static Run play(Run run, BiFunction<String, String, List<Action>> server) {
-        for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
-            String first = String.valueOf(Values.list(call.get().arguments()).getFirst());
+    private static SimulatedRun play(SimulatedRun run, BiFunction<String, String, List<ServerAction>> server) {
+        for (Optional<HandlerCall> call = run.next(); call.isPresent(); call = run.next()) {
+            String first =
+                    String.valueOf(JsonValues.list(call.get().arguments()).getFirst());
             run.did(server.apply(call.get().method(), first));
         }
         return run;
     }
 
-    private static String verdict(Rules rules, Story story, BiFunction<String, String, List<Action>> server) {
-        return play(Run.of(rules, story), server)
+    private static String verdict(LabRules rules, Story story, BiFunction<String, String, List<ServerAction>> server) {
+        return play(SimulatedRun.of(rules, story), server)
                 .mistake()
-                .map(Mistake::sentence)
+                .map(RuleViolation::sentence)
                 .orElse("right");
     }
 
     /// Writes take a sync, and reads return these results, one after another.
-    private static String returning(Rules rules, Story story, @Nullable Object... results) {
+    private static String returning(LabRules rules, Story story, @Nullable Object... results) {
         var left = new ArrayList<>(Arrays.asList(results));
         return verdict(rules, story, (method, client) -> switch (method) {
             case "put", "remove" -> List.of(SYNC, reply(client, null));
@@ -138,8 +139,9 @@ class StoreRulesTest {
 
     @Test
     void onlyAFullDiskExcusesARefusal() {
-        BiFunction<String, String, List<Action>> refusing = (method, client) ->
-                method.equals(Call.START) ? List.of() : List.of(new Action(Kind.REFUSE, client, "", "\"full\""));
+        BiFunction<String, String, List<ServerAction>> refusing = (method, client) -> method.equals(HandlerCall.START)
+                ? List.of()
+                : List.of(new ServerAction(Kind.REFUSE, client, "", "\"full\""));
         List<Fault> full = List.of(Fault.of(Fault.Kind.FULL_DISK, 1, 50, 0, "n1"));
 
         assertThat(verdict(LOG, story(full, ask(10, "remove", "k")), refusing)).isEqualTo("right");
@@ -152,7 +154,7 @@ class StoreRulesTest {
     /// After each start, a timer reads everything.
     private static String preloading(boolean getWaits) {
         return verdict(LSM, story(List.of(), RESTART, ask(100, "get", "k")), (method, client) -> switch (method) {
-            case Call.START -> List.of(new Action(Kind.AFTER, "1", "load", "[\"c1.1\"]"));
+            case HandlerCall.START -> List.of(new ServerAction(Kind.AFTER, "1", "load", "[\"c1.1\"]"));
             case "load" -> List.of(read(50_000), reply(client, null));
             default -> getWaits ? List.of() : List.of(reply(client, null));
         });
@@ -165,7 +167,7 @@ class StoreRulesTest {
     }
 
     /// Each `put` does this, and then replies.
-    private static String putting(Rules rules, Story story, Action... actions) {
+    private static String putting(LabRules rules, Story story, ServerAction... actions) {
         return verdict(
                 rules,
                 story,
@@ -179,8 +181,8 @@ class StoreRulesTest {
     void eachTreeHasToWriteInItsOwnWay() {
         Story two = story(List.of(), ask(10, "put", "k", "v"), ask(30, "put", "k", "v"));
         Story crashed = two.with(two.requests(), List.of(Fault.crash(5, 7, "n1")));
-        var page = new Action(Kind.WRITE, "tree", "0", "\"leaf\"");
-        var delete = new Action(Kind.DELETE, "copy", "", "null");
+        var page = new ServerAction(Kind.WRITE, "tree", "0", "\"leaf\"");
+        var delete = new ServerAction(Kind.DELETE, "copy", "", "null");
 
         assertThat(putting(LSM, two, page)).endsWith("may only append.");
         assertThat(putting(new BTreeRules(3), two, page)).isEqualTo("right");
@@ -188,18 +190,18 @@ class StoreRulesTest {
                 .endsWith("instead of changing it in place.");
         assertThat(putting(LSM, two, append("log", 12_000))).isEqualTo("right");
         assertThat(putting(LSM, two, append("log", 12_001))).contains("24,002 bytes for 2 changes");
-        assertThat(putting(LSM, two, new Action(Kind.APPEND, "log", "", "\"é\"")))
+        assertThat(putting(LSM, two, new ServerAction(Kind.APPEND, "log", "", "\"é\"")))
                 .contains("only hold ASCII");
     }
 
     @Test
     void aStoreHasTwentyWritesAfterACrashToCleanUp() {
-        var puts = new ArrayList<Request>();
+        var puts = new ArrayList<ClientRequest>();
         for (int i = 1; i <= 30; i++) {
             puts.add(ask(20 * i, "put", "k", "v"));
         }
         Story calm = new Story(1, 1, puts, List.of(), List.of());
-        Action record = append("log", 200);
+        ServerAction record = append("log", 200);
 
         assertThat(putting(LOG, calm.with(puts, List.of(Fault.crash(215, 217, "n1"))), record))
                 .startsWith("n1's files take 6,000 bytes");
@@ -209,7 +211,7 @@ class StoreRulesTest {
 
     /// Puts 50 keys into a file of 100,000 bytes, and removes so many that aren't neighbors.
     private static String afterRemoving(int count) {
-        var requests = new ArrayList<Request>();
+        var requests = new ArrayList<ClientRequest>();
         for (int i = 0; i < 50; i++) {
             requests.add(ask(1, "put", "k" + (10 + i), "v"));
         }
@@ -234,23 +236,23 @@ class StoreRulesTest {
 
     @Test
     void crashesHitEveryStepAndTheirStoriesGiveTheSameRunAgain() {
-        BiFunction<String, String, List<Action>> server = (method, client) -> method.equals(Call.START)
+        BiFunction<String, String, List<ServerAction>> server = (method, client) -> method.equals(HandlerCall.START)
                 ? List.of()
                 : List.of(
                         append("new", 9),
-                        new Action(Kind.WRITE, "tree", "0", "\"leaf\""),
+                        new ServerAction(Kind.WRITE, "tree", "0", "\"leaf\""),
                         SYNC,
-                        new Action(Kind.RENAME, "new", "", "\"log\""),
+                        new ServerAction(Kind.RENAME, "new", "", "\"log\""),
                         reply(client, null));
         Story story = story(List.of(), ask(10, "put", "k", "a"), ask(50, "put", "k", "b"));
-        Rules tree = new BTreeRules(3);
+        LabRules tree = new BTreeRules(3);
         var before = new HashSet<Replay.Event.Kind>();
         var kinds = new HashSet<Fault.Kind>();
         for (int seed = 0; seed < 500; seed++) {
             var random = new Random(seed * 7_919L);
-            var chaos = new Chaos(tree, random, 4, Map.of());
-            Run first = play(Run.of(tree, story, chaos), server);
-            Run again = play(Run.shown(tree, first.told()), server);
+            var chaos = new RandomFaultInjector(tree, random, 4, Map.of());
+            SimulatedRun first = play(SimulatedRun.of(tree, story, chaos), server);
+            SimulatedRun again = play(SimulatedRun.shown(tree, first.recordedStory()), server);
 
             assertThat(again.diskUses()).isEqualTo(first.diskUses());
             assertThat(again.answers()).isEqualTo(first.answers());
@@ -270,7 +272,8 @@ class StoreRulesTest {
     void everyRandomStoryIsFair() {
         for (int stage = 1; stage <= 5; stage++) {
             int early = Math.min(stage, 3);
-            for (Rules rules : List.of(new PowerFailureRules(stage), new LsmTreeRules(early), new BTreeRules(early))) {
+            for (LabRules rules :
+                    List.of(new PowerFailureRules(stage), new LsmTreeRules(early), new BTreeRules(early))) {
                 for (int seed = 0; seed < 36; seed++) {
                     assertThat(rules.isFair(rules.story(new Random(seed * 7_919L), 2 + seed % 12)))
                             .as("%s, seed %d", rules, seed)
@@ -282,16 +285,16 @@ class StoreRulesTest {
 
     @Test
     void rocksDbAndSqliteWereMeasuredWithTheLoadOfTheLabs() {
-        Story load = Amplification.load();
+        Story load = AmplificationBenchmark.load();
         var checksum = new CRC32();
         Stream.concat(load.requests().stream(), load.last().stream())
-                .filter(it -> !it.method().equals(Request.RESTART))
+                .filter(it -> !it.method().equals(ClientRequest.RESTART))
                 .map(it -> it.method() + " " + it.arguments().toString().replaceAll("[\\[\\],]", ""))
                 .forEach(line -> checksum.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
 
         assertThat(checksum.getValue())
                 .as("Change bench/amplification.py, too, and run it")
-                .isEqualTo(Amplification.REAL.load());
+                .isEqualTo(AmplificationBenchmark.REAL.load());
         assertThat(LSM.benchmarks())
                 .hasSize(2)
                 .allSatisfy(real -> assertThat(LSM.measurements())

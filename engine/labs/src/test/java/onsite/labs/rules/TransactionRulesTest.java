@@ -6,26 +6,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiFunction;
-import onsite.labs.world.Action;
-import onsite.labs.world.Call;
+import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
-import onsite.labs.world.Mistake;
-import onsite.labs.world.Request;
-import onsite.labs.world.Rules;
-import onsite.labs.world.Run;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.ServerAction;
+import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.labs.world.Values;
 import org.junit.jupiter.api.Test;
 
 /// What the broken versions of two-banks and book-a-trip don't show.
 class TransactionRulesTest {
-    private static final Rules BANKS = new TwoBanksRules(3);
-    private static final Rules TRIPS = new BookATripRules(2);
-    private static final Request ROME = Request.of(10, 1, "n1", "book", "Rome");
+    private static final LabRules BANKS = new TwoBanksRules(3);
+    private static final LabRules TRIPS = new BookATripRules(2);
+    private static final ClientRequest ROME = ClientRequest.of(10, 1, "n1", "book", "Rome");
 
     @Test
     void aBalanceHasToBeAWholeNumber() {
-        var story = new Story(3, 1, List.of(Request.of(10, 1, "n2", "balance")), List.of(), List.of());
+        var story = new Story(3, 1, List.of(ClientRequest.of(10, 1, "n2", "balance")), List.of(), List.of());
 
         assertThat(mistake(BANKS, story, (_, client) -> List.of(reply(client, "100"))))
                 .hasValue("n2 returns \"100\" as its balance.");
@@ -33,8 +33,8 @@ class TransactionRulesTest {
 
     @Test
     void onlyALackOfMoneyExcusesAnUndisturbedRefusal() {
-        BiFunction<String, String, List<Action>> refuses =
-                (_, client) -> List.of(new Action(Action.Kind.REFUSE, client, "", "\"no\""));
+        BiFunction<String, String, List<ServerAction>> refuses =
+                (_, client) -> List.of(new ServerAction(ServerAction.Kind.REFUSE, client, "", "\"no\""));
 
         assertThat(mistake(BANKS, transferOf(101), refuses)).isEmpty();
         assertThat(mistake(BANKS, transferOf(100), refuses))
@@ -62,7 +62,7 @@ class TransactionRulesTest {
 
     @Test
     void anOrderNeedsACustomer() {
-        var swapped = new Action(Action.Kind.SEND, "flights", "order", "[\"Rome\",\"key\"]");
+        var swapped = new ServerAction(ServerAction.Kind.SEND, "flights", "order", "[\"Rome\",\"key\"]");
 
         assertThat(mistake(TRIPS, trips(ROME), (method, _) -> method.equals("book") ? List.of(swapped) : List.of()))
                 .hasValue("n1 orders for the trip \"key\", which no customer asked for.");
@@ -70,7 +70,7 @@ class TransactionRulesTest {
 
     @Test
     void nobodyIsAccusedIfCancellationsFailForever() {
-        Story story = trips(Request.of(1, 2, "hotel", "failCancellations", true), ROME);
+        Story story = trips(ClientRequest.of(1, 2, "hotel", "failCancellations", true), ROME);
 
         assertThat(mistake(TRIPS, story, (_, _) -> List.of())).isEmpty();
     }
@@ -81,7 +81,7 @@ class TransactionRulesTest {
         var random = new Random(1);
         for (int i = 0; i < 6_000; i++) {
             int stage = 1 + i / 2_000;
-            Rules rules = i % 2 == 0 ? new TwoBanksRules(stage) : new BookATripRules(stage);
+            LabRules rules = i % 2 == 0 ? new TwoBanksRules(stage) : new BookATripRules(stage);
             Story story = rules.story(random, 2 + random.nextInt(12));
             int last = story.requests().getLast().at();
             assertThat(story.faults())
@@ -112,25 +112,26 @@ class TransactionRulesTest {
                 1,
                 transferOf(70).requests(),
                 List.of(Fault.crash(20, Fault.FOREVER, "n1")),
-                List.of(Request.of(0, 2, asked, "balance")));
+                List.of(ClientRequest.of(0, 2, asked, "balance")));
     }
 
-    private static Story trips(Request... requests) {
+    private static Story trips(ClientRequest... requests) {
         return new Story(1, 1, List.of(requests), List.of(), List.of());
     }
 
-    private static Action reply(String client, Object value) {
-        return new Action(Action.Kind.REPLY, client, "", Values.json(value));
+    private static ServerAction reply(String client, Object value) {
+        return new ServerAction(ServerAction.Kind.REPLY, client, "", JsonValues.json(value));
     }
 
     /// @param server gets the method, and the client or sender
-    private static Optional<String> mistake(Rules rules, Story story, BiFunction<String, String, List<Action>> server) {
-        Run run = Run.of(rules, story);
-        for (Optional<Call> next = run.next(); next.isPresent(); next = run.next()) {
-            Call call = next.get();
-            String caller = String.valueOf(Values.list(call.arguments()).getFirst());
-            run.did(call.method().equals(Call.START) ? List.of() : server.apply(call.method(), caller));
+    private static Optional<String> mistake(
+            LabRules rules, Story story, BiFunction<String, String, List<ServerAction>> server) {
+        SimulatedRun run = SimulatedRun.of(rules, story);
+        for (Optional<HandlerCall> next = run.next(); next.isPresent(); next = run.next()) {
+            HandlerCall call = next.get();
+            String caller = String.valueOf(JsonValues.list(call.arguments()).getFirst());
+            run.did(call.method().equals(HandlerCall.START) ? List.of() : server.apply(call.method(), caller));
         }
-        return run.mistake().map(Mistake::sentence);
+        return run.mistake().map(RuleViolation::sentence);
     }
 }

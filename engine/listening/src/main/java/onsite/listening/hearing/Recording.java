@@ -25,7 +25,7 @@ public final class Recording implements AutoCloseable {
     public static final int BYTES_PER_MILLI = 2 * PER_MILLI;
 
     private final FileChannel file;
-    private List<Span> recorded = List.of();
+    private List<TimeRange> recorded = List.of();
 
     /// @param folder a folder on the disk that should hold the audio
     public Recording(Path folder) throws IOException {
@@ -41,7 +41,7 @@ public final class Recording implements AutoCloseable {
     ///
     /// @param at milliseconds since the start
     public synchronized void add(long at, byte[] samples) throws IOException {
-        var time = new Span(at, at + samples.length / BYTES_PER_MILLI);
+        var time = new TimeRange(at, at + samples.length / BYTES_PER_MILLI);
         if (time.to() > LENGTH_MAX.toMillis()) {
             throw new IllegalArgumentException("a recording can't be longer than " + LENGTH_MAX);
         }
@@ -50,13 +50,13 @@ public final class Recording implements AutoCloseable {
         while (bytes.hasRemaining()) {
             position += file.write(bytes, position);
         }
-        List<Span> all = new ArrayList<>(recorded);
+        List<TimeRange> all = new ArrayList<>(recorded);
         all.add(time);
-        recorded = List.copyOf(Span.joined(all, 0));
+        recorded = List.copyOf(TimeRange.joined(all, 0));
     }
 
     /// The intervals in which the microphone was on.
-    public synchronized List<Span> recorded() {
+    public synchronized List<TimeRange> recorded() {
         return recorded;
     }
 

@@ -72,8 +72,8 @@ final class Spectrogram {
         return mel;
     }
 
-    /// Fast Fourier transform of every `step`th sample, starting at `from`. Writes to `real` and `imaginary`, starting
-    /// at `to`. Halves the 400 samples four times, then uses a direct DFT on 25.
+    /// Fast Fourier transform of every `step`th sample, starting at `from`. Writes to `real` and `imaginary`,
+    /// starting at `to`. Halves the 400 samples four times, then uses a direct DFT on 25.
     private void transform(float[] samples, int from, int step, int to) {
         int size = WINDOW / step;
         if (size % 2 == 1) {

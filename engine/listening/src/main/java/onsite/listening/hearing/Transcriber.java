@@ -17,48 +17,49 @@ final class Transcriber {
 
     private final Whisper whisper;
     private final ShortBuffer recording;
-    private final List<Span> voice;
+    private final List<TimeRange> voice;
 
     Transcriber(Whisper whisper, ShortBuffer recording) {
         this.whisper = whisper;
         this.recording = recording;
-        this.voice = Voice.stretches(recording);
+        this.voice = VoiceActivityDetector.stretches(recording);
     }
 
     /// @param progress receives the percentage completed
-    Speech transcribe(IntConsumer progress) throws OrtException {
-        List<Said> phrases = new ArrayList<>();
-        for (Span passage : Span.joined(voice, PAUSE_MAX)) {
-            List<Span> rest = passage.clip(voice);
+    SpeechTranscript transcribe(IntConsumer progress) throws OrtException {
+        List<Utterance> phrases = new ArrayList<>();
+        for (TimeRange passage : TimeRange.joined(voice, PAUSE_MAX)) {
+            List<TimeRange> rest = passage.clip(voice);
             while (!rest.isEmpty()) {
                 long next = listen(rest, phrases);
-                rest = new Span(next, passage.to()).clip(voice);
-                progress.accept((int) (100 * Span.total(new Span(0, next).clip(voice)) / Span.total(voice)));
+                rest = new TimeRange(next, passage.to()).clip(voice);
+                progress.accept(
+                        (int) (100 * TimeRange.total(new TimeRange(0, next).clip(voice)) / TimeRange.total(voice)));
             }
         }
-        return new Speech(voice, Sentences.of(phrases, voice));
+        return new SpeechTranscript(voice, SentenceSegmenter.of(phrases, voice));
     }
 
     /// Transcribes one window, which ends at a pause if there is one.
     ///
     /// @param rest the passage's voiced intervals that aren't transcribed yet
     /// @return the time to continue from
-    private long listen(List<Span> rest, List<Said> phrases) throws OrtException {
+    private long listen(List<TimeRange> rest, List<Utterance> phrases) throws OrtException {
         long from = rest.getFirst().from();
         long pause = rest.stream()
-                .mapToLong(Span::to)
+                .mapToLong(TimeRange::to)
                 .filter(to -> to <= from + WINDOW)
                 .max()
                 .orElse(0);
         long to = pause > 0 ? pause : from + WINDOW;
-        List<Said> heard = whisper.listen(samples(from, to));
+        List<Utterance> heard = whisper.transcribe(samples(from, to));
         // Without a pause, the last phrase is cut off, so transcribe it again in the next window.
         int complete = pause > 0 || heard.size() < 2 ? heard.size() : heard.size() - 1;
         heard.subList(0, complete)
-                .forEach(phrase -> phrases.add(new Said(phrase.time().plus(from), phrase.text())));
+                .forEach(phrase -> phrases.add(new Utterance(phrase.time().plus(from), phrase.text())));
         // Whisper may stop early. If so, continue from where it stopped.
         long next = complete == 0 ? to : from + heard.get(complete - 1).time().to();
-        boolean more = complete < heard.size() || Span.total(new Span(next, to).clip(voice)) > REST;
+        boolean more = complete < heard.size() || TimeRange.total(new TimeRange(next, to).clip(voice)) > REST;
         return more && next > from + REST ? next : to;
     }
 

@@ -39,7 +39,7 @@ final class Whisper implements AutoCloseable {
     private final OrtSession encoder;
     private final OrtSession decoder;
     private final Spectrogram spectrogram = new Spectrogram();
-    private final Vocabulary vocabulary;
+    private final WhisperVocabulary vocabulary;
     private final int[] never;
     private final long layers;
 
@@ -58,7 +58,7 @@ final class Whisper implements AutoCloseable {
         layers = decoder.getInputNames().stream()
                 .filter(n -> n.endsWith("decoder.key"))
                 .count();
-        vocabulary = new Vocabulary(folder.resolve("vocab.json"));
+        vocabulary = new WhisperVocabulary(folder.resolve("vocab.json"));
         never = new ObjectMapper()
                 .readTree(folder.resolve("generation_config.json").toFile())
                 .path("suppress_tokens")
@@ -69,7 +69,7 @@ final class Whisper implements AutoCloseable {
 
     /// @param samples from -1 to 1
     /// @return phrases, which may be parts of a sentence or several sentences
-    List<Said> listen(float[] samples) throws OrtException {
+    List<Utterance> transcribe(float[] samples) throws OrtException {
         var mel = FloatBuffer.wrap(spectrogram.of(samples));
         var shape = new long[] {1, Spectrogram.BANDS, Spectrogram.FRAMES};
         try (var features = OnnxTensor.createTensor(onnx, mel, shape);
@@ -83,9 +83,9 @@ final class Whisper implements AutoCloseable {
         List<Integer> said = new ArrayList<>();
         double noSpeech = 0;
         double logProbability = 0;
-        try (var memory = new Memory(sound)) {
+        try (var cache = new KeyValueCache(sound)) {
             while (said.size() < TOKENS_MAX) {
-                float[] logits = memory.run(said.isEmpty() ? START : said.getLast());
+                float[] logits = cache.run(said.isEmpty() ? START : said.getLast());
                 if (said.isEmpty()) {
                     noSpeech = Math.exp(logits[NO_SPEECH] - sum(logits, 0, logits.length));
                 }
@@ -129,8 +129,8 @@ final class Whisper implements AutoCloseable {
         }
     }
 
-    private List<Said> phrases(List<Integer> said, long millis) {
-        List<Said> phrases = new ArrayList<>();
+    private List<Utterance> phrases(List<Integer> said, long millis) {
+        List<Utterance> phrases = new ArrayList<>();
         List<Integer> words = new ArrayList<>();
         long from = 0;
         for (int token : said) {
@@ -140,13 +140,13 @@ final class Whisper implements AutoCloseable {
             }
             long time = Math.clamp((long) (token - TIME_ZERO) * MILLIS_PER_TIME, from, millis);
             if (!words.isEmpty()) {
-                phrases.add(new Said(new Span(from, time), vocabulary.text(words)));
+                phrases.add(new Utterance(new TimeRange(from, time), vocabulary.text(words)));
                 words.clear();
             }
             from = time;
         }
         if (!words.isEmpty()) {
-            phrases.add(new Said(new Span(from, millis), vocabulary.text(words)));
+            phrases.add(new Utterance(new TimeRange(from, millis), vocabulary.text(words)));
         }
         return phrases;
     }
@@ -180,13 +180,13 @@ final class Whisper implements AutoCloseable {
     }
 
     /// The decoder's key-value cache, so that each step processes only one new token.
-    private final class Memory implements AutoCloseable {
+    private final class KeyValueCache implements AutoCloseable {
         private final OnnxTensor sound;
         private final Map<String, OnnxTensor> past = new HashMap<>();
         private final List<OrtSession.Result> results = new ArrayList<>();
         private final Set<String> outputs = new HashSet<>(Set.of("logits"));
 
-        Memory(OnnxTensor sound) throws OrtException {
+        KeyValueCache(OnnxTensor sound) throws OrtException {
             this.sound = sound;
             for (int i = 0; i < layers; i++) {
                 for (String part : List.of("decoder.key", "decoder.value", "encoder.key", "encoder.value")) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Computes sentence embeddings: sentences with similar meanings get similar vectors. Thread-safe. Get it from
-/// [Models#embedder].
+/// [ModelStore#embedder].
 public final class Embedder {
     private static final int TOKENS_MAX = 128;
 
@@ -68,8 +68,8 @@ public final class Embedder {
         return similarity(embed(a), embed(b));
     }
 
-    /// Returns a unit vector, which callers must not modify. Takes a few milliseconds unless it's cached, and truncates
-    /// the sentence after about 100 words.
+    /// Returns a unit vector, which callers must not modify. Takes a few milliseconds unless it's cached, and
+    /// truncates the sentence after about 100 words.
     public float[] embed(String sentence) {
         float[] vector = vectors.get(sentence);
         return vector == null ? read(sentence).vector : vector;

@@ -1,7 +1,7 @@
 /// The two small models that run inside Onsite: their installation, and sentence embeddings.
 ///
-/// [Models] manages the files, and only accepts those with the checksums in `files.txt`. [Embedder] runs the embedding
-/// model. Everything loads lazily.
+/// [ModelStore] manages the files, and only accepts those with the checksums in `files.txt`. [Embedder] runs the
+/// embedding model. Everything loads lazily.
 @NullMarked
 package onsite.listening.models;
 

@@ -18,16 +18,16 @@ public final class DesignReview {
     private static final int NESTING_MAX = 40;
 
     private static final List<Rule> RULES = List.of(
-            new StaticState(),
-            new DataClasses(),
-            new HiddenInputs(),
-            new FloatingMoney(),
-            new UnfilledMethods(),
-            new TypeChecks(),
-            new TwoJobs(),
-            new RepeatedCode(),
-            new ExposedState(),
-            new ConcreteTypes());
+            new StaticStateRule(),
+            new AnemicClassRule(),
+            new ClockAndRandomRule(),
+            new FloatingPointMoneyRule(),
+            new UnimplementedMethodRule(),
+            new OpenClosedRule(),
+            new SingleResponsibilityRule(),
+            new DuplicateCodeRule(),
+            new ExposedStateRule(),
+            new ConcreteTypeRule());
 
     private static final Pattern TYPE = Pattern.compile("(?m)^[\\w\\s]*\\b(?:class|interface|enum|record) [A-Z]");
 
@@ -50,8 +50,8 @@ public final class DesignReview {
             return List.of();
         }
         try {
-            var size = new TooManyTypes(types(reference));
-            return Program.parse(files, given)
+            var size = new TooManyTypesRule(types(reference));
+            return ParsedProgram.parse(files, given)
                     .map(program -> best(program, size))
                     .orElse(List.of());
         } catch (StackOverflowError | IllegalStateException e) { // javac wraps its own
@@ -78,7 +78,7 @@ public final class DesignReview {
         return most;
     }
 
-    private static List<Finding> best(Program program, Rule size) {
+    private static List<Finding> best(ParsedProgram program, Rule size) {
         Map<Principle, Finding> first = new EnumMap<>(Principle.class);
         Stream.concat(RULES.stream(), Stream.of(size))
                 .flatMap(rule -> rule.findings(program).stream())

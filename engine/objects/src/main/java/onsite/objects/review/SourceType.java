@@ -32,7 +32,7 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
     /// The names of the types that it extends or implements.
     List<String> supertypes() {
         return Stream.concat(Stream.ofNullable(tree.getExtendsClause()), tree.getImplementsClause().stream())
-                .map(Program::simpleName)
+                .map(ParsedProgram::simpleName)
                 .toList();
     }
 
@@ -52,14 +52,14 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
     /// Returns the instance fields.
     List<VariableTree> fields() {
         return members(VariableTree.class)
-                .filter(field -> !Program.has(field.getModifiers(), Modifier.STATIC))
+                .filter(field -> !ParsedProgram.has(field.getModifiers(), Modifier.STATIC))
                 .toList();
     }
 
     /// Returns the static fields, including constants.
     List<VariableTree> statics() {
         return members(VariableTree.class)
-                .filter(field -> Program.has(field.getModifiers(), Modifier.STATIC))
+                .filter(field -> ParsedProgram.has(field.getModifiers(), Modifier.STATIC))
                 .toList();
     }
 
@@ -67,7 +67,7 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
     Set<String> constants() {
         return tree.getKind() == Tree.Kind.ENUM
                 ? members(VariableTree.class)
-                        .filter(field -> Program.has(field.getModifiers(), Modifier.STATIC)
+                        .filter(field -> ParsedProgram.has(field.getModifiers(), Modifier.STATIC)
                                 && field.getType() instanceof IdentifierTree type
                                 && type.getName().contentEquals(name())
                                 && field.getInitializer() instanceof NewClassTree)

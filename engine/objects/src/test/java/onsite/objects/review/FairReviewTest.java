@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
-import onsite.objects.ObjectDesigns;
+import onsite.objects.ObjectDesignCatalog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A review never accuses good code.
 class FairReviewTest {
     private static final Map<Slug, ObjectDesign> DESIGNS =
-            ObjectDesigns.read(Path.of("../../content")).designs();
+            ObjectDesignCatalog.read(Path.of("../../content")).designs();
 
     @Test
     void nothingIsWrongWithTheReferenceSolutions() {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Component;
-import onsite.simulation.design.Demand;
-import onsite.simulation.run.Miss;
-import onsite.simulation.run.Report;
-import onsite.simulation.run.Run;
-import onsite.simulation.run.Visits;
+import onsite.simulation.design.OfferedLoad;
+import onsite.simulation.run.ComponentStats;
+import onsite.simulation.run.ObjectiveViolation;
+import onsite.simulation.run.PhaseReport;
+import onsite.simulation.run.SimulationResult;
 
 /// The component that is closest to saturation. It only limits the architecture if it [#isFull].
 ///
@@ -17,16 +17,17 @@ import onsite.simulation.run.Visits;
 /// @param visits the component's statistics in that phase
 /// @param capacity requests per second that the component can serve
 /// @param group the component, and those that share its load
-public record Bottleneck(Component component, Report phase, Visits visits, double capacity, Group group) {
+public record Bottleneck(
+        Component component, PhaseReport phase, ComponentStats visits, double capacity, BalancedGroup group) {
     static final double FULL = 0.95;
 
     /// Seconds.
     private static final double NOTICEABLE = 0.1;
 
     /// Examines the first phase that missed the objective, or the busiest one if none did.
-    public static Bottleneck of(Run run) {
-        Report phase = run.misses().stream()
-                .map(Miss::phase)
+    public static Bottleneck of(SimulationResult run) {
+        PhaseReport phase = run.misses().stream()
+                .map(ObjectiveViolation::phase)
                 .findFirst()
                 .orElseGet(() -> run.phases().stream()
                         .max(Comparator.comparingDouble(Bottleneck::busiest))
@@ -36,7 +37,11 @@ public record Bottleneck(Component component, Report phase, Visits visits, doubl
         double capacity =
                 component.servers() / Math.max(1e-12, component.service().mean());
         return new Bottleneck(
-                component, phase, phase.component(component.name()), capacity, Group.of(now, phase, component.name()));
+                component,
+                phase,
+                phase.component(component.name()),
+                capacity,
+                BalancedGroup.of(now, phase, component.name()));
     }
 
     /// Whether it's saturated: over 95% utilization.
@@ -44,33 +49,33 @@ public record Bottleneck(Component component, Report phase, Visits visits, doubl
         return group.busy() > FULL;
     }
 
-    private static double busiest(Report phase) {
+    private static double busiest(PhaseReport phase) {
         return phase.components().values().stream()
-                .mapToDouble(Visits::utilization)
+                .mapToDouble(ComponentStats::utilization)
                 .max()
                 .orElse(0);
     }
 
-    /// A saturated component may just be waiting for another one that it calls, so the one furthest downstream counts.
-    /// If none is saturated, picks by most failures, then longest wait, then highest utilization.
-    private static Component find(Architecture now, Report phase) {
-        List<Component> callersFirst = Demand.of(now).callersFirst();
+    /// A saturated component may just be waiting for another one that it calls, so the one furthest downstream
+    /// counts. If none is saturated, picks by most failures, then longest wait, then highest utilization.
+    private static Component find(Architecture now, PhaseReport phase) {
+        List<Component> callersFirst = OfferedLoad.of(now).callersFirst();
         Optional<Component> last = callersFirst.reversed().stream()
-                .filter(each -> Group.of(now, phase, each.name()).busy() > FULL)
+                .filter(each -> BalancedGroup.of(now, phase, each.name()).busy() > FULL)
                 .findFirst();
         return last.orElseGet(() -> callersFirst.stream()
                 .max(Comparator.<Component>comparingDouble(
                                 each -> phase.component(each.name()).refused())
                         .thenComparingDouble(each -> noticeable(phase.component(each.name())))
-                        .thenComparingDouble(
-                                each -> Group.of(now, phase, each.name()).busy())
+                        .thenComparingDouble(each ->
+                                BalancedGroup.of(now, phase, each.name()).busy())
                         .thenComparingDouble(
                                 each -> phase.component(each.name()).utilization()))
                 .orElseThrow());
     }
 
     /// The mean wait in seconds, or 0 if it's negligible.
-    private static double noticeable(Visits visits) {
+    private static double noticeable(ComponentStats visits) {
         double wait = visits.meanWait().value();
         return wait < NOTICEABLE ? 0 : wait;
     }

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import onsite.simulation.design.Architecture;
-import onsite.simulation.design.Change;
-import onsite.simulation.design.Load;
-import onsite.simulation.run.Run;
+import onsite.simulation.design.LoadPattern;
+import onsite.simulation.design.ScheduledChange;
+import onsite.simulation.run.SimulationResult;
 
 /// The first component to saturate as the load grows, found by simulating higher loads. Arithmetic would be wrong for
 /// servers that block on others, and for caches that store keys.
 ///
 /// @param group its utilization under the current load
 /// @param factor the multiple of the load at which it saturated, to one decimal
-public record Headroom(Group group, double factor) {
+public record Headroom(BalancedGroup group, double factor) {
     private static final double FULL = 0.98;
     private static final double FACTOR_MAX = 100;
     private static final int RUNS_MAX = 8;
@@ -24,11 +24,11 @@ public record Headroom(Group group, double factor) {
     }
 
     /// @return empty if the load isn't a steady rate, or if no run showed it
-    public static Optional<Headroom> of(Run run) {
+    public static Optional<Headroom> of(SimulationResult run) {
         Bottleneck bottleneck = Bottleneck.of(run);
         Architecture now = run.architecture().at(bottleneck.phase().from());
-        boolean steady =
-                now.requests().stream().allMatch(kind -> kind.load() instanceof Load.Open open && open.isSteady());
+        boolean steady = now.requests().stream()
+                .allMatch(kind -> kind.load() instanceof LoadPattern.Open open && open.isSteady());
         if (!steady || bottleneck.isFull()) {
             return Optional.empty();
         }
@@ -39,12 +39,12 @@ public record Headroom(Group group, double factor) {
         double guess = 10 / bottleneck.group().offered();
         for (int i = 0; i < RUNS_MAX && guess < 10 * FACTOR_MAX && !isClose(room, full); i++) {
             long tenths = Math.clamp((long) Math.ceil(guess), room + 1, full - 1);
-            Group busiest = busiest(now, tenths / 10.0);
+            BalancedGroup busiest = busiest(now, tenths / 10.0);
             if (busiest.offered() >= FULL) {
                 full = tenths;
                 boolean isFirst = found.isEmpty();
-                Group present =
-                        Group.of(now, bottleneck.phase(), busiest.names().getFirst());
+                BalancedGroup present = BalancedGroup.of(
+                        now, bottleneck.phase(), busiest.names().getFirst());
                 found = Optional.of(new Headroom(present, tenths / 10.0));
                 guess = isFirst ? Math.floor(0.95 * full) : (room + full) / 2.0;
             } else {
@@ -60,19 +60,19 @@ public record Headroom(Group group, double factor) {
     }
 
     /// Of two saturated components, the callee is the bottleneck.
-    private static Group busiest(Architecture now, double factor) {
-        Run run = Trial.brief(more(now, factor));
+    private static BalancedGroup busiest(Architecture now, double factor) {
+        SimulationResult run = ShortSimulation.brief(more(now, factor));
         Bottleneck bottleneck = Bottleneck.of(run);
         return bottleneck.group().offered() >= FULL
                 ? bottleneck.group()
                 : now.components().keySet().stream()
-                        .map(name -> Group.of(now, bottleneck.phase(), name))
-                        .max(Comparator.comparingDouble(Group::offered))
+                        .map(name -> BalancedGroup.of(now, bottleneck.phase(), name))
+                        .max(Comparator.comparingDouble(BalancedGroup::offered))
                         .orElseThrow();
     }
 
     private static Architecture more(Architecture now, double factor) {
-        var traffic = new Change.Traffic(0, Double.POSITIVE_INFINITY, factor, Set.of());
+        var traffic = new ScheduledChange.Traffic(0, Double.POSITIVE_INFINITY, factor, Set.of());
         return now.during(List.of(traffic), now.warmup(), now.duration()).at(0);
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 public record Architecture(
         List<RequestKind> requests,
         SequencedMap<String, Component> components,
-        List<Change> events,
+        List<ScheduledChange> events,
         double warmup,
         double duration,
         long seed,
@@ -40,7 +40,7 @@ public record Architecture(
     }
 
     /// The same components and load in another run.
-    public Architecture during(List<Change> other, double warmup, double duration) {
+    public Architecture during(List<ScheduledChange> other, double warmup, double duration) {
         return new Architecture(requests, components, other, warmup, duration, seed, budget);
     }
 
@@ -58,7 +58,7 @@ public record Architecture(
     }
 
     /// A copy with the timeout and retry policy of every client and call changed.
-    public Architecture withPatience(UnaryOperator<Patience> change) {
+    public Architecture withPatience(UnaryOperator<RetryPolicy> change) {
         var changed = new LinkedHashMap<>(components);
         changed.replaceAll((_, each) -> each.withPatience(change));
         return new Architecture(
@@ -79,17 +79,17 @@ public record Architecture(
     public Architecture at(double seconds) {
         var now = new LinkedHashMap<>(components);
         List<RequestKind> traffic = new ArrayList<>(requests);
-        for (Change each : events) {
+        for (ScheduledChange each : events) {
             if (each.at() > seconds || each.at() + each.lasts() <= seconds) {
                 continue;
             }
             switch (each) {
-                case Change.Setting setting ->
+                case ScheduledChange.Setting setting ->
                     now.computeIfPresent(
                             setting.component(), (_, old) -> setting.settings().appliedTo(old));
-                case Change.Traffic load ->
+                case ScheduledChange.Traffic load ->
                     traffic.replaceAll(kind -> load.isFor(kind.name()) ? kind.times(load.factor()) : kind);
-                case Change.Flush _, Change.Jobs _ -> {
+                case ScheduledChange.Flush _, ScheduledChange.Jobs _ -> {
                     // These are instantaneous.
                 }
             }
@@ -100,8 +100,8 @@ public record Architecture(
     /// Whether it's stationary: no events, no waves, and no cache that fills up.
     public boolean isSteady() {
         return events.isEmpty()
-                && requests.stream().allMatch(kind -> kind.load() instanceof Load.Open open && open.isSteady())
-                && components.values().stream().noneMatch(each -> each.cache().orElse(null) instanceof Cache.Keys);
+                && requests.stream().allMatch(kind -> kind.load() instanceof LoadPattern.Open open && open.isSteady())
+                && components.values().stream().noneMatch(each -> each.cache().orElse(null) instanceof CacheModel.Keys);
     }
 
     /// Dollars per month for all machines; empty if the price of any component isn't known.

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import onsite.catalog.yaml.Mistakes;
+import onsite.catalog.yaml.ErrorSink;
 import onsite.catalog.yaml.YamlFile;
 import onsite.catalog.yaml.YamlValue;
 
@@ -27,7 +27,7 @@ public final class ArchitectureFile {
 
     private static final int KINDS_MAX = 64;
 
-    private final Mistakes mistakes;
+    private final ErrorSink mistakes;
     private final List<Mistake> found = new ArrayList<>();
 
     /// The kinds of request of a sketch; empty for a whole file.
@@ -41,15 +41,15 @@ public final class ArchitectureFile {
     private record Mistake(int line, String sentence) {}
 
     /// @return empty if there is any error
-    public static Optional<Architecture> read(String text, Mistakes mistakes) {
+    public static Optional<Architecture> read(String text, ErrorSink mistakes) {
         return sketch(text, List.of(), mistakes);
     }
 
-    /// Reads only the topology: the components, their calls, and where requests enter. The caller supplies load, speeds
-    /// and events, so the text can omit them.
+    /// Reads only the topology: the components, their calls, and where requests enter. The caller supplies load,
+    /// speeds and events, so the text can omit them.
     ///
     /// @param kinds the names of the kinds of request; each gets one request a second
-    public static Optional<Architecture> sketch(String text, List<String> kinds, Mistakes mistakes) {
+    public static Optional<Architecture> sketch(String text, List<String> kinds, ErrorSink mistakes) {
         var file = new ArchitectureFile(kinds);
         Optional<Architecture> architecture =
                 YamlFile.read(text, "an architecture", KEYS, file.mistakes).flatMap(file::architecture);
@@ -96,14 +96,14 @@ public final class ArchitectureFile {
         Set<String> names = entries(values, "components").keySet();
         Map<String, YamlValue> own =
                 at(values, "requests").flatMap(each -> each.entries(given)).orElse(Map.of());
-        var load = new Load.Open(1, true, Optional.empty(), Optional.empty());
+        var load = new LoadPattern.Open(1, true, Optional.empty(), Optional.empty());
         List<RequestKind> requests = new ArrayList<>();
         for (String kind : given) {
             String entry = at(entries(own, kind), "entry")
                     .or(() -> at(values, "entry"))
-                    .flatMap(name -> Keys.known(name, names, "component"))
+                    .flatMap(name -> YamlMapping.known(name, names, "component"))
                     .orElseGet(() -> names.stream().findFirst().orElse(""));
-            requests.add(new RequestKind(kind, load, entry, Patience.ENDLESS, Objective.KEEP_UP));
+            requests.add(new RequestKind(kind, load, entry, RetryPolicy.ENDLESS, Objective.KEEP_UP));
         }
         return Optional.of(new Architecture(requests, components, List.of(), 0, 1, 1, Optional.empty()))
                 .filter(_ -> found.isEmpty());
@@ -116,7 +116,7 @@ public final class ArchitectureFile {
             SequencedMap<String, Component> components,
             Map<String, YamlValue> loads) {
         Map<String, YamlValue> drawn = entries(values, "components");
-        Optional<Keys> run = at(values, "run").map(value -> Keys.of(value, "warmup duration seed"));
+        Optional<YamlMapping> run = at(values, "run").map(value -> YamlMapping.of(value, "warmup duration seed"));
         double warmup = run.map(keys -> keys.seconds("warmup", WARMUP)).orElse(WARMUP);
         double duration = run.map(keys -> keys.seconds("duration", DURATION)).orElse(DURATION);
         if (duration <= 0) {
@@ -124,11 +124,11 @@ public final class ArchitectureFile {
         }
         int seed = run.map(keys -> keys.whole("seed", 1, 0, Integer.MAX_VALUE)).orElse(1);
         var events = new EventReader(components, drawn.keySet(), loads.keySet(), duration);
-        List<Change> changes = new Keys(values)
+        List<ScheduledChange> changes = new YamlMapping(values)
                 .list("events").stream()
                         .flatMap(value -> events.read(value).stream())
                         .toList();
-        Optional<Double> budget = new Keys(values).read("budget", Units::dollars);
+        Optional<Double> budget = new YamlMapping(values).read("budget", UnitParser::dollars);
         if (!found.isEmpty()) {
             return Optional.empty();
         }
@@ -138,7 +138,7 @@ public final class ArchitectureFile {
     }
 
     private static Optional<YamlValue> at(Map<String, YamlValue> values, String key) {
-        return new Keys(values).at(key);
+        return new YamlMapping(values).at(key);
     }
 
     private static Map<String, YamlValue> entries(Map<String, YamlValue> values, String key) {
@@ -196,7 +196,7 @@ public final class ArchitectureFile {
 
     private void refuseEndless(Architecture architecture, Optional<YamlValue> run) {
         double seconds = architecture.warmup() + architecture.duration();
-        double visits = Demand.of(architecture).total() * seconds;
+        double visits = OfferedLoad.of(architecture).total() * seconds;
         if (visits > VISITS_MAX) {
             mistakes.at(
                     run.map(YamlValue::line).orElse(0),

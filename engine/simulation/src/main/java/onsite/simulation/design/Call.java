@@ -22,14 +22,14 @@ public record Call(
         boolean waits,
         boolean write,
         Distribution delay,
-        Patience patience)
-        implements Step {
+        RetryPolicy patience)
+        implements CallStep {
     public Call {
         kinds = Set.copyOf(kinds);
     }
 
     public static Call to(String component) {
-        return new Call(component, Set.of(), 1, 1, false, true, false, Distribution.Constant.ZERO, Patience.ENDLESS);
+        return new Call(component, Set.of(), 1, 1, false, true, false, Distribution.Constant.ZERO, RetryPolicy.ENDLESS);
     }
 
     @Override
@@ -58,11 +58,11 @@ public record Call(
         return new Call(to, kinds, changed, times, parallel, waits, write, delay, patience);
     }
 
-    Call withPatience(UnaryOperator<Patience> change) {
+    Call withPatience(UnaryOperator<RetryPolicy> change) {
         return with(change.apply(patience));
     }
 
-    public Call with(Patience changed) {
+    public Call with(RetryPolicy changed) {
         return new Call(to, kinds, share, times, parallel, waits, write, delay, changed);
     }
 }

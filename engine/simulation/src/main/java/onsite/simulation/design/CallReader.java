@@ -34,8 +34,8 @@ final class CallReader {
     }
 
     /// @param from the component that makes the calls
-    List<Step> steps(String from, List<YamlValue> list) {
-        List<Step> steps = new ArrayList<>();
+    List<CallStep> steps(String from, List<YamlValue> list) {
+        List<CallStep> steps = new ArrayList<>();
         boolean shares = list.size() > 1;
         double sum = 0;
         for (YamlValue value : list) {
@@ -44,7 +44,7 @@ final class CallReader {
                 shares = false;
                 continue;
             }
-            Keys keys = Keys.of(value, CALL);
+            YamlMapping keys = YamlMapping.of(value, CALL);
             if (keys.has("choose") || keys.has("balance")) {
                 choice(from, value, keys).ifPresent(steps::add);
                 shares = false;
@@ -57,12 +57,12 @@ final class CallReader {
         }
         // Shares that add up to 1 are meant as branches: each request takes one of them.
         return shares && Math.abs(sum - 1) < ROUNDING
-                ? List.of(new Step.Choice(
+                ? List.of(new CallStep.Choice(
                         steps.stream().flatMap(step -> step.calls().stream()).toList(), false))
                 : steps;
     }
 
-    private Optional<Step> choice(String from, YamlValue value, Keys keys) {
+    private Optional<CallStep> choice(String from, YamlValue value, YamlMapping keys) {
         boolean leastBusy = keys.has("balance");
         if (keys.values().size() > 1) {
             value.mistake("write the other keys into the calls of this list");
@@ -71,11 +71,12 @@ final class CallReader {
     }
 
     /// @param value a list of calls
-    Optional<Step> choose(String from, YamlValue value, boolean leastBusy) {
+    Optional<CallStep> choose(String from, YamlValue value, boolean leastBusy) {
         List<Call> calls = new ArrayList<>();
         boolean shares = false;
         for (YamlValue each : value.list().orElse(List.of())) {
-            Map<String, YamlValue> keys = each.isMapping() ? Keys.of(each, CALL).values() : Map.of("to", each);
+            Map<String, YamlValue> keys =
+                    each.isMapping() ? YamlMapping.of(each, CALL).values() : Map.of("to", each);
             shares |= keys.containsKey("share");
             call(from, each, keys).ifPresent(calls::add);
         }
@@ -91,32 +92,33 @@ final class CallReader {
             value.mistake("the shares add up to %.4g: they must add up to 1, because exactly one call happens"
                     .formatted(sum));
         }
-        return Optional.of(new Step.Choice(calls, leastBusy));
+        return Optional.of(new CallStep.Choice(calls, leastBusy));
     }
 
     private Optional<Call> call(String from, YamlValue value, Map<String, YamlValue> values) {
-        var keys = new Keys(values);
+        var keys = new YamlMapping(values);
         if (!keys.has("to")) {
             value.mistake("to is missing: write which component to call, such as {to: db}");
             return Optional.empty();
         }
-        Optional<String> to = keys.at("to").flatMap(name -> Keys.known(name, components, "component"));
+        Optional<String> to = keys.at("to").flatMap(name -> YamlMapping.known(name, components, "component"));
         to.ifPresent(name -> arrows.add(new Arrow(from, name, value)));
         return to.map(name -> new Call(
                 name,
                 keys.words("for", kinds, "kind of request"),
-                keys.read("share", 1.0, Units::share),
+                keys.read("share", 1.0, UnitParser::share),
                 keys.whole("times", 1, 1, TIMES_MAX),
                 keys.flag("parallel", false),
                 keys.flag("wait", true),
                 keys.flag("write", false),
-                keys.read("delay", Distribution.Constant.ZERO, Units::distribution),
+                keys.read("delay", Distribution.Constant.ZERO, UnitParser::distribution),
                 patience(from, value, keys)));
     }
 
     /// @param from empty for clients
-    Patience patience(String from, YamlValue value, Keys keys) {
-        Optional<String> fallback = keys.at("fallback").flatMap(name -> Keys.known(name, components, "component"));
+    RetryPolicy patience(String from, YamlValue value, YamlMapping keys) {
+        Optional<String> fallback =
+                keys.at("fallback").flatMap(name -> YamlMapping.known(name, components, "component"));
         fallback.ifPresent(name -> arrows.add(new Arrow(from, name, value)));
         int retries = keys.whole("retries", 0, 0, RETRIES_MAX);
         for (String key : List.of("backoff", "jitter", "budget")) {
@@ -124,22 +126,24 @@ final class CallReader {
                 keys.refuse(key, key + " needs retries: add, for example, retries: 2");
             }
         }
-        return new Patience(
+        return new RetryPolicy(
                 keys.seconds("timeout", Double.POSITIVE_INFINITY),
                 retries,
                 keys.seconds("backoff", 0),
                 keys.flag("jitter", false),
-                keys.read("budget", Double.POSITIVE_INFINITY, Units::share),
+                keys.read("budget", Double.POSITIVE_INFINITY, UnitParser::share),
                 keys.at("breaker").map(CallReader::breaker),
                 fallback,
                 keys.flag("required", true));
     }
 
     /// A share of failures, or a mapping with more details.
-    private static Patience.Breaker breaker(YamlValue value) {
-        Keys keys = value.isMapping() ? Keys.of(value, "failures calls pause") : new Keys(Map.of("failures", value));
-        return new Patience.Breaker(
-                keys.read("failures", 0.5, Units::share),
+    private static RetryPolicy.Breaker breaker(YamlValue value) {
+        YamlMapping keys = value.isMapping()
+                ? YamlMapping.of(value, "failures calls pause")
+                : new YamlMapping(Map.of("failures", value));
+        return new RetryPolicy.Breaker(
+                keys.read("failures", 0.5, UnitParser::share),
                 keys.whole("calls", 100, 1, 1_000_000),
                 keys.seconds("pause", 5));
     }

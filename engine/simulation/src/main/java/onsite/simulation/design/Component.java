@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param dollars what one machine costs per month, if that's known
 public record Component(
         String name,
-        Optional<Kind> kind,
+        Optional<ComponentKind> kind,
         int servers,
         int slots,
         Distribution service,
@@ -26,9 +26,9 @@ public record Component(
         boolean blocking,
         double shed,
         double errors,
-        Optional<Cache> cache,
-        List<Step> calls,
-        List<Step> misses,
+        Optional<CacheModel> cache,
+        List<CallStep> calls,
+        List<CallStep> misses,
         Optional<Double> dollars) {
     public static final int UNLIMITED = Integer.MAX_VALUE;
 
@@ -47,12 +47,12 @@ public record Component(
     }
 
     public Component withServers(int changed) {
-        return new Settings(
+        return new ComponentOverrides(
                         Optional.empty(), Optional.of(changed), Optional.empty(), Optional.empty(), Optional.empty())
                 .appliedTo(this);
     }
 
-    public Component with(Cache changed) {
+    public Component with(CacheModel changed) {
         return new Component(
                 name,
                 kind,
@@ -74,7 +74,7 @@ public record Component(
                 changed, kind, servers, slots, service, queue, blocking, shed, errors, cache, calls, misses, dollars);
     }
 
-    Component withPatience(UnaryOperator<Patience> change) {
+    Component withPatience(UnaryOperator<RetryPolicy> change) {
         return withCalls(call -> call.withPatience(change));
     }
 
@@ -84,7 +84,7 @@ public record Component(
                 misses.stream().map(step -> step.map(change)).toList());
     }
 
-    public Component withSteps(List<Step> always, List<Step> afterMiss) {
+    public Component withSteps(List<CallStep> always, List<CallStep> afterMiss) {
         return new Component(
                 name, kind, servers, slots, service, queue, blocking, shed, errors, cache, always, afterMiss, dollars);
     }

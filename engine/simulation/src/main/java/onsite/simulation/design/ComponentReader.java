@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
 
 /// Reads one component.
@@ -26,19 +26,21 @@ final class ComponentReader {
     }
 
     Component read(String name, YamlValue value) {
-        Keys keys = Keys.of(value, KEYS);
-        Optional<Kind> kind = keys.read("kind", ComponentReader::kind);
-        int slots = keys.whole("slots", kind.map(Kind::slots).orElse(1), 1, SERVERS_MAX);
+        YamlMapping keys = YamlMapping.of(value, KEYS);
+        Optional<ComponentKind> kind = keys.read("kind", ComponentReader::kind);
+        int slots = keys.whole("slots", kind.map(ComponentKind::slots).orElse(1), 1, SERVERS_MAX);
         requireSize(name, value, keys, kind);
         if (keys.has("servers")) {
             keys.refuse("machines", "machines × slots is the number of servers: remove servers or machines");
         }
-        Distribution service =
-                keys.read("service", kind.map(Kind::service).orElse(Distribution.Constant.ZERO), Units::distribution);
+        Distribution service = keys.read(
+                "service",
+                kind.map(ComponentKind::service).orElse(Distribution.Constant.ZERO),
+                UnitParser::distribution);
         if (!keys.has("service") && !keys.has("kind") && !isSketch) {
             value.mistake(name + " has no service time: write one such as service: exponential 10ms");
         }
-        Optional<Cache> cache = cache(keys);
+        Optional<CacheModel> cache = cache(keys);
         if (keys.has("misses") && cache.isEmpty() && !isSketch) {
             value.mistake("misses needs hits: write the share of requests that hit: hits: 0.9");
         }
@@ -51,7 +53,7 @@ final class ComponentReader {
                 keys.whole("queue", Component.UNLIMITED, 0, Component.UNLIMITED),
                 keys.flag("blocking", false),
                 keys.seconds("shed", Double.POSITIVE_INFINITY),
-                keys.read("errors", 0.0, Units::share),
+                keys.read("errors", 0.0, UnitParser::share),
                 cache,
                 Stream.concat(
                                 calls.steps(name, keys.list("calls")).stream(),
@@ -61,67 +63,68 @@ final class ComponentReader {
                                                         calls.choose(name, list, key.equals("balance")).stream())))
                         .toList(),
                 calls.steps(name, keys.list("misses")),
-                keys.read("price", Units::dollars).or(() -> kind.map(Kind::dollars)));
+                keys.read("price", UnitParser::dollars).or(() -> kind.map(ComponentKind::dollars)));
     }
 
-    private void requireSize(String name, YamlValue value, Keys keys, Optional<Kind> kind) {
+    private void requireSize(String name, YamlValue value, YamlMapping keys, Optional<ComponentKind> kind) {
         if (keys.has("servers") || keys.has("machines")) {
             return;
         }
         if (!isSketch) {
             value.mistake(name + " has no servers: write how many requests it serves at once: servers: 4");
-        } else if (kind.filter(each -> each == Kind.MEMORY || each == Kind.EXTERNAL)
+        } else if (kind.filter(each -> each == ComponentKind.MEMORY || each == ComponentKind.EXTERNAL)
                 .isEmpty()) {
             value.mistake(name + " has no machines: write how many, such as machines: 2");
         }
     }
 
-    private static Optional<Integer> servers(Keys keys, int slots, int least) {
-        return keys.read("servers", text -> Units.whole(text, least, SERVERS_MAX))
-                .or(() -> keys.read("machines", text -> slots * Units.whole(text, least, SERVERS_MAX / slots)));
+    private static Optional<Integer> servers(YamlMapping keys, int slots, int least) {
+        return keys.read("servers", text -> UnitParser.whole(text, least, SERVERS_MAX))
+                .or(() -> keys.read("machines", text -> slots * UnitParser.whole(text, least, SERVERS_MAX / slots)));
     }
 
-    private static Kind kind(String word) {
-        return Stream.of(Kind.values())
+    private static ComponentKind kind(String word) {
+        return Stream.of(ComponentKind.values())
                 .filter(kind -> kind.word().equals(word))
                 .findFirst()
                 .orElseThrow(() -> {
-                    List<String> words =
-                            Stream.of(Kind.values()).map(Kind::word).toList();
+                    List<String> words = Stream.of(ComponentKind.values())
+                            .map(ComponentKind::word)
+                            .toList();
                     return new IllegalArgumentException(
-                            "kind must be " + Wording.either(words) + ", not " + Wording.quoted(word));
+                            "kind must be " + ErrorText.either(words) + ", not " + ErrorText.quoted(word));
                 });
     }
 
-    private static Optional<Cache> cache(Keys keys) {
+    private static Optional<CacheModel> cache(YamlMapping keys) {
         if (!keys.has("keys")) {
             for (String key : List.of("capacity", "skew", "expires", "coalesce")) {
                 keys.refuse(key, key + " needs keys: write how many there are: keys: 100000");
             }
-            return keys.read("hits", Units::share).map(Cache.Hits::new);
+            return keys.read("hits", UnitParser::share).map(CacheModel.Hits::new);
         }
         keys.refuse("hits", "the keys decide what hits: remove hits or keys");
         int count = keys.whole("keys", 1, 1, KEYS_MAX);
-        return Optional.of(new Cache.Keys(
+        return Optional.of(new CacheModel.Keys(
                 count,
                 keys.whole("capacity", count, 1, count),
-                keys.read("skew", 1.0, Units::number),
+                keys.read("skew", 1.0, UnitParser::number),
                 keys.seconds("expires", Double.POSITIVE_INFINITY),
                 keys.flag("coalesce", false)));
     }
 
     /// Parses the settings that an event changes.
-    static Settings settings(YamlValue value, Component component) {
-        Keys keys = Keys.of(value, SETTINGS);
+    static ComponentOverrides settings(YamlValue value, Component component) {
+        YamlMapping keys = YamlMapping.of(value, SETTINGS);
         if (keys.has("hits") && component.cache().isEmpty()) {
             value.mistake(component.name() + " isn't a cache: change something else than hits");
         }
-        return new Settings(
-                keys.read("hits", Units::share),
+        return new ComponentOverrides(
+                keys.read("hits", UnitParser::share),
                 servers(keys, component.slots(), 0),
-                keys.read("service", Units::distribution),
-                keys.read("queue", text -> Units.whole(text, 0, Component.UNLIMITED)),
-                keys.read("errors", Units::share));
+                keys.read("service", UnitParser::distribution),
+                keys.read("queue", text -> UnitParser.whole(text, 0, Component.UNLIMITED)),
+                keys.read("errors", UnitParser::share));
     }
 
     /// Such as `hits: 0, queue: 10`.

@@ -27,8 +27,8 @@ final class EventReader {
         this.duration = duration;
     }
 
-    List<Change> read(YamlValue value) {
-        Keys keys = Keys.of(value, KEYS);
+    List<ScheduledChange> read(YamlValue value) {
+        YamlMapping keys = YamlMapping.of(value, KEYS);
         if (!keys.has("at")) {
             value.mistake("at is missing: write when it happens, such as at: 3m");
         }
@@ -38,7 +38,7 @@ final class EventReader {
         }
         double lasts = keys.seconds("lasts", Double.POSITIVE_INFINITY);
         Optional<Component> component = keys.at("component")
-                .flatMap(name -> Keys.known(name, names, "component"))
+                .flatMap(name -> YamlMapping.known(name, names, "component"))
                 .map(components::get);
         if (ACTIONS.stream().noneMatch(keys::has)) {
             value.mistake("nothing happens here: add, for example, set: {hits: 0} or load: 10x");
@@ -46,25 +46,25 @@ final class EventReader {
         if (!keys.has("component") && !keys.has("load")) {
             value.mistake("component is missing: write which one changes, such as component: db");
         }
-        List<Change> changes = new ArrayList<>();
-        keys.read("load", Units::factor)
+        List<ScheduledChange> changes = new ArrayList<>();
+        keys.read("load", UnitParser::factor)
                 .ifPresent(factor -> changes.add(
-                        new Change.Traffic(at, lasts, factor, keys.words("for", kinds, "kind of request"))));
+                        new ScheduledChange.Traffic(at, lasts, factor, keys.words("for", kinds, "kind of request"))));
         component.ifPresent(named -> {
             keys.at("set")
-                    .ifPresent(set -> changes.add(new Change.Setting(
+                    .ifPresent(set -> changes.add(new ScheduledChange.Setting(
                             at,
                             lasts,
                             named.name(),
                             ComponentReader.settings(set, named),
                             ComponentReader.words(set))));
-            keys.read("add", text -> Units.whole(text, 1, JOBS_MAX))
-                    .ifPresent(jobs -> changes.add(new Change.Jobs(at, named.name(), jobs)));
+            keys.read("add", text -> UnitParser.whole(text, 1, JOBS_MAX))
+                    .ifPresent(jobs -> changes.add(new ScheduledChange.Jobs(at, named.name(), jobs)));
             if (keys.flag("flush", false)) {
-                if (!(named.cache().orElse(null) instanceof Cache.Keys)) {
+                if (!(named.cache().orElse(null) instanceof CacheModel.Keys)) {
                     value.mistake(named.name() + " has no keys to flush: use set: {hits: 0} instead");
                 }
-                changes.add(new Change.Flush(at, named.name()));
+                changes.add(new ScheduledChange.Flush(at, named.name()));
             }
         });
         return changes;

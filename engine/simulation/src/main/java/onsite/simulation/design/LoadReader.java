@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import onsite.catalog.text.Wording;
+import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
 
 /// Parses the load and the objectives.
@@ -31,30 +31,30 @@ final class LoadReader {
     }
 
     Optional<RequestKind> read(String name, YamlValue value) {
-        Keys keys = Keys.of(value, KEYS);
+        YamlMapping keys = YamlMapping.of(value, KEYS);
         Optional<YamlValue> first = keys.at("entry").or(() -> entry);
         if (first.isEmpty()) {
             value.mistake("entry is missing: write which component gets the requests first, such as"
                     + " entry: "
                     + components.stream().findFirst().orElse("api"));
         }
-        Optional<Load> load = keys.has("users") ? closed(keys) : open(value, keys);
-        Patience patience = calls.patience("", value, keys);
+        Optional<LoadPattern> load = keys.has("users") ? closed(keys) : open(value, keys);
+        RetryPolicy patience = calls.patience("", value, keys);
         Objective objective = keys.at("objective").map(LoadReader::objective).orElse(usual);
-        return first.flatMap(word -> Keys.known(word, components, "component"))
+        return first.flatMap(word -> YamlMapping.known(word, components, "component"))
                 .flatMap(at -> load.map(found -> new RequestKind(name, found, at, patience, objective)));
     }
 
-    private static Optional<Load> closed(Keys keys) {
+    private static Optional<LoadPattern> closed(YamlMapping keys) {
         for (String key : List.of("rate", "arrivals", "peak", "period", "burst")) {
             keys.refuse(key, "users send the next request when they have an answer: remove users or " + key);
         }
-        return keys.read("users", text -> Units.whole(text, 1, USERS_MAX))
-                .map(users -> new Load.Closed(
-                        users, keys.read("think", new Distribution.Exponential(1), Units::distribution)));
+        return keys.read("users", text -> UnitParser.whole(text, 1, USERS_MAX))
+                .map(users -> new LoadPattern.Closed(
+                        users, keys.read("think", new Distribution.Exponential(1), UnitParser::distribution)));
     }
 
-    private static Optional<Load> open(YamlValue value, Keys keys) {
+    private static Optional<LoadPattern> open(YamlValue value, YamlMapping keys) {
         if (!keys.has("rate")) {
             value.mistake("rate is missing: write how many requests arrive: rate: 900/s");
         }
@@ -65,16 +65,18 @@ final class LoadReader {
             case "poisson" -> true;
             case "constant" -> false;
             default ->
-                throw new IllegalArgumentException("arrivals must be poisson or constant, not " + Wording.quoted(text));
+                throw new IllegalArgumentException(
+                        "arrivals must be poisson or constant, not " + ErrorText.quoted(text));
         });
-        Optional<Load.Wave> wave = keys.read("peak", Units::rate)
-                .flatMap(peak -> keys.read("period", Units::seconds).map(period -> new Load.Wave(peak, period)));
-        Optional<Load.Burst> burst = keys.at("burst").flatMap(LoadReader::burst);
-        return keys.read("rate", Units::rate).map(rate -> new Load.Open(rate, poisson, wave, burst));
+        Optional<LoadPattern.Wave> wave = keys.read("peak", UnitParser::rate)
+                .flatMap(peak ->
+                        keys.read("period", UnitParser::seconds).map(period -> new LoadPattern.Wave(peak, period)));
+        Optional<LoadPattern.Burst> burst = keys.at("burst").flatMap(LoadReader::burst);
+        return keys.read("rate", UnitParser::rate).map(rate -> new LoadPattern.Open(rate, poisson, wave, burst));
     }
 
-    private static Optional<Load.Burst> burst(YamlValue value) {
-        Keys keys = Keys.of(value, "rate every lasts");
+    private static Optional<LoadPattern.Burst> burst(YamlValue value) {
+        YamlMapping keys = YamlMapping.of(value, "rate every lasts");
         if (!keys.has("rate") || !keys.has("every") || !keys.has("lasts")) {
             value.mistake("write all of {rate: 5000/s, every: 60s, lasts: 5s}");
             return Optional.empty();
@@ -84,14 +86,14 @@ final class LoadReader {
         if (lasts >= every) {
             value.mistake("a burst must be shorter than the time from one to the next");
         }
-        return keys.read("rate", Units::rate).map(rate -> new Load.Burst(rate, every, lasts));
+        return keys.read("rate", UnitParser::rate).map(rate -> new LoadPattern.Burst(rate, every, lasts));
     }
 
     static Objective objective(YamlValue value) {
         var latency = new LinkedHashMap<Double, Double>();
         double errors = Objective.USUAL_ERRORS;
         double done = Double.POSITIVE_INFINITY;
-        var keys = new Keys(value.entries().orElse(Map.of()));
+        var keys = new YamlMapping(value.entries().orElse(Map.of()));
         for (String key : keys.values().keySet()) {
             var percentile = PERCENTILE.matcher(key);
             if (percentile.matches()) {
@@ -99,13 +101,13 @@ final class LoadReader {
                         Double.parseDouble(percentile.group(1) + "." + percentile.group(2) + "0"),
                         keys.seconds(key, 0));
             } else if (key.equals("errors")) {
-                errors = keys.read(key, errors, Units::share);
+                errors = keys.read(key, errors, UnitParser::share);
             } else if (key.equals("done")) {
                 done = keys.seconds(key, done);
             } else {
                 keys.at(key)
                         .orElse(value)
-                        .mistake(Wording.quoted(key)
+                        .mistake(ErrorText.quoted(key)
                                 + " can't be an objective: use p50, p99 and so on, errors,"
                                 + " or done");
             }

@@ -4,17 +4,17 @@ package onsite.simulation.design;
 ///
 /// @param entry the component that they reach first
 /// @param patience the clients' timeout and retry policy
-public record RequestKind(String name, Load load, String entry, Patience patience, Objective objective) {
+public record RequestKind(String name, LoadPattern load, String entry, RetryPolicy patience, Objective objective) {
     /// The name if a file describes only one kind.
     public static final String ONLY = "requests";
 
-    public RequestKind with(Patience changed) {
+    public RequestKind with(RetryPolicy changed) {
         return new RequestKind(name, load, entry, changed, objective);
     }
 
     /// With a multiple of its load.
     public RequestKind times(double factor) {
-        return load instanceof Load.Open open
+        return load instanceof LoadPattern.Open open
                 ? new RequestKind(name, open.times(factor), entry, patience, objective)
                 : this;
     }

@@ -1,20 +1,20 @@
 package onsite.simulation.run;
 
 import java.util.BitSet;
-import onsite.simulation.design.Patience;
+import onsite.simulation.design.RetryPolicy;
 
 /// Opens when too many of the last calls have failed. After a pause, it lets one call through, and
 /// closes if that one succeeds.
 final class CircuitBreaker {
-    private final World world;
-    private final Patience.Breaker rule;
+    private final SimulationState world;
+    private final RetryPolicy.Breaker rule;
     private final BitSet failures = new BitSet();
     private int seen;
     private boolean open;
     private boolean probing;
     private double until;
 
-    CircuitBreaker(World world, Patience.Breaker rule) {
+    CircuitBreaker(SimulationState world, RetryPolicy.Breaker rule) {
         this.world = world;
         this.rule = rule;
     }
@@ -23,7 +23,7 @@ final class CircuitBreaker {
         if (!open) {
             return true;
         }
-        if (probing || world.agenda.now < until) {
+        if (probing || world.eventQueue.now < until) {
             return false;
         }
         probing = true;
@@ -36,7 +36,7 @@ final class CircuitBreaker {
             if (probing) {
                 probing = false;
                 open = !ok;
-                until = world.agenda.now + rule.pause();
+                until = world.eventQueue.now + rule.pause();
             }
             return;
         }
@@ -44,7 +44,7 @@ final class CircuitBreaker {
         seen++;
         if (seen >= rule.calls() && failures.cardinality() >= rule.failures() * rule.calls()) {
             open = true;
-            until = world.agenda.now + rule.pause();
+            until = world.eventQueue.now + rule.pause();
             failures.clear();
             seen = 0;
         }

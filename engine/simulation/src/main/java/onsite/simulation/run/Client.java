@@ -1,7 +1,7 @@
 package onsite.simulation.run;
 
 import onsite.simulation.design.Distribution;
-import onsite.simulation.design.Load;
+import onsite.simulation.design.LoadPattern;
 import onsite.simulation.design.RequestKind;
 
 /// Sends requests of one kind, and measures the responses.
@@ -11,19 +11,19 @@ final class Client {
 
     final String name;
 
-    private final World world;
-    private final Load load;
-    private final Link entry;
+    private final SimulationState world;
+    private final LoadPattern load;
+    private final CallRoute entry;
     private final double slowest;
     private final boolean background;
 
     /// The load multiplier, which events change.
     private double factor = 1;
 
-    private AnswerCounts counts;
+    private ResponseCounts counts;
 
     /// @param background whether there are asynchronous calls
-    Client(World world, RequestKind kind, int number, Link entry, boolean background) {
+    Client(SimulationState world, RequestKind kind, int number, CallRoute entry, boolean background) {
         this.world = world;
         this.number = number;
         name = kind.name();
@@ -31,15 +31,15 @@ final class Client {
         load = kind.load();
         slowest = kind.objective().slowest();
         this.background = background;
-        counts = AnswerCounts.start(background);
+        counts = ResponseCounts.start(background);
     }
 
     void start() {
         switch (load) {
-            case Load.Open open -> new Arrivals(open).plan();
-            case Load.Closed(int users, Distribution think) -> {
+            case LoadPattern.Open open -> new Arrivals(open).plan();
+            case LoadPattern.Closed(int users, Distribution think) -> {
                 for (int i = 0; i < users; i++) {
-                    world.agenda.after(think.sample(world.random), new Thinking());
+                    world.eventQueue.after(think.sample(world.random), new Thinking());
                 }
             }
         }
@@ -51,13 +51,13 @@ final class Client {
 
     private void send() {
         counts.sent++;
-        var request = new Request(this, world.agenda.now);
+        var request = new Request(this, world.eventQueue.now);
         entry.start(request, request);
     }
 
     void answered(Request request, boolean ok) {
         if (ok) {
-            double seconds = world.agenda.now - request.began;
+            double seconds = world.eventQueue.now - request.began;
             counts.latency.add(seconds);
             if (seconds <= slowest) {
                 counts.good++;
@@ -65,8 +65,8 @@ final class Client {
         } else {
             counts.failed++;
         }
-        if (load instanceof Load.Closed(var _, Distribution think)) {
-            world.agenda.after(think.sample(world.random), new Thinking());
+        if (load instanceof LoadPattern.Closed(var _, Distribution think)) {
+            world.eventQueue.after(think.sample(world.random), new Thinking());
         }
     }
 
@@ -74,14 +74,14 @@ final class Client {
         if (!ok) {
             counts.lost++;
         } else if (background) {
-            counts.done.add(world.agenda.now - request.began);
+            counts.done.add(world.eventQueue.now - request.began);
         }
     }
 
     /// Returns the counters since the last call, and resets them.
-    AnswerCounts counted() {
-        AnswerCounts past = counts.compact();
-        counts = AnswerCounts.start(background);
+    ResponseCounts counted() {
+        ResponseCounts past = counts.compact();
+        counts = ResponseCounts.start(background);
         return past;
     }
 
@@ -94,18 +94,18 @@ final class Client {
     }
 
     private final class Arrivals extends Event {
-        private final Load.Open open;
+        private final LoadPattern.Open open;
         private final boolean steady;
         private final double rateMax;
 
-        Arrivals(Load.Open open) {
+        Arrivals(LoadPattern.Open open) {
             this.open = open;
             steady = open.isSteady();
             rateMax = open.rateMax();
         }
 
         void plan() {
-            world.agenda.after(
+            world.eventQueue.after(
                     open.poisson()
                             ? world.random.nextExponential() / (rateMax * factor)
                             : 1 / (open.rateAt(world.clock()) * factor),

@@ -36,7 +36,8 @@ public record Estimate(double value, double low, double high) {
         return plusMinus(sumAbove / sumBelow, margin(batches, sumAbove / sumBelow, sumBelow));
     }
 
-    /// Uses batch means. Consecutive batches are correlated, so neighbors are merged until they're nearly independent.
+    /// Uses batch means. Consecutive batches are correlated, so neighbors are merged until they're nearly
+    /// independent.
     private static double margin(List<double[]> batches, double ratio, double sumBelow) {
         int count = batches.size();
         if (count < 2) {

@@ -1,7 +1,7 @@
 package onsite.simulation.run;
 
 import java.util.Arrays;
-import onsite.simulation.design.Cache;
+import onsite.simulation.design.CacheModel;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated LRU cache: a linked list from the most recently used key to the next one to evict.
@@ -15,9 +15,9 @@ final class KeyCache {
 
     private static final int NONE = -1;
 
-    private final World world;
-    private final Cache.Keys rule;
-    private final Popularity popularity;
+    private final SimulationState world;
+    private final CacheModel.Keys rule;
+    private final ZipfSampler popularity;
 
     /// When each value was loaded; negative infinity if it isn't there.
     private final double[] loaded;
@@ -32,10 +32,10 @@ final class KeyCache {
     /// The visits that wait for each key, if loads are coalesced.
     private final @Nullable Visit[] loading;
 
-    KeyCache(World world, Cache.Keys rule) {
+    KeyCache(SimulationState world, CacheModel.Keys rule) {
         this.world = world;
         this.rule = rule;
-        popularity = new Popularity(rule.keys(), rule.skew());
+        popularity = new ZipfSampler(rule.keys(), rule.skew());
         end = rule.keys();
         loaded = new double[end];
         newer = new int[end + 1];
@@ -56,7 +56,7 @@ final class KeyCache {
         if (loaded[key] > Double.NEGATIVE_INFINITY) {
             unlink(key);
             link(key);
-            if (world.agenda.now - loaded[key] < rule.expires()) {
+            if (world.eventQueue.now - loaded[key] < rule.expires()) {
                 return Answer.HIT;
             }
         }
@@ -104,7 +104,7 @@ final class KeyCache {
             }
             link(key);
         }
-        loaded[key] = world.agenda.now;
+        loaded[key] = world.eventQueue.now;
     }
 
     /// Makes a key the most recently used.

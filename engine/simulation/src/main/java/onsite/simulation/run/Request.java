@@ -3,7 +3,7 @@ package onsite.simulation.run;
 import org.jspecify.annotations.Nullable;
 
 /// A client's request, with all the work that it triggers.
-final class Request implements Caller {
+final class Request implements CallListener {
     final Client client;
     final double began;
     private @Nullable Background background;
@@ -22,7 +22,7 @@ final class Request implements Caller {
     }
 
     /// Registers asynchronous calls, and returns their callback.
-    Caller background(int calls) {
+    CallListener background(int calls) {
         if (background == null) {
             background = new Background();
         }
@@ -30,7 +30,7 @@ final class Request implements Caller {
         return background;
     }
 
-    private final class Background implements Caller {
+    private final class Background implements CallListener {
         private int open;
         private boolean answered;
         private boolean failed;

@@ -14,5 +14,5 @@ abstract class Route {
     }
 
     /// The call to make, or null if there's none this time.
-    abstract @Nullable Link choose(Request request);
+    abstract @Nullable CallRoute choose(Request request);
 }

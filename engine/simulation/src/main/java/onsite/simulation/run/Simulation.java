@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Call;
-import onsite.simulation.design.Change;
+import onsite.simulation.design.CallStep;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.RequestKind;
-import onsite.simulation.design.Step;
+import onsite.simulation.design.ScheduledChange;
 
 /// Runs an architecture event by event. The same architecture and seed always give the same result.
 public final class Simulation {
@@ -21,13 +21,13 @@ public final class Simulation {
     private static final int WINDOWS = 60;
 
     private final Architecture architecture;
-    private final World world;
+    private final SimulationState world;
     private final Map<String, Station> stations = new HashMap<>();
     private final List<Client> clients = new ArrayList<>();
 
     private Simulation(Architecture architecture) {
         this.architecture = architecture;
-        world = new World(architecture.seed(), architecture.warmup());
+        world = new SimulationState(architecture.seed(), architecture.warmup());
         for (Component each : architecture.components().values()) {
             stations.put(each.name(), new Station(world, each));
         }
@@ -41,35 +41,35 @@ public final class Simulation {
                 .flatMap(Component::allCalls)
                 .anyMatch(call -> !call.waits());
         for (RequestKind kind : architecture.requests()) {
-            Link entry = link(Call.to(kind.entry()).with(kind.patience()));
+            CallRoute entry = link(Call.to(kind.entry()).with(kind.patience()));
             clients.add(new Client(world, kind, clients.size(), entry, background));
         }
     }
 
-    public static Run run(Architecture architecture) {
+    public static SimulationResult run(Architecture architecture) {
         return new Simulation(architecture).run();
     }
 
-    private Run run() {
+    private SimulationResult run() {
         clients.forEach(Client::start);
         architecture.events().forEach(this::plan);
-        world.agenda.runUntil(architecture.warmup());
-        Run.Window warmup = count(-architecture.warmup(), world.clock());
-        List<Run.Window> windows = new ArrayList<>();
+        world.eventQueue.runUntil(architecture.warmup());
+        SimulationResult.Window warmup = count(-architecture.warmup(), world.clock());
+        List<SimulationResult.Window> windows = new ArrayList<>();
         double from = 0;
         for (double end : ends()) {
-            if (world.agenda.stopped) {
+            if (world.eventQueue.stopped) {
                 break;
             }
-            world.agenda.runUntil(architecture.warmup() + end);
-            windows.add(count(from, world.agenda.stopped ? world.clock() : end));
+            world.eventQueue.runUntil(architecture.warmup() + end);
+            windows.add(count(from, world.eventQueue.stopped ? world.clock() : end));
             from = end;
         }
-        return new Run(
+        return new SimulationResult(
                 architecture,
                 windows.isEmpty() ? List.of(warmup) : windows,
-                world.agenda.happened,
-                world.agenda.stopped);
+                world.eventQueue.happened,
+                world.eventQueue.stopped);
     }
 
     /// Where windows end: at regular times, and wherever something changes.
@@ -79,7 +79,7 @@ public final class Simulation {
         for (int i = 1; i < WINDOWS; i++) {
             ends.add(end * i / WINDOWS);
         }
-        for (Change each : architecture.events()) {
+        for (ScheduledChange each : architecture.events()) {
             ends.add(each.at());
             ends.add(each.at() + each.lasts());
         }
@@ -88,8 +88,8 @@ public final class Simulation {
         return ends;
     }
 
-    private Run.Window count(double from, double to) {
-        return new Run.Window(
+    private SimulationResult.Window count(double from, double to) {
+        return new SimulationResult.Window(
                 from,
                 to,
                 clients.stream().map(Client::counted).toList(),
@@ -103,26 +103,26 @@ public final class Simulation {
                 .orElseThrow(() -> new IllegalArgumentException("There is no component " + name));
     }
 
-    private Route[] routes(List<Step> steps) {
+    private Route[] routes(List<CallStep> steps) {
         return steps.stream().map(this::route).toArray(Route[]::new);
     }
 
-    private Route route(Step step) {
+    private Route route(CallStep step) {
         return switch (step) {
             case Call call -> link(call);
-            case Step.Choice(List<Call> calls, boolean leastBusy) ->
-                new Fork(world, calls.stream().map(this::link).toArray(Link[]::new), leastBusy);
+            case CallStep.Choice(List<Call> calls, boolean leastBusy) ->
+                new ChoiceRoute(world, calls.stream().map(this::link).toArray(CallRoute[]::new), leastBusy);
         };
     }
 
-    private Link link(Call call) {
+    private CallRoute link(Call call) {
         long kinds = 0;
         for (int i = 0; i < architecture.requests().size(); i++) {
             if (call.isFor(architecture.requests().get(i).name())) {
                 kinds |= 1L << i;
             }
         }
-        return new Link(
+        return new CallRoute(
                 world,
                 call,
                 kinds,
@@ -130,23 +130,23 @@ public final class Simulation {
                 call.patience().fallback().map(this::station).orElse(null));
     }
 
-    private void plan(Change change) {
+    private void plan(ScheduledChange change) {
         switch (change) {
-            case Change.Setting setting -> {
+            case ScheduledChange.Setting setting -> {
                 Station station = station(setting.component());
                 during(change, () -> station.change(setting.settings()), () -> station.undo(setting.settings()));
             }
-            case Change.Flush flush -> at(flush.at(), station(flush.component())::flush);
-            case Change.Jobs jobs -> {
-                Link link = link(Call.to(jobs.component()));
+            case ScheduledChange.Flush flush -> at(flush.at(), station(flush.component())::flush);
+            case ScheduledChange.Jobs jobs -> {
+                CallRoute link = link(Call.to(jobs.component()));
                 at(jobs.at(), () -> {
-                    var request = new Request(clients.getFirst(), world.agenda.now);
+                    var request = new Request(clients.getFirst(), world.eventQueue.now);
                     for (int i = 0; i < jobs.count(); i++) {
                         link.start(_ -> {}, request);
                     }
                 });
             }
-            case Change.Traffic traffic -> {
+            case ScheduledChange.Traffic traffic -> {
                 List<Client> affected = clients.stream()
                         .filter(client -> traffic.isFor(client.name))
                         .toList();
@@ -158,7 +158,7 @@ public final class Simulation {
         }
     }
 
-    private void during(Change change, Runnable begin, Runnable end) {
+    private void during(ScheduledChange change, Runnable begin, Runnable end) {
         at(change.at(), begin);
         if (change.lasts() < Double.POSITIVE_INFINITY) {
             at(change.at() + change.lasts(), end);
@@ -166,7 +166,7 @@ public final class Simulation {
     }
 
     private void at(double time, Runnable what) {
-        world.agenda.at(architecture.warmup() + time, new Event() {
+        world.eventQueue.at(architecture.warmup() + time, new Event() {
             @Override
             void happen() {
                 what.run();

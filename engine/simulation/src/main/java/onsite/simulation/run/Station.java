@@ -3,17 +3,17 @@ package onsite.simulation.run;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.simulation.design.Cache;
+import onsite.simulation.design.CacheModel;
 import onsite.simulation.design.Component;
+import onsite.simulation.design.ComponentOverrides;
 import onsite.simulation.design.Distribution;
-import onsite.simulation.design.Settings;
 import org.jspecify.annotations.Nullable;
 
 /// A component at runtime: its servers, and the queue of visits that wait for one.
 final class Station {
-    final World world;
+    final SimulationState world;
     private final Component component;
-    private final List<Settings> changes = new ArrayList<>();
+    private final List<ComponentOverrides> changes = new ArrayList<>();
     private final ArrayDeque<Visit> queue = new ArrayDeque<>();
     private final @Nullable KeyCache keys;
     private final boolean blocking;
@@ -38,14 +38,14 @@ final class Station {
     private double busySince;
     private VisitCounts counts = new VisitCounts();
 
-    Station(World world, Component component) {
+    Station(SimulationState world, Component component) {
         this.world = world;
         this.component = component;
         blocking = component.blocking();
         shed = component.shed();
-        keys = component.cache().orElse(null) instanceof Cache.Keys rule ? new KeyCache(world, rule) : null;
+        keys = component.cache().orElse(null) instanceof CacheModel.Keys rule ? new KeyCache(world, rule) : null;
         service = component.service();
-        busySince = world.agenda.now;
+        busySince = world.eventQueue.now;
         use(component);
     }
 
@@ -61,27 +61,27 @@ final class Station {
         service = now.service();
         errors = now.errors();
         caches = now.cache().isPresent();
-        keysDecide = now.cache().orElse(null) instanceof Cache.Keys;
-        hits = now.cache().orElse(null) instanceof Cache.Hits fixed ? fixed.share() : 0;
+        keysDecide = now.cache().orElse(null) instanceof CacheModel.Keys;
+        hits = now.cache().orElse(null) instanceof CacheModel.Hits fixed ? fixed.share() : 0;
         while (busy < servers && !queue.isEmpty()) {
             busy(1);
             startNext();
         }
     }
 
-    void change(Settings settings) {
+    void change(ComponentOverrides settings) {
         changes.add(settings);
         useChanges();
     }
 
-    void undo(Settings settings) {
+    void undo(ComponentOverrides settings) {
         changes.remove(settings);
         useChanges();
     }
 
     private void useChanges() {
         Component now = component;
-        for (Settings each : changes) {
+        for (ComponentOverrides each : changes) {
             now = each.appliedTo(now);
         }
         use(now);
@@ -119,7 +119,7 @@ final class Station {
     }
 
     private void busy(int more) {
-        double now = world.agenda.now;
+        double now = world.eventQueue.now;
         counts.busySeconds += busy * (now - busySince);
         counts.serverSeconds += servers * (now - busySince);
         busySince = now;
@@ -128,8 +128,8 @@ final class Station {
 
     private void start(Visit visit) {
         counts.started++;
-        counts.waitSeconds += world.agenda.now - visit.since;
-        world.agenda.after(service.sample(world.random), visit);
+        counts.waitSeconds += world.eventQueue.now - visit.since;
+        world.eventQueue.after(service.sample(world.random), visit);
     }
 
     /// Called when a visit's service ends.
@@ -175,7 +175,7 @@ final class Station {
 
     private void startNext() {
         Visit next = queue.remove();
-        while (world.agenda.now - next.since > shed) {
+        while (world.eventQueue.now - next.since > shed) {
             counts.rejected++;
             next.refuse();
             if (queue.isEmpty()) {

@@ -3,7 +3,7 @@ package onsite.simulation.run;
 import org.jspecify.annotations.Nullable;
 
 /// One request at one component: it waits, is served, makes its calls, and ends.
-final class Visit extends Event implements Caller {
+final class Visit extends Event implements CallListener {
     final Request request;
     final boolean write;
 
@@ -11,7 +11,7 @@ final class Visit extends Event implements Caller {
     final double since;
 
     private final Station station;
-    private final Caller caller;
+    private final CallListener caller;
     private Route[] route = Route.NONE;
     private int position;
 
@@ -27,7 +27,7 @@ final class Visit extends Event implements Caller {
     @Nullable
     Visit next;
 
-    Visit(Station station, Caller caller, Request request, boolean write, double since) {
+    Visit(Station station, CallListener caller, Request request, boolean write, double since) {
         this.station = station;
         this.caller = caller;
         this.request = request;
@@ -39,7 +39,7 @@ final class Visit extends Event implements Caller {
     /// recurse forever.
     void refuse() {
         failed = true;
-        station.world.agenda.after(0, this);
+        station.world.eventQueue.after(0, this);
     }
 
     /// Its service has ended, or it was refused.
@@ -61,7 +61,7 @@ final class Visit extends Event implements Caller {
     private void proceed() {
         while (position < route.length) {
             Route step = route[position++];
-            Link link = step.choose(request);
+            CallRoute link = step.choose(request);
             if (link != null) {
                 if (link.waits) {
                     open += link.callsAtOnce;

@@ -1,7 +1,8 @@
 /// A discrete-event simulation. Start with [Simulation].
 ///
 /// A request becomes a tree of [visits][Visit]: each one waits for a server at its [station][Station], and calls other
-/// stations. [Attempts] handles timeouts and retries. The [event queue][Agenda] decides what happens next.
+/// stations. [RetryingCaller] handles timeouts and retries. The [event queue][SimulationEventQueue] decides what
+/// happens next.
 @NullMarked
 package onsite.simulation.run;
 

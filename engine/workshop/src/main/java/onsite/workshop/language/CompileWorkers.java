@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import onsite.exercise.Judgement.CompilerMessage;
-import onsite.workshop.sandbox.Deadline;
+import onsite.workshop.sandbox.ProcessDeadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,18 +36,18 @@ public final class CompileWorkers implements AutoCloseable {
     private final WarmPool.Starter starter;
 
     /// LIFO, so that additional workers start only when they're needed.
-    private final LinkedBlockingDeque<Slot> idle = new LinkedBlockingDeque<>();
+    private final LinkedBlockingDeque<WorkerHolder> idle = new LinkedBlockingDeque<>();
 
     /// @param forOnePerson lets javac keep its symbols between compilations
     public CompileWorkers(JavaToolchain jdk, int size, boolean forOnePerson) {
         this.starter = () -> jdk.startCompileWorker(forOnePerson);
         for (int i = 0; i < size; i++) {
-            idle.add(new Slot());
+            idle.add(new WorkerHolder());
         }
     }
 
-    /// The kind of source: a program that must also compile elsewhere, a solution, which gets default imports, or an
-    /// author's tests, which can use the `onsite.tests` DSL.
+    /// The kind of source: a program that must also compile elsewhere, a solution, which gets default imports, or
+    /// an author's tests, which can use the `onsite.tests` DSL.
     public enum Mode {
         PLAIN,
         SOLUTION,
@@ -63,48 +63,49 @@ public final class CompileWorkers implements AutoCloseable {
 
     /// Starts a worker unless one is already running.
     public void warmUp() throws IOException, InterruptedException {
-        Slot slot = idle.take();
+        WorkerHolder holder = idle.take();
         try {
-            slot.worker();
+            holder.worker();
         } finally {
-            idle.push(slot);
+            idle.push(holder);
         }
     }
 
     /// Stops the workers that have been idle for this long, except the most recently used one.
     public void closeUnused(Duration time) {
-        for (Slot slot : idle.stream().skip(1).toList()) {
-            if (System.nanoTime() - slot.usedAt > time.toNanos() && idle.remove(slot)) {
-                slot.discard();
-                idle.addLast(slot);
+        for (WorkerHolder holder : idle.stream().skip(1).toList()) {
+            if (System.nanoTime() - holder.usedAt > time.toNanos() && idle.remove(holder)) {
+                holder.discard();
+                idle.addLast(holder);
             }
         }
     }
 
     /// @throws IOException if javac could not be run at all
     public Outcome compile(Mode mode, Map<String, String> files) throws IOException, InterruptedException {
-        Slot slot = idle.take();
+        WorkerHolder holder = idle.take();
         try {
             for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
-                Optional<Outcome> outcome = attempt(slot, mode, files);
+                Optional<Outcome> outcome = attempt(holder, mode, files);
                 if (outcome.isPresent()) {
                     return outcome.get();
                 }
             }
-            return attempt(slot, mode, files).orElseThrow(() -> new IOException("the compiler was killed repeatedly"));
+            return attempt(holder, mode, files)
+                    .orElseThrow(() -> new IOException("the compiler was killed repeatedly"));
         } finally {
-            idle.push(slot);
+            idle.push(holder);
         }
     }
 
     /// @return empty if the worker died without replying
-    private static Optional<Outcome> attempt(Slot slot, Mode mode, Map<String, String> files)
+    private static Optional<Outcome> attempt(WorkerHolder holder, Mode mode, Map<String, String> files)
             throws IOException, InterruptedException {
-        Worker worker = slot.worker();
+        Worker worker = holder.worker();
         try {
             return Optional.of(worker.compile(mode, files));
         } catch (IOException e) {
-            slot.discard();
+            holder.discard();
             return worker.tooSlow || worker.outOfMemory()
                     ? Optional.of(rejected("the compiler used more time or memory than it is given"))
                     : Optional.empty();
@@ -117,13 +118,13 @@ public final class CompileWorkers implements AutoCloseable {
 
     @Override
     public void close() {
-        for (Slot slot = idle.poll(); slot != null; slot = idle.poll()) {
-            slot.discard();
+        for (WorkerHolder holder = idle.poll(); holder != null; holder = idle.poll()) {
+            holder.discard();
         }
     }
 
     /// Holds one lazily started worker. Used by one thread at a time.
-    private final class Slot {
+    private final class WorkerHolder {
         private @Nullable Worker worker;
         private volatile long usedAt = System.nanoTime();
 
@@ -178,7 +179,7 @@ public final class CompileWorkers implements AutoCloseable {
             var sources = new TreeMap<String, byte[]>();
             files.forEach((name, text) -> sources.put(name, text.getBytes(StandardCharsets.UTF_8)));
             String request = mode.name() + "\n" + JavaProgram.lines(sources);
-            var deadline = new Deadline(process, SECONDS_MAX);
+            var deadline = new ProcessDeadline(process, SECONDS_MAX);
             try (deadline) {
                 requests.append(request).flush();
                 return readOutcome();

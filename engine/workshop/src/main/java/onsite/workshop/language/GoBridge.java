@@ -18,17 +18,17 @@ import onsite.workshop.language.GoDeclarations.Function;
 /// Generates the Go code between the harness and a submission: it decodes arguments, calls the
 /// submission, and encodes the result.
 ///
-/// It is compiled into the candidate's own package (see [GoProgram]), so that it can call
+/// It is compiled into the candidate's own package (see [GoMainPackageRewriter]), so that it can call
 /// lower-case functions. Its names are ones that nobody chooses by accident.
 final class GoBridge {
-    private static final String HARNESS = GoForms.HARNESS;
+    private static final String HARNESS = GoTypeMapping.HARNESS;
     private static final String TEST = "func(t *" + HARNESS + ".Test) {";
 
-    private final GoCallees callees;
+    private final GoEntryPointFinder callees;
     private final StringBuilder out = new StringBuilder();
 
     private GoBridge(GoDeclarations declared) {
-        this.callees = new GoCallees(declared);
+        this.callees = new GoEntryPointFinder(declared);
     }
 
     /// The files to compile together with the submission, by name.
@@ -67,7 +67,7 @@ final class GoBridge {
             }
             case Signature.ClassOf type -> {
                 bridge.line(HARNESS + ".Serve(" + TEST);
-                bridge.life(type);
+                bridge.classDriver(type);
             }
         }
         bridge.line("})\n}\n\nfunc main() { OnsiteMain() }");
@@ -120,8 +120,8 @@ final class GoBridge {
 
     private static String returned(Optional<Function> callee, Type asked) {
         return callee.map(found -> String.join(", ", found.results()))
-                .filter(result -> GoForms.fits(asked, result))
-                .orElse(GoForms.name(asked));
+                .filter(result -> GoTypeMapping.fits(asked, result))
+                .orElse(GoTypeMapping.name(asked));
     }
 
     /// Reads a column for each parameter, into variables that are named by a prefix and a position.
@@ -129,7 +129,7 @@ final class GoBridge {
     /// @param count Go code for the number of calls
     private void read(String prefix, List<Parameter> parameters, Optional<Function> callee, String count) {
         for (int i = 0; i < parameters.size(); i++) {
-            String reader = GoForms.reader(parameters.get(i).type(), declared(callee, parameters, i));
+            String reader = GoTypeMapping.reader(parameters.get(i).type(), declared(callee, parameters, i));
             line(prefix + i + " := " + reader + "(t.In, " + count + ")");
         }
     }
@@ -153,8 +153,9 @@ final class GoBridge {
     private void second(Signature.Method back) {
         Optional<Function> callee = callees.function(back);
         String declared = declared(callee, back.parameters(), 0);
-        String type =
-                declared.isEmpty() ? GoForms.name(back.parameters().getFirst().type()) : declared;
+        String type = declared.isEmpty()
+                ? GoTypeMapping.name(back.parameters().getFirst().type())
+                : declared;
         if (isRaw(back)) {
             line("a0 := " + type + "(t.In.Rest())");
         } else {
@@ -227,16 +228,16 @@ final class GoBridge {
     }
 
     private void write(Type type, String declared, String value) {
-        line("t.Out = " + GoForms.writer(type, declared) + "(t.Out, " + value + ")");
+        line("t.Out = " + GoTypeMapping.writer(type, declared) + "(t.Out, " + value + ")");
     }
 
     private void write(char punctuation) {
         line("t.Out = append(t.Out, '" + punctuation + "')");
     }
 
-    /// Emits the driver for a class problem. Method `m` has its arguments in `bm_0`, `bm_1` and so on, and its results
-    /// in `rm`. `im` counts its calls. Only the calls are timed.
-    private void life(Signature.ClassOf type) {
+    /// Emits the driver for a class problem. Method `m` has its arguments in `bm_0`, `bm_1` and so on, and its
+    /// results in `rm`. `im` counts its calls. Only the calls are timed.
+    private void classDriver(Signature.ClassOf type) {
         String name = callees.type(type).orElse(type.name());
         Optional<Function> constructor = callees.constructor(name);
         List<Signature.Method> methods = type.methods();
@@ -281,7 +282,7 @@ final class GoBridge {
     private void callMethod(int m, Signature.Method method, Optional<Function> callee) {
         String call = "target.%s(%s)"
                 .formatted(
-                        callee.map(Function::name).orElse(GoForms.capitalized(method.name())),
+                        callee.map(Function::name).orElse(GoTypeMapping.capitalized(method.name())),
                         arguments("b" + m + "_", method.parameters().size(), "i" + m));
         if (method.result() == Type.Nothing.VOID) {
             line(call);
@@ -290,7 +291,7 @@ final class GoBridge {
         } else {
             line("result := " + call);
             line("r%1$s[i%1$s] = t.Written(func(o []byte) []byte { return %2$s(o, result) })"
-                    .formatted(m, GoForms.writer(method.result(), returned(callee, method.result()))));
+                    .formatted(m, GoTypeMapping.writer(method.result(), returned(callee, method.result()))));
         }
     }
 

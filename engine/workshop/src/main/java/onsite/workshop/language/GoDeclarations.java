@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import onsite.harness.BareCode;
+import onsite.harness.SourceBlanker;
 
 /// A lenient parser for the top-level declarations of Go source. It reads only what signature matching needs, and
 /// leaves errors to the compiler.
@@ -29,7 +29,7 @@ public final class GoDeclarations {
     record Function(String receiver, String name, List<String> parameters, List<String> results) {}
 
     public GoDeclarations(String source) {
-        this.tokens = TOKEN.matcher(BareCode.go(source))
+        this.tokens = TOKEN.matcher(SourceBlanker.go(source))
                 .results()
                 .map(MatchResult::group)
                 .toList();

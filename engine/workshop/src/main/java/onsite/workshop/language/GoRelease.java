@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.workshop.sandbox.Programs;
+import onsite.workshop.sandbox.HostPrograms;
 
 /// One installed release of Go. Ordered by version: a release candidate comes before its release.
 ///
 /// @param root its GOROOT, without symbolic links
 /// @param version such as `1.19.8` or `1.22rc1`
 record GoRelease(Path root, String version, int major, int minor, int patch) implements Comparable<GoRelease> {
-    /// The first release with GOMEMLIMIT, which makes a program collect garbage before it hits its limit. The harness
-    /// also needs generics, which are one release older.
+    /// The first release with GOMEMLIMIT, which makes a program collect garbage before it hits its limit. The
+    /// harness also needs generics, which are one release older.
     static final int OLDEST_MINOR = 19;
 
     private static final int BEFORE_ITS_RELEASE = -1;
@@ -38,7 +38,7 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
     ///
     /// Ignores the inherited environment, because GOROOT would make every `go` look the same.
     static Optional<GoRelease> ask(Path program) {
-        return Programs.outputOf(List.of(
+        return HostPrograms.outputOf(List.of(
                         "/usr/bin/env",
                         "-u",
                         "GOROOT",

@@ -48,13 +48,13 @@ final class GoStarter {
                 + " *"
                 + type.name()
                 + ") "
-                + GoForms.capitalized(method.name())
+                + GoTypeMapping.capitalized(method.name())
                 + shape(method);
     }
 
     /// The parameters and result: `(key int) int`.
     static String shape(Signature.Method method) {
-        String result = GoForms.name(method.result());
+        String result = GoTypeMapping.name(method.result());
         return parameters(method.parameters()) + (result.isEmpty() ? "" : " " + result);
     }
 
@@ -66,7 +66,7 @@ final class GoStarter {
 
     private static String parameters(List<Parameter> parameters) {
         return parameters.stream()
-                .map(parameter -> parameter.name() + " " + GoForms.name(parameter.type()))
+                .map(parameter -> parameter.name() + " " + GoTypeMapping.name(parameter.type()))
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 

@@ -12,9 +12,9 @@ import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 import onsite.workshop.sandbox.BuildFolder;
-import onsite.workshop.sandbox.Confinement;
-import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SandboxSpec;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.sandbox.SharedLibraries;
 
@@ -25,7 +25,7 @@ public final class GoSupport implements LanguageSupport {
 
     private final Lazy<Installation> installation;
     private final Sandbox sandbox;
-    private final ConfinedCompiler compiler;
+    private final SandboxedCompiler compiler;
 
     private record Installation(GoReleases releases, Optional<GoToolchain> go) {}
 
@@ -35,7 +35,7 @@ public final class GoSupport implements LanguageSupport {
             throws IOException {
         this.sandbox = sandbox;
         this.installation = new Lazy<>(() -> find(named, toolchains));
-        this.compiler = new ConfinedCompiler(sandbox, libraries, BuildFolder.open(cache));
+        this.compiler = new SandboxedCompiler(sandbox, libraries, BuildFolder.open(cache));
     }
 
     private static Installation find(Optional<Path> named, Path toolchains) {
@@ -87,13 +87,15 @@ public final class GoSupport implements LanguageSupport {
         var declared = new GoDeclarations(String.join("\n", submission.files().values()));
         String packageName = declared.packageName().orElse("solution");
         var files = new TreeMap<>(submission.files());
-        files.replaceAll((name, source) ->
-                name.endsWith(".go") ? GoProgram.of(GoHead.completed(source, declared), packageName) : source);
+        files.replaceAll((name, source) -> name.endsWith(".go")
+                ? GoMainPackageRewriter.of(GoImportFixer.completed(source, declared), packageName)
+                : source);
         files.putAll(GoBridge.files(signature, declared));
-        ConfinedCompiler.Outcome outcome = compiler.compile(found.call(files));
+        SandboxedCompiler.Outcome outcome = compiler.compile(found.call(files));
         return outcome.folder().isPresent()
                 ? new Compilation.Done<>(new Binary(outcome.folder().get(), signature))
-                : new Compilation.Rejected<>(GoMessages.of(outcome, () -> GoMisfits.of(signature, declared)));
+                : new Compilation.Rejected<>(
+                        GoCompilerMessages.of(outcome, () -> GoSignatureMismatches.of(signature, declared)));
     }
 
     @Override
@@ -121,7 +123,7 @@ public final class GoSupport implements LanguageSupport {
         @Override
         public SandboxedProcess start(Limits limits) throws IOException {
             Path program = folder.resolve("out/program");
-            return sandbox.start(new Confinement(
+            return sandbox.start(new SandboxSpec(
                     List.of("/program"),
                     List.of(new Mount(program, Path.of("/program"))),
                     Optional.empty(),

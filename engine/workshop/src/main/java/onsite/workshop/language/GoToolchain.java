@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.workshop.sandbox.BuildFolder;
 import onsite.workshop.sandbox.CacheFile;
-import onsite.workshop.sandbox.Confinement.Mount;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
 
 /// The Go compiler and linker, with the harness and the common standard library packages precompiled. Any other
-/// package, from the standard library or [GoGods], is compiled when a submission first imports it.
+/// package, from the standard library or [GodsLibrary], is compiled when a submission first imports it.
 ///
 /// Calls the compiler and the linker directly. `go build` would recheck the standard library for every submission, and
 /// needs a writable cache. It also means that `#cgo` lines and build directives have no effect.
@@ -110,14 +110,14 @@ final class GoToolchain implements AutoCloseable {
     /// Compiles and links a program of `package main`.
     ///
     /// @param sources by name, with other files that the program reads
-    ConfinedCompiler.Call call(Map<String, String> sources) throws IOException, InterruptedException {
+    SandboxedCompiler.Call call(Map<String, String> sources) throws IOException, InterruptedException {
         var importcfg = new StringBuilder(importcfg(folder.resolve(PACKAGES)));
         for (String path : GoImports.standard(sources.values(), root(), COMMON)) {
             if (importcfg.indexOf("packagefile " + path + "=") < 0) {
                 importcfg.append(importcfg(compiledStandard(path)));
             }
         }
-        for (String path : GoGods.neededBy(sources, release)) {
+        for (String path : GodsLibrary.neededBy(sources, release)) {
             Path archive = compiledGods(path, importcfg.toString());
             importcfg.append("packagefile %s=%s\n".formatted(path, archive));
         }
@@ -133,7 +133,7 @@ final class GoToolchain implements AutoCloseable {
                                         .map(name -> ShellQuoting.quote("src/" + name))
                                         .collect(Collectors.joining(" ")),
                                 ShellQuoting.quote(tool("link")));
-        return new ConfinedCompiler.Call(
+        return new SandboxedCompiler.Call(
                 sources,
                 script,
                 List.of(Mount.same(root().resolve("pkg/tool")), Mount.same(folder)),
@@ -157,8 +157,8 @@ final class GoToolchain implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
-    /// Compiles a less common standard package, which takes a few seconds the first time. Go's builds are reproducible,
-    /// so the new archives are compatible with the common ones.
+    /// Compiles a less common standard package, which takes a few seconds the first time. Go's builds are
+    /// reproducible, so the new archives are compatible with the common ones.
     ///
     /// @return a file like [#PACKAGES], with what the common packages don't include
     private Path compiledStandard(String path) throws IOException, InterruptedException {
@@ -180,11 +180,11 @@ final class GoToolchain implements AutoCloseable {
     /// @param importcfg lists everything that the package imports
     /// @return the package's archive
     private Path compiledGods(String path, String importcfg) throws IOException, InterruptedException {
-        Path home = folder.resolve(GoGods.VERSION).resolve(path.replace('/', '_'));
+        Path home = folder.resolve(GodsLibrary.VERSION).resolve(path.replace('/', '_'));
         Path archive = home.resolve("package.a");
         CacheFile.makeOnce(archive, () -> {
             var sources = new ArrayList<Path>();
-            for (var file : GoGods.files(path).entrySet()) {
+            for (var file : GodsLibrary.files(path).entrySet()) {
                 sources.add(Files.writeString(home.resolve(file.getKey()), file.getValue()));
             }
             Path imports = Files.writeString(home.resolve("importcfg"), importcfg);
@@ -251,8 +251,8 @@ final class GoToolchain implements AutoCloseable {
         CacheFile.write(folder.resolve(PACKAGES), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Compiles packages and their dependencies, and returns a `path=archive` line for each. Skips packages that this
-    /// release doesn't have.
+    /// Compiles packages and their dependencies, and returns a `path=archive` line for each. Skips packages that
+    /// this release doesn't have.
     private String listExports(List<String> paths, Path home) throws IOException, InterruptedException {
         String go = root().resolve("bin/go").toString();
         Set<String> present = run(List.of(go, "list", "std"), home).lines().collect(Collectors.toSet());

@@ -72,8 +72,8 @@ final class HarnessJar {
         }
     }
 
-    /// The folder or jar that a class comes from. Doesn't use its code source, which a class from an AOT cache loses
-    /// once the installation is moved.
+    /// The folder or jar that a class comes from. Doesn't use its code source, which a class from an AOT cache
+    /// loses once the installation is moved.
     static Path origin(Class<?> type) throws IOException {
         String file = type.getName().replace('.', '/') + ".class";
         URL url = Objects.requireNonNull(type.getResource("/" + file), file);

@@ -46,7 +46,7 @@ public final class JavaProgram implements Program {
         return nonce + "\n" + SignatureLines.of(signature) + lines(classes);
     }
 
-    /// The lines that follow [onsite.harness.Frame#PROGRAM].
+    /// The lines that follow [onsite.harness.RequestFrame#PROGRAM].
     public String classLines() {
         return lines(classes);
     }

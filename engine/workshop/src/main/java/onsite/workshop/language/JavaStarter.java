@@ -3,7 +3,7 @@ package onsite.workshop.language;
 import java.util.stream.Collectors;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
-import onsite.harness.JavaHeads;
+import onsite.harness.JavaSignatures;
 
 /// Starter code in Java, and the provided node classes.
 final class JavaStarter {
@@ -24,7 +24,7 @@ final class JavaStarter {
                                 + type.name()
                                 + " {\n\n    "
                                 + type.name()
-                                + JavaHeads.parameters(type.constructor())
+                                + JavaSignatures.parameters(type.constructor())
                                 + " {\n    }\n\n"
                                 + type.methods().stream()
                                         .map(JavaStarter::method)
@@ -40,7 +40,7 @@ final class JavaStarter {
     private static String method(Signature.Method method) {
         String body =
                 method.result() == Type.Nothing.VOID ? "" : "        return " + emptyValue(method.result()) + ";\n";
-        return "    " + JavaHeads.of(method) + " {\n" + body + "    }\n";
+        return "    " + JavaSignatures.of(method) + " {\n" + body + "    }\n";
     }
 
     private static String emptyValue(Type type) {
@@ -60,7 +60,7 @@ final class JavaStarter {
     }
 
     private static String arrayCreation(Type.ArrayOf array) {
-        String whole = JavaHeads.name(array);
+        String whole = JavaSignatures.name(array);
         int bracket = whole.indexOf("[]");
         return whole.substring(0, bracket) + "[0]" + whole.substring(bracket + 2);
     }

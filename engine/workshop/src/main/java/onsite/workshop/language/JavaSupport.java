@@ -10,7 +10,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 import onsite.exercise.Type;
-import onsite.harness.BareCode;
+import onsite.harness.SourceBlanker;
 
 /// Java: compiled by a warm javac, and run in a prestarted JVM.
 public final class JavaSupport implements LanguageSupport {
@@ -45,7 +45,7 @@ public final class JavaSupport implements LanguageSupport {
     public Compilation<Program> compile(Submission submission, Signature signature)
             throws IOException, InterruptedException {
         var files = new TreeMap<>(submission.files());
-        List<String> bare = files.values().stream().map(BareCode::java).toList();
+        List<String> bare = files.values().stream().map(SourceBlanker::java).toList();
         String packageLine = packageLine(bare);
         for (Type.Linked node : Type.Linked.values()) {
             boolean isAsked = SignatureTypes.linked(signature).contains(node);

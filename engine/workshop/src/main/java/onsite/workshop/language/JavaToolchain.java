@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import onsite.exercise.Limits;
 import onsite.workshop.sandbox.CacheFile;
-import onsite.workshop.sandbox.Confinement;
-import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SandboxSpec;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.sandbox.SharedLibraries;
 import org.slf4j.Logger;
@@ -141,7 +141,7 @@ public final class JavaToolchain {
                 "test author's");
     }
 
-    private Confinement confinement(
+    private SandboxSpec confinement(
             String worker, List<String> options, List<String> arguments, long memoryBytes, int processes)
             throws IOException {
         var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
@@ -157,7 +157,7 @@ public final class JavaToolchain {
         }
         command.addAll(mainClass(harness, worker));
         command.addAll(arguments);
-        return new Confinement(
+        return new SandboxSpec(
                 command,
                 mounts(),
                 Optional.empty(),

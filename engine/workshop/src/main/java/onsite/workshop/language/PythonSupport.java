@@ -19,10 +19,10 @@ import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 import onsite.workshop.sandbox.CacheFile;
-import onsite.workshop.sandbox.Confinement;
-import onsite.workshop.sandbox.Confinement.Mount;
-import onsite.workshop.sandbox.Programs;
+import onsite.workshop.sandbox.HostPrograms;
 import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SandboxSpec;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.sandbox.SharedLibraries;
 
@@ -73,8 +73,8 @@ public final class PythonSupport implements LanguageSupport {
 
     /// Finds the real interpreter: `python3` on the PATH may be a shim that adds 30 ms to every start.
     private Installation find(SharedLibraries libraries) throws IOException {
-        Optional<List<String>> answer = Programs.find("python3")
-                .flatMap(python -> Programs.outputOf(List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
+        Optional<List<String>> answer = HostPrograms.find("python3")
+                .flatMap(python -> HostPrograms.outputOf(List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
                 .map(output -> output.lines().toList());
         if (answer.isEmpty()
                 || answer.get().size() < 4
@@ -118,7 +118,7 @@ public final class PythonSupport implements LanguageSupport {
     }
 
     private void compileHarness(Path interpreter, Path bytecode) {
-        var _ = Programs.outputOf(List.of(
+        var _ = HostPrograms.outputOf(List.of(
                 interpreter.toString(),
                 "-I",
                 "-S",
@@ -152,7 +152,7 @@ public final class PythonSupport implements LanguageSupport {
                 "utf8",
                 installation.get().harness().toString(),
                 Long.toString(limits.memoryBytes()));
-        return sandbox.start(new Confinement(
+        return sandbox.start(new SandboxSpec(
                 command,
                 mounts(),
                 Optional.empty(),

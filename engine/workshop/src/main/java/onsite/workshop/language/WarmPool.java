@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import onsite.exercise.Limits;
-import onsite.workshop.sandbox.Deadline;
+import onsite.workshop.sandbox.ProcessDeadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 
 /// A pool of prestarted, single-use processes. A replacement starts only after the used process exits, so that they
@@ -91,7 +91,7 @@ final class WarmPool implements AutoCloseable {
     static SandboxedProcess startReady(Starter starter, String name) throws IOException {
         SandboxedProcess process = starter.start();
         String first;
-        try (var _ = new Deadline(process, START_SECONDS_MAX)) { // which ends the reading, too
+        try (var _ = new ProcessDeadline(process, START_SECONDS_MAX)) { // which ends the reading, too
             first = readLine(process.output());
         }
         if (!first.equals("ready")) {

@@ -1,15 +1,15 @@
 /// Language support: how each language is detected, compiled, started and driven, and its starter code. Pasted
-/// solutions work unchanged: [GoCallees], [onsite.harness] (Java) and `harness.py` decide which method and class names
-/// are accepted; [GoHead], the Java harness and `harness.py` add the usual imports.
+/// solutions work unchanged: [GoEntryPointFinder], [onsite.harness] (Java) and `harness.py` decide which method and
+/// class names are accepted; [GoImportFixer], the Java harness and `harness.py` add the usual imports.
 ///
-/// `imported` in `harness.py` decides which non-standard libraries a Python submission can import. [GoGods] does that
-/// for Go, and `PairShim` for Java.
+/// `imported` in `harness.py` decides which non-standard libraries a Python submission can import. [GodsLibrary] does
+/// that for Go, and `PairShim` for Java.
 ///
 /// To add a language:
 ///
 /// - Add a constant to [onsite.exercise.Language].
-/// - Implement [LanguageSupport], and add it to the list in [onsite.workshop.Workshop].
-/// - Write the starter code, and add it to [Starters].
+/// - Implement [LanguageSupport], and add it to the list in [onsite.workshop.ProgramRunner].
+/// - Write the starter code, and add it to [StarterCode].
 /// - Write a harness that reads the tests, calls the submission and writes its answers. [onsite.workshop.wire]
 ///   describes their format.
 /// - Add an accepted solution to every problem.

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The shell wrapper for a program whose output uses its own file descriptor
-/// ([onsite.workshop.sandbox.Confinement#OUTPUT_APART]).
+/// ([onsite.workshop.sandbox.SandboxSpec#OUTPUT_APART]).
 ///
 /// A validator writes its reports to the sandbox's own temporary folder, whose size is limited. Even if a report is a
 /// link, a pipe or a gigabyte, it can't read or fill anything on the host. When the validator has exited, the shell
@@ -47,7 +47,7 @@ final class FeedbackScript {
     }
 
     /// Extracts the reports that follow the markers. A validator that forges markers only corrupts its own reports.
-    static Map<String, String> reports(Captured errors, String mark) {
+    static Map<String, String> reports(CapturedOutput errors, String mark) {
         String[] parts = errors.latin1(0, errors.size()).split("\n" + mark + " ", -1);
         var reports = new TreeMap<String, String>();
         for (int i = 1; i < parts.length; i++) {
@@ -61,9 +61,9 @@ final class FeedbackScript {
         return Collections.unmodifiableMap(reports);
     }
 
-    static Captured withoutReports(Captured errors, String mark) {
+    static CapturedOutput withoutReports(CapturedOutput errors, String mark) {
         String text = errors.latin1(0, errors.size());
         int first = text.indexOf("\n" + mark + " ");
-        return first < 0 ? errors : new Captured(text.substring(0, first).getBytes(StandardCharsets.ISO_8859_1));
+        return first < 0 ? errors : new CapturedOutput(text.substring(0, first).getBytes(StandardCharsets.ISO_8859_1));
     }
 }

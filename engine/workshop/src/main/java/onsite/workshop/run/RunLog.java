@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.workshop.sandbox.Exit;
+import onsite.workshop.sandbox.ExitStatus;
 
 /// The record of one run.
 ///
@@ -17,7 +17,7 @@ public record RunLog(
         List<String> printed,
         Optional<Unloadable> unloadable,
         Ending ending,
-        Exit exit,
+        ExitStatus exit,
         long cpuMicrosOfUnanswered,
         long memoryBytesMax,
         Duration elapsed) {
@@ -57,7 +57,7 @@ public record RunLog(
     public record Answered(String json, long cpuMicros) implements Outcome {}
 
     /// An answer that doesn't fit its type.
-    public record Misshapen(String message, long cpuMicros) implements Outcome {}
+    public record Malformed(String message, long cpuMicros) implements Outcome {}
 
     /// @param line in the submission; 0 if the stack trace has none of its frames
     public record Threw(String type, String message, int line, long cpuMicros) implements Outcome {}

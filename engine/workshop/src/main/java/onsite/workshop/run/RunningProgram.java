@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import onsite.workshop.sandbox.Exit;
+import onsite.workshop.sandbox.ExitStatus;
 import onsite.workshop.sandbox.SandboxedProcess;
 
-/// A running program of a [Job], with its streams. It's killed if it exceeds its [Allowance].
+/// A running program of a [ProgramGroup], with its streams. It's killed if it exceeds its [RunLimits].
 ///
 /// Its standard output must be consumed, through [#output], [#capture], or [#passTo].
 public final class RunningProgram implements AutoCloseable {
     /// The longest delay between a process closing its output and our seeing it exit, even on a busy machine.
     private static final long ENDING_MILLIS = 2_000;
 
-    private final Launch launch;
+    private final LaunchSpec launch;
     private final String mark;
     private final SandboxedProcess process;
-    private final Watch watch;
+    private final LimitWatchdog watch;
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
     private final List<Thread> readers = new ArrayList<>();
@@ -30,13 +30,14 @@ public final class RunningProgram implements AutoCloseable {
 
     /// @param mark the marker before each of the program's reports
     /// @param watchesMemory whether to poll memory, because the kernel doesn't limit it
-    RunningProgram(Launch launch, String mark, SandboxedProcess process, boolean watchesMemory) {
+    RunningProgram(LaunchSpec launch, String mark, SandboxedProcess process, boolean watchesMemory) {
         this.launch = launch;
         this.mark = mark;
         this.process = process;
-        Allowance allowance = launch.allowance();
+        RunLimits allowance = launch.allowance();
         process.beginMemoryMeasurement();
-        this.watch = new Watch(process, allowance.cpu(), allowance.wall(), watchesMemory ? allowance.memoryBytes() : 0);
+        this.watch = new LimitWatchdog(
+                process, allowance.cpu(), allowance.wall(), watchesMemory ? allowance.memoryBytes() : 0);
         this.watching = Thread.ofPlatform().daemon().name("watch").start(watch::keep);
         readers.add(Thread.ofPlatform().daemon().name("errors").start(() -> keep(process.errors(), errors)));
     }
@@ -81,11 +82,11 @@ public final class RunningProgram implements AutoCloseable {
         void ended(int status);
     }
 
-    /// Pipes this program's output to another program. Keeps reading after the other one has exited, so that a broken
-    /// pipe can't kill a program just because its reader finished first.
+    /// Pipes this program's output to another program. Keeps reading after the other one has exited, so that a
+    /// broken pipe can't kill a program just because its reader finished first.
     ///
-    /// If this one closes its output but keeps running, perhaps to read what the other still writes, the other one gets
-    /// EOF without waiting for the exit.
+    /// If this one closes its output but keeps running, perhaps to read what the other still writes, the other one
+    /// gets EOF without waiting for the exit.
     ///
     /// @param bytesMax this program is killed if it writes more
     /// @return the pump thread, which ends after this program
@@ -153,7 +154,7 @@ public final class RunningProgram implements AutoCloseable {
         }
     }
 
-    /// Resets the time limits for a new task, to the full [Allowance].
+    /// Resets the time limits for a new task, to the full [RunLimits].
     public void renew() {
         watch.restart(launch.allowance().cpu());
     }
@@ -174,8 +175,8 @@ public final class RunningProgram implements AutoCloseable {
     }
 
     /// Waits for it to exit.
-    public StandardRun await() throws InterruptedException {
-        Exit exit = process.await();
+    public StdioRun await() throws InterruptedException {
+        ExitStatus exit = process.await();
         long cpuMicros = watch.unansweredCpuNanos() / 1_000;
         long memory = process.memoryBytesMax();
         process.kill(); // what it left running holds the streams open no longer
@@ -184,12 +185,12 @@ public final class RunningProgram implements AutoCloseable {
         }
         RunLog.Ending ended = watch.finish();
         watching.join();
-        var said = new Captured(errors.toByteArray());
+        var said = new CapturedOutput(errors.toByteArray());
         boolean reports = launch.feedback().isPresent();
-        return new StandardRun(
+        return new StdioRun(
                 ended == RunLog.Ending.DIED && exit.status() == 0 ? RunLog.Ending.COMPLETE : ended,
                 exit,
-                new Captured(output.toByteArray()),
+                new CapturedOutput(output.toByteArray()),
                 reports ? FeedbackScript.withoutReports(said, mark) : said,
                 reports ? FeedbackScript.reports(said, mark) : Map.of(),
                 cpuMicros,

@@ -37,7 +37,7 @@ final class Bubblewrap implements Sandbox {
     /// @return empty if bubblewrap is missing or the kernel denies namespaces; the reason goes to `complaints`
     static Optional<Bubblewrap> open(Path scratch, SharedLibraries libraries, List<String> complaints)
             throws IOException {
-        Optional<BubblewrapRelease> bwrap = Programs.find("bwrap").flatMap(BubblewrapRelease::of);
+        Optional<BubblewrapRelease> bwrap = HostPrograms.find("bwrap").flatMap(BubblewrapRelease::of);
         if (bwrap.isEmpty()) {
             complaints.add("bubblewrap is not installed: apt-get install bubblewrap (or your system's package)");
             return Optional.empty();
@@ -57,7 +57,7 @@ final class Bubblewrap implements Sandbox {
             complaints.add("no system call filter for this processor: namespaces alone confine submissions");
         }
         boolean root = "root".equals(System.getProperty("user.name"));
-        Optional<Path> setpriv = root ? Programs.find("setpriv") : Optional.empty();
+        Optional<Path> setpriv = root ? HostPrograms.find("setpriv") : Optional.empty();
         ResourceGroups groups =
                 CgroupV2.open().<ResourceGroups>map(g -> g).or(CgroupV1::open).orElseGet(RlimitsOnly::new);
         if (groups instanceof RlimitsOnly) {
@@ -70,7 +70,7 @@ final class Bubblewrap implements Sandbox {
             }
         }
         boolean needsPrlimit = groups instanceof RlimitsOnly && setpriv.isEmpty();
-        Optional<Path> prlimit = needsPrlimit ? Programs.find("prlimit") : Optional.empty();
+        Optional<Path> prlimit = needsPrlimit ? HostPrograms.find("prlimit") : Optional.empty();
         if (needsPrlimit && prlimit.isEmpty()) {
             complaints.add("prlimit (util-linux) is missing: nothing bounds how many processes are started");
         }
@@ -119,9 +119,9 @@ final class Bubblewrap implements Sandbox {
 
     private String tryOut() {
         Path shell = Path.of("/bin/sh");
-        var mounts = new ArrayList<Confinement.Mount>(libraries.mounts(List.of(shell)));
-        mounts.add(Confinement.Mount.same(shell));
-        var confinement = new Confinement(
+        var mounts = new ArrayList<SandboxSpec.Mount>(libraries.mounts(List.of(shell)));
+        mounts.add(SandboxSpec.Mount.same(shell));
+        var confinement = new SandboxSpec(
                 List.of("/bin/sh", "-c", "exit 7"),
                 mounts,
                 Optional.empty(),
@@ -153,7 +153,7 @@ final class Bubblewrap implements Sandbox {
     }
 
     @Override
-    public SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network) throws IOException {
+    public SandboxedProcess start(SandboxSpec confinement, Optional<PrivateNetwork> network) throws IOException {
         starting.readLock().lock();
         try {
             if (closed) {
@@ -165,7 +165,7 @@ final class Bubblewrap implements Sandbox {
         }
     }
 
-    private SandboxedProcess started(Confinement confinement, Optional<PrivateNetwork.Holder> network)
+    private SandboxedProcess started(SandboxSpec confinement, Optional<PrivateNetwork.Holder> network)
             throws IOException {
         ResourceGroup group = groups.create(confinement.memoryBytes(), confinement.processes() + 2);
         try {
@@ -184,9 +184,9 @@ final class Bubblewrap implements Sandbox {
     @Override
     public PrivateNetwork network() throws IOException {
         Path shell = Path.of("/bin/sh");
-        var mounts = new ArrayList<Confinement.Mount>(libraries.mounts(List.of(shell)));
-        mounts.add(Confinement.Mount.same(shell));
-        var waiting = new Confinement(
+        var mounts = new ArrayList<SandboxSpec.Mount>(libraries.mounts(List.of(shell)));
+        mounts.add(SandboxSpec.Mount.same(shell));
+        var waiting = new SandboxSpec(
                 List.of("/bin/sh", "-c", "echo; read -r line"),
                 mounts,
                 Optional.empty(),

@@ -47,7 +47,7 @@ final class BubblewrapScript {
     }
 
     /// @param network that the process joins
-    String of(Confinement confinement, ResourceGroup group, Optional<PrivateNetwork.Holder> network)
+    String of(SandboxSpec confinement, ResourceGroup group, Optional<PrivateNetwork.Holder> network)
             throws IOException {
         // Ctrl+C in the terminal ends the server, which stops judging. It must not look as if the
         // submission had failed.
@@ -64,11 +64,11 @@ final class BubblewrapScript {
             script.append("ulimit -u ").append(confinement.processes()).append(" 2>/dev/null || true; ");
         }
         script.append(confinement.redirection()).append("exec ");
-        Confinement seen = confinement;
+        SandboxSpec seen = confinement;
         Optional<Path> filter = filters.alone();
         if (network.isPresent()) {
             script.append(ShellQuoting.quote(joining(network.get()))).append(' ');
-            seen = confinement.with(new Confinement.Mount(hosts, Path.of("/etc/hosts")));
+            seen = confinement.with(new SandboxSpec.Mount(hosts, Path.of("/etc/hosts")));
             filter = filters.networked();
         }
         script.append(ShellQuoting.quote(bwrapCommand(seen, network)));
@@ -79,7 +79,8 @@ final class BubblewrapScript {
     /// Enters the namespaces of a network. Without root, a process may do so only as a member of
     /// the user namespace that the network belongs to.
     private List<String> joining(PrivateNetwork.Holder network) throws IOException {
-        Path nsenter = Programs.find("nsenter").orElseThrow(() -> new IOException("nsenter (util-linux) is missing"));
+        Path nsenter =
+                HostPrograms.find("nsenter").orElseThrow(() -> new IOException("nsenter (util-linux) is missing"));
         String namespaces = "/proc/" + network.pid() + "/ns/";
         var command = new ArrayList<>(List.of(nsenter.toString(), "--net=" + namespaces + "net"));
         if (setpriv.isEmpty()) {
@@ -89,7 +90,7 @@ final class BubblewrapScript {
         return command;
     }
 
-    private List<String> bwrapCommand(Confinement confinement, Optional<PrivateNetwork.Holder> network) {
+    private List<String> bwrapCommand(SandboxSpec confinement, Optional<PrivateNetwork.Holder> network) {
         var command = new ArrayList<String>();
         command.add(bwrap.program().toString());
         command.addAll(List.of("--unshare-pid", "--unshare-ipc", "--unshare-uts", "--unshare-cgroup-try"));
@@ -141,13 +142,13 @@ final class BubblewrapScript {
 
     /// Creates the parent folders of the mounts. By default, bubblewrap would make them accessible only to its own
     /// user, not to the sandboxed process.
-    private void addFolders(List<String> command, Confinement confinement) {
+    private void addFolders(List<String> command, SandboxSpec confinement) {
         var folders = new TreeSet<Path>();
-        Stream<Path> targets = confinement.mounts().stream().map(Confinement.Mount::target);
+        Stream<Path> targets = confinement.mounts().stream().map(SandboxSpec.Mount::target);
         Stream<Path> programs = Stream.concat(setpriv.stream(), prlimit.stream())
                 .flatMap(program -> Stream.concat(
                         Stream.of(program),
-                        libraries.mounts(List.of(program)).stream().map(Confinement.Mount::target)));
+                        libraries.mounts(List.of(program)).stream().map(SandboxSpec.Mount::target)));
         Stream.concat(Stream.concat(targets, confinement.writable().stream()), programs)
                 .forEach(target -> {
                     for (Path above = target.getParent();
@@ -159,7 +160,7 @@ final class BubblewrapScript {
         folders.forEach(folder -> command.addAll(List.of("--perms", "0755", "--dir", folder.toString())));
     }
 
-    private static void addMount(List<String> command, Confinement.Mount mount) {
+    private static void addMount(List<String> command, SandboxSpec.Mount mount) {
         command.addAll(
                 List.of("--ro-bind", mount.source().toString(), mount.target().toString()));
     }
@@ -170,10 +171,10 @@ final class BubblewrapScript {
     }
 
     private void addProgram(List<String> command, Path program) {
-        for (Confinement.Mount mount : libraries.mounts(List.of(program))) {
+        for (SandboxSpec.Mount mount : libraries.mounts(List.of(program))) {
             addMount(command, mount);
         }
-        addMount(command, Confinement.Mount.same(program));
+        addMount(command, SandboxSpec.Mount.same(program));
     }
 
     String nextUser() {

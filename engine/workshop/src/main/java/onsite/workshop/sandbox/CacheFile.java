@@ -34,8 +34,8 @@ public final class CacheFile {
         void make() throws IOException, E;
     }
 
-    /// Calls the maker unless the file is intact: a cache cleaner, a power cut or `chmod` may have damaged it. If the
-    /// process that holds the lock dies, the lock is released.
+    /// Calls the maker unless the file is intact: a cache cleaner, a power cut or `chmod` may have damaged it. If
+    /// the process that holds the lock dies, the lock is released.
     ///
     /// @param parts other files that the maker creates, or folders of them
     public static <E extends Exception> void makeOnce(Path file, Maker<E> maker, Path... parts) throws IOException, E {

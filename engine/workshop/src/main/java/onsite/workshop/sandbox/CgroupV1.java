@@ -20,7 +20,7 @@ final class CgroupV1 implements ResourceGroups {
     private static final AtomicLong SEQUENCE = new AtomicLong();
 
     private final Folders parents;
-    private final GroupReaper reaper = new GroupReaper();
+    private final CgroupReaper reaper = new CgroupReaper();
     private final String owner = PREFIX + ProcessHandle.current().pid() + "-";
 
     /// A folder in each hierarchy; some may be the same.
@@ -72,7 +72,7 @@ final class CgroupV1 implements ResourceGroups {
         for (Path parent : parents.all()) {
             try (Stream<Path> children = Files.list(parent)) {
                 children.filter(child -> CgroupMounts.isAbandoned(child, PREFIX))
-                        .forEach(GroupReaper::removed);
+                        .forEach(CgroupReaper::removed);
             }
         }
     }
@@ -86,12 +86,12 @@ final class CgroupV1 implements ResourceGroups {
     public ResourceGroup create(long memoryBytes, int processes) throws IOException {
         Folders folders = parents.made(owner + SEQUENCE.incrementAndGet());
         var group = new Group(folders, reaper);
-        ControlFile.write(group.memory("memory.limit_in_bytes"), Long.toString(memoryBytes));
+        CgroupFile.write(group.memory("memory.limit_in_bytes"), Long.toString(memoryBytes));
         Path withSwap = group.memory("memory.memsw.limit_in_bytes");
         if (Files.exists(withSwap)) {
-            ControlFile.write(withSwap, Long.toString(memoryBytes));
+            CgroupFile.write(withSwap, Long.toString(memoryBytes));
         }
-        ControlFile.write(folders.pids().resolve("pids.max"), Integer.toString(processes));
+        CgroupFile.write(folders.pids().resolve("pids.max"), Integer.toString(processes));
         return group;
     }
 
@@ -102,11 +102,11 @@ final class CgroupV1 implements ResourceGroups {
 
     private static final class Group implements ResourceGroup {
         private final Folders folders;
-        private final GroupReaper reaper;
+        private final CgroupReaper reaper;
         private long baselineBytes;
         private boolean closed;
 
-        Group(Folders folders, GroupReaper reaper) {
+        Group(Folders folders, CgroupReaper reaper) {
             this.folders = folders;
             this.reaper = reaper;
         }
@@ -129,37 +129,37 @@ final class CgroupV1 implements ResourceGroups {
 
         @Override
         public long cpuNanos() {
-            return ControlFile.readLong(folders.cpuacct().resolve("cpuacct.usage"));
+            return CgroupFile.readLong(folders.cpuacct().resolve("cpuacct.usage"));
         }
 
         @Override
         public LongStream pids() {
-            return GroupReaper.members(folders.pids());
+            return CgroupReaper.members(folders.pids());
         }
 
         @Override
         public void beginMemoryMeasurement() {
             try {
-                ControlFile.write(memory("memory.max_usage_in_bytes"), "0");
+                CgroupFile.write(memory("memory.max_usage_in_bytes"), "0");
             } catch (IOException e) {
                 // the peak then includes startup, which the baseline partly offsets
             }
-            baselineBytes = ControlFile.readLong(memory("memory.usage_in_bytes"));
+            baselineBytes = CgroupFile.readLong(memory("memory.usage_in_bytes"));
         }
 
         @Override
         public long memoryBytesMax() {
-            return Math.max(0, ControlFile.readLong(memory("memory.max_usage_in_bytes")) - baselineBytes);
+            return Math.max(0, CgroupFile.readLong(memory("memory.max_usage_in_bytes")) - baselineBytes);
         }
 
         @Override
         public boolean outOfMemory() {
-            return ControlFile.readField(memory("memory.oom_control"), "oom_kill") > 0;
+            return CgroupFile.readField(memory("memory.oom_control"), "oom_kill") > 0;
         }
 
         @Override
         public void killMembers() {
-            GroupReaper.killMembers(folders.pids());
+            CgroupReaper.killMembers(folders.pids());
         }
 
         @Override

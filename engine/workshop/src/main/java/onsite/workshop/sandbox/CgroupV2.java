@@ -20,7 +20,7 @@ final class CgroupV2 implements ResourceGroups {
     private static final AtomicLong SEQUENCE = new AtomicLong();
 
     private final Path parent;
-    private final GroupReaper reaper = new GroupReaper();
+    private final CgroupReaper reaper = new CgroupReaper();
     private final String owner = PREFIX + ProcessHandle.current().pid() + "-";
 
     private CgroupV2(Path parent) {
@@ -47,7 +47,7 @@ final class CgroupV2 implements ResourceGroups {
     private static boolean handsDown(Path parent) {
         Path control = parent.resolve("cgroup.subtree_control");
         try {
-            ControlFile.write(control, "+memory +pids +cpu");
+            CgroupFile.write(control, "+memory +pids +cpu");
             List<String> controllers = List.of(Files.readString(control).strip().split(" "));
             return controllers.contains("memory") && controllers.contains("pids");
         } catch (IOException e) {
@@ -57,7 +57,7 @@ final class CgroupV2 implements ResourceGroups {
 
     private void removeAbandoned() throws IOException {
         try (Stream<Path> children = Files.list(parent)) {
-            children.filter(child -> CgroupMounts.isAbandoned(child, PREFIX)).forEach(GroupReaper::removed);
+            children.filter(child -> CgroupMounts.isAbandoned(child, PREFIX)).forEach(CgroupReaper::removed);
         }
     }
 
@@ -69,12 +69,12 @@ final class CgroupV2 implements ResourceGroups {
     @Override
     public ResourceGroup create(long memoryBytes, int processes) throws IOException {
         Path folder = Files.createDirectory(parent.resolve(owner + SEQUENCE.incrementAndGet()));
-        ControlFile.write(folder.resolve("memory.max"), Long.toString(memoryBytes));
+        CgroupFile.write(folder.resolve("memory.max"), Long.toString(memoryBytes));
         Path swap = folder.resolve("memory.swap.max");
         if (Files.exists(swap)) {
-            ControlFile.write(swap, "0");
+            CgroupFile.write(swap, "0");
         }
-        ControlFile.write(folder.resolve("pids.max"), Integer.toString(processes));
+        CgroupFile.write(folder.resolve("pids.max"), Integer.toString(processes));
         return new Group(folder, reaper);
     }
 
@@ -85,10 +85,10 @@ final class CgroupV2 implements ResourceGroups {
 
     private static final class Group implements ResourceGroup {
         private final Path folder;
-        private final GroupReaper reaper;
+        private final CgroupReaper reaper;
         private long baselineBytes;
 
-        Group(Path folder, GroupReaper reaper) {
+        Group(Path folder, CgroupReaper reaper) {
             this.folder = folder;
             this.reaper = reaper;
         }
@@ -105,33 +105,33 @@ final class CgroupV2 implements ResourceGroups {
 
         @Override
         public long cpuNanos() {
-            return 1_000 * ControlFile.readField(folder.resolve("cpu.stat"), "usage_usec");
+            return 1_000 * CgroupFile.readField(folder.resolve("cpu.stat"), "usage_usec");
         }
 
         @Override
         public LongStream pids() {
-            return GroupReaper.members(folder);
+            return CgroupReaper.members(folder);
         }
 
         @Override
         public void beginMemoryMeasurement() {
-            baselineBytes = ControlFile.readLong(folder.resolve("memory.current"));
+            baselineBytes = CgroupFile.readLong(folder.resolve("memory.current"));
         }
 
         @Override
         public long memoryBytesMax() {
             Path peak = folder.resolve("memory.peak"); // since Linux 5.19
-            return Files.exists(peak) ? Math.max(0, ControlFile.readLong(peak) - baselineBytes) : 0;
+            return Files.exists(peak) ? Math.max(0, CgroupFile.readLong(peak) - baselineBytes) : 0;
         }
 
         @Override
         public boolean outOfMemory() {
-            return ControlFile.readField(folder.resolve("memory.events"), "oom_kill") > 0;
+            return CgroupFile.readField(folder.resolve("memory.events"), "oom_kill") > 0;
         }
 
         @Override
         public void killMembers() {
-            GroupReaper.killMembers(folder);
+            CgroupReaper.killMembers(folder);
         }
 
         @Override

@@ -14,7 +14,7 @@ final class PlainProcesses implements Sandbox {
     private final Spawner spawner = new Spawner();
 
     @Override
-    public SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network) throws IOException {
+    public SandboxedProcess start(SandboxSpec confinement, Optional<PrivateNetwork> network) throws IOException {
         var command = new ArrayList<String>();
         for (String word : confinement.command()) {
             command.add(onHost(word, confinement));
@@ -42,9 +42,9 @@ final class PlainProcesses implements Sandbox {
     }
 
     /// Translates paths inside the sandbox to host paths, since nothing is mounted here.
-    private static String onHost(String word, Confinement confinement) {
+    private static String onHost(String word, SandboxSpec confinement) {
         String translated = word;
-        for (Confinement.Mount mount : confinement.mounts()) {
+        for (SandboxSpec.Mount mount : confinement.mounts()) {
             Path target = mount.target();
             if (!target.equals(mount.source()) && translated.contains(target.toString())) {
                 translated =

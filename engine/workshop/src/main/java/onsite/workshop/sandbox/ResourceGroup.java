@@ -24,8 +24,8 @@ interface ResourceGroup extends AutoCloseable {
 
     boolean outOfMemory();
 
-    /// Kills the remaining members, if they're known. If a sandbox's leader is killed during setup, a child can wait
-    /// for it forever and hold its streams open.
+    /// Kills the remaining members, if they're known. If a sandbox's leader is killed during setup, a child can
+    /// wait for it forever and hold its streams open.
     void killMembers();
 
     /// Releases the group once its processes have exited. Never blocks.

@@ -36,8 +36,8 @@ final class RlimitsOnly implements ResourceGroups {
         // holds nothing
     }
 
-    /// A process and its descendants. Reads `/proc` directly if possible, because the JDK scans every process on the
-    /// computer, which takes longer than most tests.
+    /// A process and its descendants. Reads `/proc` directly if possible, because the JDK scans every process on
+    /// the computer, which takes longer than most tests.
     static List<ProcessHandle> tree(ProcessHandle root) {
         if (!KERNEL_LISTS_CHILDREN) {
             return Stream.concat(Stream.of(root), root.descendants()).toList();

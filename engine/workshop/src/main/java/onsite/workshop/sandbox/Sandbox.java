@@ -7,12 +7,12 @@ import java.util.Optional;
 public interface Sandbox extends AutoCloseable {
 
     /// Starts a process without network access.
-    default SandboxedProcess start(Confinement confinement) throws IOException {
+    default SandboxedProcess start(SandboxSpec confinement) throws IOException {
         return start(confinement, Optional.empty());
     }
 
     /// @param network that the process joins
-    SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network) throws IOException;
+    SandboxedProcess start(SandboxSpec confinement, Optional<PrivateNetwork> network) throws IOException;
 
     /// Creates a private network for this sandbox's processes.
     ///

@@ -44,12 +44,12 @@ public final class SandboxedProcess implements AutoCloseable {
 
     /// The total time that its threads were ready to run but waited for a CPU.
     public long starvedNanos() {
-        return RunQueue.waitedNanos(group.pids());
+        return SchedulerStats.waitedNanos(group.pids());
     }
 
     /// Whether any of its threads is running, runnable, or in uninterruptible sleep.
     public boolean isAwake() {
-        return RunQueue.isAnyAwake(group.pids());
+        return SchedulerStats.isAnyAwake(group.pids());
     }
 
     /// Sets the baseline for [#memoryBytesMax].
@@ -64,7 +64,7 @@ public final class SandboxedProcess implements AutoCloseable {
 
     /// Gives it the lowest CPU priority.
     public void lowerPriority() {
-        Priority.lower(process.toHandle());
+        ProcessPriority.lower(process.toHandle());
     }
 
     public boolean isAlive() {
@@ -86,9 +86,9 @@ public final class SandboxedProcess implements AutoCloseable {
     }
 
     /// Waits for it to exit.
-    public Exit await() throws InterruptedException {
+    public ExitStatus await() throws InterruptedException {
         int status = process.waitFor();
-        return new Exit(status, group.outOfMemory());
+        return new ExitStatus(status, group.outOfMemory());
     }
 
     @Override

@@ -22,19 +22,20 @@ public final class SharedLibraries {
     private static final Pattern PATH = Pattern.compile("(?m)(?:^|=>)\\s*(/(?:(?!=>).)+) \\(0x[0-9a-f]+\\)");
 
     private final Path folder;
-    private final ConcurrentHashMap<List<Path>, List<Confinement.Mount>> known = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<List<Path>, List<SandboxSpec.Mount>> known = new ConcurrentHashMap<>();
 
     /// @param folder for the cached results
     public SharedLibraries(Path folder) {
         this.folder = folder;
     }
 
-    /// Mounts for the dependencies of all these binaries. Falls back to the usual library folders if `ldd` is missing.
-    public List<Confinement.Mount> mounts(List<Path> programs) {
+    /// Mounts for the dependencies of all these binaries. Falls back to the usual library folders if `ldd` is
+    /// missing.
+    public List<SandboxSpec.Mount> mounts(List<Path> programs) {
         return known.computeIfAbsent(List.copyOf(programs), this::find);
     }
 
-    private List<Confinement.Mount> find(List<Path> programs) {
+    private List<SandboxSpec.Mount> find(List<Path> programs) {
         Path file = folder.resolve("libraries-" + Integer.toHexString(programs.hashCode()));
         List<Path> libraries = kept(file, programs);
         if (libraries.isEmpty()) {
@@ -46,7 +47,7 @@ public final class SharedLibraries {
                 keep(file, programs, libraries);
             }
         }
-        return libraries.stream().map(Confinement.Mount::same).toList();
+        return libraries.stream().map(SandboxSpec.Mount::same).toList();
     }
 
     /// The stored result; empty if there is none or it is out of date.
@@ -93,7 +94,7 @@ public final class SharedLibraries {
             batch.forEach(program -> command.add(program.toString()));
             // ldd exits with 1 if one of the files is static; its output is still valid for the others
             Optional<String> output =
-                    Programs.outputOf(List.of("/bin/sh", "-c", ShellQuoting.quote(command) + " 2>&1; exit 0"));
+                    HostPrograms.outputOf(List.of("/bin/sh", "-c", ShellQuoting.quote(command) + " 2>&1; exit 0"));
             if (output.isEmpty()) {
                 return List.of();
             }

@@ -1,7 +1,7 @@
 /// Starts sandboxed processes.
 ///
-/// In: a command, the files it may see and the resources it may use. Out: its streams, its usage and its [Exit]. An
-/// exit status isn't a verdict yet.
+/// In: a command, the files it may see and the resources it may use. Out: its streams, its usage and its [ExitStatus].
+/// An exit status isn't a verdict yet.
 ///
 /// [Bubblewrap] and [Seccomp] decide what the sandbox allows, and cgroups limit memory and processes.
 /// `docs/security.md` explains the layers. To change a rule, first add the attack that it's about to

@@ -45,7 +45,7 @@ public final class AnswerDecoder {
                 if (function.answer() instanceof Answer.Copy(String name)
                         && function.answerType() instanceof Type.Linked kind) {
                     JsonNode original = JSON.readTree(input).path(function.position(name));
-                    return copy(NodeInputs.table(kind, original), Elements.pair(payload));
+                    return copy(NodeTableParser.table(kind, original), Elements.pair(payload));
                 }
             }
             return withoutTables(payload, false);
@@ -75,7 +75,7 @@ public final class AnswerDecoder {
     private boolean isUnchanged(NodeTable before, String after) throws IOException {
         var json = new StringBuilder();
         try {
-            NodeAnswers.write(before, json);
+            NodeTableWriter.write(before, json);
             return withoutTables(after, false).contentEquals(json);
         } catch (WrongShapeException _) {
             return false;
@@ -103,7 +103,7 @@ public final class AnswerDecoder {
                     out.append(payload, copied, start);
                     NodeTable table = table(kind.get(), json, isCopy, room);
                     room -= table.size() + table.links().size();
-                    NodeAnswers.write(table, out);
+                    NodeTableWriter.write(table, out);
                     copied = offset(json) + 1;
                 }
             }
@@ -131,9 +131,9 @@ public final class AnswerDecoder {
             table.addNode(json.getLongValue());
             requireRoom(table.size(), room);
         }
-        var given = new Words();
+        var given = new IntList();
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
-            Words numbers = field.equals("links") ? table.links() : given;
+            IntList numbers = field.equals("links") ? table.links() : given;
             json.nextToken();
             Column.require(json, JsonToken.START_ARRAY);
             while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -173,9 +173,9 @@ public final class AnswerDecoder {
     /// The elements of an array in compact JSON.
     ///
     /// @param starts the offset of each element, followed by the offset after the closing bracket
-    private record Elements(String text, Words starts) {
+    private record Elements(String text, IntList starts) {
         static Elements of(String text) throws IOException {
-            var starts = new Words();
+            var starts = new IntList();
             try (JsonParser json = JSON.createParser(text.toCharArray())) {
                 json.nextToken();
                 Column.require(json, JsonToken.START_ARRAY);

@@ -13,22 +13,22 @@ sealed interface Column {
     /// Adds the value that begins at the parser's current token, and stops at its last token.
     void add(JsonParser json) throws IOException;
 
-    void writeTo(Words out);
+    void writeTo(IntList out);
 
     static Column of(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->
                 scalar == Type.Scalar.STRING
-                        ? new Strings(new Words(), new ByteArrayOutputStream())
-                        : new Numbers(scalar, new Words());
-            case Type.ArrayOf(Type element) -> new Lists(new Words(), of(element));
-            case Type.ListOf(Type element) -> new Lists(new Words(), of(element));
-            case Type.Linked kind -> new Nodes(kind, new Words(), new Words(), new Words(), new Words());
+                        ? new Strings(new IntList(), new ByteArrayOutputStream())
+                        : new Numbers(scalar, new IntList());
+            case Type.ArrayOf(Type element) -> new Lists(new IntList(), of(element));
+            case Type.ListOf(Type element) -> new Lists(new IntList(), of(element));
+            case Type.Linked kind -> new Nodes(kind, new IntList(), new IntList(), new IntList(), new IntList());
             case Type.Nothing _ -> throw new IllegalArgumentException("void has no values");
         };
     }
 
-    record Numbers(Type.Scalar type, Words words) implements Column {
+    record Numbers(Type.Scalar type, IntList words) implements Column {
         @Override
         public void add(JsonParser json) throws IOException {
             switch (type) {
@@ -42,12 +42,12 @@ sealed interface Column {
         }
 
         @Override
-        public void writeTo(Words out) {
+        public void writeTo(IntList out) {
             out.addAll(words);
         }
     }
 
-    record Strings(Words lengths, ByteArrayOutputStream text) implements Column {
+    record Strings(IntList lengths, ByteArrayOutputStream text) implements Column {
         @Override
         public void add(JsonParser json) throws IOException {
             require(json, JsonToken.VALUE_STRING);
@@ -57,13 +57,13 @@ sealed interface Column {
         }
 
         @Override
-        public void writeTo(Words out) {
+        public void writeTo(IntList out) {
             out.addAll(lengths);
             out.addBytes(text.toByteArray());
         }
     }
 
-    record Lists(Words lengths, Column elements) implements Column {
+    record Lists(IntList lengths, Column elements) implements Column {
         @Override
         public void add(JsonParser json) throws IOException {
             require(json, JsonToken.START_ARRAY);
@@ -75,16 +75,16 @@ sealed interface Column {
         }
 
         @Override
-        public void writeTo(Words out) {
+        public void writeTo(IntList out) {
             out.addAll(lengths);
             elements.writeTo(out);
         }
     }
 
-    record Nodes(Type.Linked kind, Words sizes, Words values, Words linkCounts, Words links) implements Column {
+    record Nodes(Type.Linked kind, IntList sizes, IntList values, IntList linkCounts, IntList links) implements Column {
         @Override
         public void add(JsonParser json) throws IOException {
-            NodeTable table = NodeInputs.table(kind, json.readValueAsTree());
+            NodeTable table = NodeTableParser.table(kind, json.readValueAsTree());
             sizes.add(table.size());
             for (int node = 0; node < table.size(); node++) {
                 values.add(Math.toIntExact(table.value(node)));
@@ -94,7 +94,7 @@ sealed interface Column {
         }
 
         @Override
-        public void writeTo(Words out) {
+        public void writeTo(IntList out) {
             out.addAll(sizes);
             out.addAll(values);
             out.addAll(linkCounts);

@@ -33,7 +33,7 @@ public final class InputEncoder {
     }
 
     private static byte[] columns(Signature signature, String input) throws IOException {
-        var out = new Words();
+        var out = new IntList();
         try (JsonParser json = JSON.createParser(input)) {
             expect(json, JsonToken.START_ARRAY);
             switch (signature) {
@@ -48,18 +48,18 @@ public final class InputEncoder {
         return out.toBytes();
     }
 
-    private static void once(List<Parameter> parameters, JsonParser json, Words out) throws IOException {
+    private static void once(List<Parameter> parameters, JsonParser json, IntList out) throws IOException {
         var arguments = new Arguments(parameters);
         arguments.add(json);
         arguments.writeTo(out);
     }
 
-    private static void calls(List<Signature.Method> methods, JsonParser json, Words out) throws IOException {
+    private static void calls(List<Signature.Method> methods, JsonParser json, IntList out) throws IOException {
         List<String> names = methods.stream().map(Signature.Method::name).toList();
         List<Arguments> arguments = methods.stream()
                 .map(method -> new Arguments(method.parameters()))
                 .toList();
-        var order = new Words();
+        var order = new IntList();
         while (json.nextToken() == JsonToken.START_ARRAY) {
             expect(json, JsonToken.VALUE_STRING);
             int method = names.indexOf(json.getText());
@@ -101,7 +101,7 @@ public final class InputEncoder {
             calls++;
         }
 
-        void writeTo(Words out) {
+        void writeTo(IntList out) {
             for (Column column : columns) {
                 column.writeTo(out);
             }

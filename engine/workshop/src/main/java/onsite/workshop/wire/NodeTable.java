@@ -11,9 +11,9 @@ final class NodeTable {
     private final Type.Linked kind;
 
     /// Two words for each node, because Go's and Python's values can exceed 32 bits.
-    private final Words values = new Words();
+    private final IntList values = new IntList();
 
-    private final Words links = new Words();
+    private final IntList links = new IntList();
 
     NodeTable(Type.Linked kind) {
         this.kind = kind;
@@ -35,7 +35,7 @@ final class NodeTable {
         return Integer.toUnsignedLong(values.get(2 * node)) | (long) values.get(2 * node + 1) << 32;
     }
 
-    Words links() {
+    IntList links() {
         return links;
     }
 }

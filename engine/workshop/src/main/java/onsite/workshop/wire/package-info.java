@@ -5,7 +5,7 @@
 ///
 /// ## Tests
 ///
-/// After its header lines, a harness reads frames: a kind (see [onsite.harness.Frame]), a length in
+/// After its header lines, a harness reads frames: a kind (see [onsite.harness.RequestFrame]), a length in
 /// bytes, and that many bytes. All numbers are little-endian, and have 32 bits unless noted.
 ///
 /// Values come in columns, as in Apache Arrow, so that a harness copies them in bulk. A column of

@@ -22,8 +22,8 @@ class SandboxedProcessTest {
         var libraries = new SharedLibraries(folder);
         Path shell = Path.of("/bin/sh");
         var mounts = new ArrayList<>(libraries.mounts(List.of(shell)));
-        mounts.add(Confinement.Mount.same(shell));
-        var confinement = new Confinement(
+        mounts.add(SandboxSpec.Mount.same(shell));
+        var confinement = new SandboxSpec(
                 List.of("/bin/sh", "-c", "echo ready; read line; echo $line"),
                 mounts,
                 Optional.empty(),

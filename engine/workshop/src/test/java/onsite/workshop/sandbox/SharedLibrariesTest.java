@@ -22,6 +22,6 @@ class SharedLibrariesTest {
 
         assertThat(new SharedLibraries(folder).mounts(PROGRAMS))
                 .isNotEmpty()
-                .doesNotContain(Confinement.Mount.same(Path.of("/usr/lib")));
+                .doesNotContain(SandboxSpec.Mount.same(Path.of("/usr/lib")));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import onsite.bench.systems.Report;
+import onsite.bench.systems.ResultsDocument;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -21,15 +21,15 @@ public final class BlocksBench {
 
     private BlocksBench() {}
 
-    /// @param words the repository's root, then an optional filter such as `Trie`, which runs only matching benchmarks
-    ///     and doesn't update the document
+    /// @param words the repository's root, then an optional filter such as `Trie`, which runs only matching
+    ///     benchmarks and doesn't update the document
     public static void main(String[] words) throws Exception {
-        String machine = Report.machine();
+        String machine = ResultsDocument.machine();
         String chosen = words.length > 1 ? words[1] : "";
         String text = table(run(chosen)) + "\n\n" + machine;
         System.out.println("\n" + text);
         if (chosen.isEmpty()) {
-            Report.write(Path.of(words[0], "bench/results/systems.md"), "bench/blocks", text);
+            ResultsDocument.write(Path.of(words[0], "bench/results/systems.md"), "bench/blocks", text);
         }
     }
 
@@ -62,7 +62,7 @@ public final class BlocksBench {
                 .formatted(
                         words(names[names.length - 2].replace("Benchmark", "")),
                         words(names[names.length - 1]),
-                        Report.rounded(time.getScore()),
+                        ResultsDocument.rounded(time.getScore()),
                         100 * time.getScoreError() / time.getScore());
     }
 

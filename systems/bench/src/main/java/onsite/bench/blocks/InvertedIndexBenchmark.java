@@ -11,7 +11,7 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class InvertedIndexBenchmark {
     private final InvertedIndex index = new InvertedIndex();
-    private final List<List<String>> texts = Texts.read(12_000);
+    private final List<List<String>> texts = SampleDocuments.read(12_000);
     private int next;
 
     public InvertedIndexBenchmark() {

@@ -16,7 +16,7 @@ public class TrieBenchmark {
     private int next;
 
     public TrieBenchmark() {
-        words = Texts.read(2_000).stream().flatMap(List::stream).toList();
+        words = SampleDocuments.read(2_000).stream().flatMap(List::stream).toList();
         words.forEach(trie::add);
     }
 

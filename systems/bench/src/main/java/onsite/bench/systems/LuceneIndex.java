@@ -28,9 +28,9 @@ final class LuceneIndex implements AutoCloseable {
     private final DirectoryReader reader;
     private final IndexSearcher searcher;
 
-    LuceneIndex(List<LucenePeer.Text> texts) throws IOException {
+    LuceneIndex(List<LuceneComparison.Text> texts) throws IOException {
         try (var writer = new IndexWriter(directory, new IndexWriterConfig(analyzer))) {
-            for (LucenePeer.Text each : texts) {
+            for (LuceneComparison.Text each : texts) {
                 var document = new Document();
                 document.add(new StringField("id", each.id(), Field.Store.YES));
                 document.add(new TextField("text", each.text(), Field.Store.NO));

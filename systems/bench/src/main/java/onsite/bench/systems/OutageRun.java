@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import onsite.systems.run.Launch;
+import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.Traffic;
@@ -40,7 +40,7 @@ final class OutageRun implements AutoCloseable {
     private final Path folder = Files.createTempDirectory("onsite-bench");
     private final RunningSystem system;
     private final Traffic traffic;
-    private final Optional<Writes> writes;
+    private final Optional<DurabilityProbe> writes;
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final List<String> receipts = new ArrayList<>();
     private final ScheduledExecutorService clients = Executors.newScheduledThreadPool(2);
@@ -48,22 +48,24 @@ final class OutageRun implements AutoCloseable {
     /// @param engines the options that name their ports
     OutageRun(String slug, Map<String, String> engines) throws Exception {
         guide = SystemGuide.find(slug).orElseThrow();
-        var launch = new Launch(SystemRun.freePorts(), SERVERS, folder, true, engines);
+        var launch = new LaunchOptions(SystemRun.freePorts(), SERVERS, folder, true, engines);
         system = RunningSystem.start(guide, launch);
         traffic = system.traffic();
         List<Integer> ports = system.clientPorts();
         writes = switch (slug) {
             case "rate-limiter" -> Optional.empty(); // it stores nothing for its clients
-            case "video-streaming" -> Optional.of(new VideoWrites(ports.getFirst()));
-            default -> Optional.of(Writes.of(slug, ports));
+            case "video-streaming" -> Optional.of(new VideoDurabilityProbe(ports.getFirst()));
+            default -> Optional.of(DurabilityProbe.of(slug, ports));
         };
     }
 
     void begin() {
         // A chat's typical client is a phone. It keeps a message and resends it until it arrives.
         repeat(PAUSE, !guide.slug().equals("chat"), () -> traffic.request(false));
-        writes.ifPresent(writer ->
-                repeat(writer instanceof VideoWrites ? UPLOAD_PAUSE : PAUSE, true, () -> receipts.add(writer.write())));
+        writes.ifPresent(writer -> repeat(
+                writer instanceof VideoDurabilityProbe ? UPLOAD_PAUSE : PAUSE,
+                true,
+                () -> receipts.add(writer.write())));
     }
 
     private void repeat(Duration pause, boolean answered, Request request) {
@@ -98,7 +100,7 @@ final class OutageRun implements AutoCloseable {
                         guide.name(),
                         since.stream().filter(call -> !call.succeeded).count(),
                         since.size(),
-                        Report.rounded(slowest / 1e6),
+                        ResultsDocument.rounded(slowest / 1e6),
                         normalAgain(since, back),
                         writes.isEmpty()
                                 ? "–"
@@ -119,13 +121,13 @@ final class OutageRun implements AutoCloseable {
         if (end - last < UPLOAD_PAUSE.plusSeconds(1).toNanos()) {
             return "**not again**"; // too little came afterward to be sure
         }
-        return last <= back ? "at once" : "after " + Report.rounded((last - back) / 1e9) + " s";
+        return last <= back ? "at once" : "after " + ResultsDocument.rounded((last - back) / 1e9) + " s";
     }
 
     @Override
     public void close() throws IOException {
         clients.shutdownNow();
-        writes.ifPresent(Writes::close);
+        writes.ifPresent(DurabilityProbe::close);
         traffic.close();
         system.close();
         SystemsBench.delete(folder);

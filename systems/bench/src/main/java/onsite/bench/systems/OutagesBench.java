@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import onsite.systems.run.OwnEngine;
 
 /// Stops each engine for a while, under the systems that use it. See `bench/outages`.
@@ -22,12 +22,12 @@ public final class OutagesBench {
     private static final int SECONDS = 60;
 
     /// The systems that use each engine. The search engine uses none.
-    private static final Map<Engine, List<String>> USERS = Map.of(
-            Engine.POSTGRESQL,
+    private static final Map<BackingService, List<String>> USERS = Map.of(
+            BackingService.POSTGRESQL,
             List.of("url-shortener", "news-feed", "chat", "video-streaming", "ride-sharing"),
-            Engine.REDIS,
+            BackingService.REDIS,
             List.of("chat", "distributed-cache", "rate-limiter"),
-            Engine.RABBITMQ,
+            BackingService.RABBITMQ,
             List.of("video-streaming"));
 
     private final Path log;
@@ -40,48 +40,48 @@ public final class OutagesBench {
         this.down = down;
     }
 
-    /// @param arguments the project's folder, a file that gets a copy of our standard error, and optionally the only
-    ///     engine to stop, and for how many seconds
+    /// @param arguments the project's folder, a file that gets a copy of our standard error, and optionally the
+    ///     only engine to stop, and for how many seconds
     public static void main(String[] arguments) throws Exception {
-        List<Engine> chosen = List.of(Engine.values());
+        List<BackingService> chosen = List.of(BackingService.values());
         int seconds = SECONDS;
         for (String word : List.of(arguments).subList(2, arguments.length)) {
             if (word.matches("[1-9]\\d{0,3}")) {
                 seconds = Integer.parseInt(word);
             } else if (word.matches("postgresql|redis|rabbitmq")) {
-                chosen = List.of(Engine.valueOf(word.toUpperCase(Locale.ROOT)));
+                chosen = List.of(BackingService.valueOf(word.toUpperCase(Locale.ROOT)));
             } else {
                 System.err.println(word + " is neither postgresql, redis, rabbitmq nor a number of seconds.");
                 System.exit(2);
             }
         }
         boolean whole = arguments.length == 2;
-        String machine = Report.machine();
+        String machine = ResultsDocument.machine();
         var bench = new OutagesBench(Path.of(arguments[1]), Duration.ofSeconds(seconds));
         bench.measure(chosen);
         String report = bench.tables() + "\n\n" + machine;
         System.out.println(report);
         if (whole) {
-            Report.write(Path.of(arguments[0], "bench/results/systems.md"), "bench/outages", report);
+            ResultsDocument.write(Path.of(arguments[0], "bench/results/systems.md"), "bench/outages", report);
         }
         System.exit(0); // clients' libraries leave threads behind
     }
 
-    private void measure(List<Engine> chosen) throws Exception {
+    private void measure(List<BackingService> chosen) throws Exception {
         Deque<AutoCloseable> started = new ArrayDeque<>();
         // Engines are daemons, so they would outlive a Ctrl+C.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> closeAll(started)));
         try {
-            var engines = new EnumMap<Engine, OwnEngine>(Engine.class);
+            var engines = new EnumMap<BackingService, OwnEngine>(BackingService.class);
             var options = new HashMap<String, String>();
-            for (Engine engine : Engine.values()) {
+            for (BackingService engine : BackingService.values()) {
                 var own = new OwnEngine(engine);
                 started.push(own);
                 own.start();
                 engines.put(engine, own);
                 options.putAll(own.option());
             }
-            for (Engine engine : chosen) {
+            for (BackingService engine : chosen) {
                 var systems = new ArrayList<OutageRun>();
                 try {
                     for (String slug : USERS.getOrDefault(engine, List.of())) {

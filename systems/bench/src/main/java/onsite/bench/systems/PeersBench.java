@@ -9,11 +9,12 @@ public final class PeersBench {
 
     /// @param words the repository's root. With any further argument, it only prints the tables.
     public static void main(String[] words) throws Exception {
-        String machine = Report.machine();
-        String report = String.join("\n\n", RedisPeer.compare(), LucenePeer.compare(), RingBalance.compare(), machine);
+        String machine = ResultsDocument.machine();
+        String report = String.join(
+                "\n\n", RedisComparison.compare(), LuceneComparison.compare(), RingBalance.compare(), machine);
         System.out.println(report);
         if (words.length == 1) {
-            Report.write(Path.of(words[0], "bench/results/systems.md"), "bench/peers", report);
+            ResultsDocument.write(Path.of(words[0], "bench/results/systems.md"), "bench/peers", report);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import onsite.systems.run.Launch;
+import onsite.systems.run.LaunchOptions;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.Traffic;
@@ -39,10 +39,10 @@ public final class PredictionsBench {
         this.seconds = seconds;
     }
 
-    /// @param words the repository's root, then optionally the seconds to measure each load, in which case it doesn't
-    ///     update the document
+    /// @param words the repository's root, then optionally the seconds to measure each load, in which case it
+    ///     doesn't update the document
     public static void main(String[] words) throws Exception {
-        String machine = Report.machine();
+        String machine = ResultsDocument.machine();
         boolean trial = words.length > 1;
         var bench = new PredictionsBench(Path.of(words[0]), trial ? Integer.parseInt(words[1]) : SECONDS);
         bench.compare("url-shortener");
@@ -54,7 +54,7 @@ public final class PredictionsBench {
         System.out.println("The designs for the middle load:\n\n" + String.join("\n", bench.files));
         System.out.println(text);
         if (!trial) {
-            Report.write(bench.root.resolve("bench/results/systems.md"), "bench/predictions", text);
+            ResultsDocument.write(bench.root.resolve("bench/results/systems.md"), "bench/predictions", text);
         }
     }
 
@@ -62,19 +62,19 @@ public final class PredictionsBench {
         System.err.println("measuring: " + slug);
         var guide = SystemGuide.find(slug).orElseThrow();
         Path folder = Files.createTempDirectory("onsite-bench");
-        var launch = new Launch(SystemRun.freePorts(), SystemRun.SERVERS, folder, false, Map.of());
+        var launch = new LaunchOptions(SystemRun.freePorts(), SystemRun.SERVERS, folder, false, Map.of());
         try (var system = RunningSystem.start(guide, launch);
                 var traffic = system.traffic()) {
             SystemRun.fullSpeed(traffic); // Java is still compiling
             double fullSpeed = SystemRun.fullSpeed(traffic);
             int low = (int) Math.max(1, fullSpeed * LOW_LOAD);
             var kinds = slug.equals("news-feed") ? newsFeed(system, low) : urlShortener(system, traffic, low);
-            var model = new Model(kinds, Runtime.getRuntime().availableProcessors()).calibrated(fullSpeed);
+            var model = new SimulationModel(kinds, Runtime.getRuntime().availableProcessors()).calibrated(fullSpeed);
             for (double load : LOADS) {
                 int perSecond = (int) Math.max(1, fullSpeed * load);
                 String file = model.file(perSecond);
                 JsonNode predicted = simulate(file, folder);
-                Steady measured = Steady.measure(traffic, perSecond, seconds);
+                SteadyLoadResult measured = SteadyLoadResult.measure(traffic, perSecond, seconds);
                 addRows(guide.name(), perSecond, predicted, measured);
                 if (load == LOADS.get(1)) {
                     files.add("# " + guide.name() + "\n" + file);
@@ -86,14 +86,14 @@ public final class PredictionsBench {
     }
 
     /// Most clicks find their link in a server's cache. Everything else needs the database.
-    private List<Model.Kind> urlShortener(RunningSystem system, Traffic traffic, int low) throws Exception {
+    private List<SimulationModel.Kind> urlShortener(RunningSystem system, Traffic traffic, int low) throws Exception {
         system.tell("slow " + SLOW_MILLIS);
-        var slowed = Steady.measure(traffic, low, seconds).latencies();
+        var slowed = SteadyLoadResult.measure(traffic, low, seconds).latencies();
         system.tell("slow 0");
         // Only requests that use the database are slow now.
         double hits = (double) slowed.getCountBetweenValues(0, SLOW_MILLIS * 1_000_000L) / slowed.getTotalCount();
 
-        var links = Writes.of("url-shortener", system.clientPorts());
+        var links = DurabilityProbe.of("url-shortener", system.clientPorts());
         Queue<String> unseen = new ConcurrentLinkedQueue<>();
         // New links, and the first click on each.
         Traffic database = _ -> {
@@ -105,16 +105,16 @@ public final class PredictionsBench {
             }
         };
         return List.of(
-                Model.Kind.measure("cached", hits, _ -> traffic.request(true), low, seconds),
-                Model.Kind.measure("database", 1 - hits, database, low, seconds));
+                SimulationModel.Kind.measure("cached", hits, _ -> traffic.request(true), low, seconds),
+                SimulationModel.Kind.measure("database", 1 - hits, database, low, seconds));
     }
 
-    private List<Model.Kind> newsFeed(RunningSystem system, int low) throws Exception {
-        var posts = Writes.of("news-feed", system.clientPorts());
+    private List<SimulationModel.Kind> newsFeed(RunningSystem system, int low) throws Exception {
+        var posts = DurabilityProbe.of("news-feed", system.clientPorts());
         String post = posts.write();
         return List.of(
-                Model.Kind.measure("timeline", 1 - POSTS, _ -> posts.has(post), low, seconds),
-                Model.Kind.measure("post", POSTS, _ -> posts.write(), low, seconds));
+                SimulationModel.Kind.measure("timeline", 1 - POSTS, _ -> posts.has(post), low, seconds),
+                SimulationModel.Kind.measure("post", POSTS, _ -> posts.write(), low, seconds));
     }
 
     private JsonNode simulate(String file, Path folder) throws IOException, InterruptedException {
@@ -127,10 +127,10 @@ public final class PredictionsBench {
         if (simulator.waitFor() > 1) {
             throw new IOException("The simulator refused this file:\n" + file);
         }
-        return Http.JSON.readTree(output);
+        return JsonHttpClient.JSON.readTree(output);
     }
 
-    private void addRows(String system, int perSecond, JsonNode predicted, Steady measured) {
+    private void addRows(String system, int perSecond, JsonNode predicted, SteadyLoadResult measured) {
         String begin = String.format(Locale.ROOT, "| %s | %,d/s | ", system, perSecond);
         JsonNode latency = predicted.get("latencySeconds");
         rows.add(begin + row("throughput", "/s", predicted.get("throughput").asDouble(), measured.throughput()));
@@ -149,9 +149,9 @@ public final class PredictionsBench {
                 Locale.ROOT,
                 "%s | %s%s | %s%s | %+d%% |",
                 what,
-                Report.rounded(predicted),
+                ResultsDocument.rounded(predicted),
                 unit,
-                Report.rounded(measured),
+                ResultsDocument.rounded(measured),
                 unit,
                 Math.round(100 * (predicted / measured - 1)));
     }

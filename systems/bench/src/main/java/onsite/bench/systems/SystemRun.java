@@ -13,8 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import onsite.systems.run.Launch;
-import onsite.systems.run.Load;
+import onsite.systems.run.LaunchOptions;
+import onsite.systems.run.LoadGenerator;
 import onsite.systems.run.RunningSystem;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.Traffic;
@@ -38,22 +38,22 @@ final class SystemRun implements AutoCloseable {
     private final RunningSystem system;
     private final Duration ready;
     private final Traffic traffic;
-    private final Load load;
-    private final BlockingQueue<Load.Second> seconds = new LinkedBlockingQueue<>();
+    private final LoadGenerator load;
+    private final BlockingQueue<LoadGenerator.Second> seconds = new LinkedBlockingQueue<>();
 
     private SystemRun(SystemGuide guide, RunningSystem system, Duration ready) {
         this.ready = ready;
         this.guide = guide;
         this.system = system;
         traffic = system.traffic();
-        load = new Load(traffic, seconds::add);
+        load = new LoadGenerator(traffic, seconds::add);
     }
 
     /// @param engines the options that name their ports; empty for embedded storage
     static SystemRun start(SystemGuide guide, Map<String, String> engines, Path folder) throws Exception {
         var options = new HashMap<>(engines);
         options.putAll(options(guide, folder));
-        var launch = new Launch(freePorts(), SERVERS, folder, !engines.isEmpty(), options);
+        var launch = new LaunchOptions(freePorts(), SERVERS, folder, !engines.isEmpty(), options);
         long began = System.nanoTime();
         var system = RunningSystem.start(guide, launch);
         try {
@@ -64,13 +64,13 @@ final class SystemRun implements AutoCloseable {
         }
     }
 
-    /// The rate limiter rejects nobody but the client whose requests [Writes] counts.
+    /// The rate limiter rejects nobody but the client whose requests [DurabilityProbe] counts.
     private static Map<String, String> options(SystemGuide guide, Path folder) throws Exception {
         if (!guide.slug().equals("rate-limiter")) {
             return Map.of();
         }
         Path rules = folder.resolve("rules");
-        Files.writeString(rules, "* counted " + Writes.LIMIT + "/24h sliding-window\n");
+        Files.writeString(rules, "* counted " + DurabilityProbe.LIMIT + "/24h sliding-window\n");
         return Map.of("rules", rules.toString(), "limit", "100000/1s", "algorithm", "token-bucket");
     }
 
@@ -82,19 +82,19 @@ final class SystemRun implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /// Measures the maximum throughput, then sends half that load and kills a server. Meanwhile, a client records every
-    /// acknowledged write.
+    /// Measures the maximum throughput, then sends half that load and kills a server. Meanwhile, a client records
+    /// every acknowledged write.
     Measured measure() throws Exception {
         warmUp(traffic);
-        Duration cpuBefore = Steady.cpuTime();
+        Duration cpuBefore = SteadyLoadResult.cpuTime();
         long succeeded = send(traffic, Long.MAX_VALUE, FULL_SPEED);
-        double cpuMillis = Steady.cpuTime().minus(cpuBefore).toNanos() / 1e6 / Math.max(1, succeeded);
+        double cpuMillis = SteadyLoadResult.cpuTime().minus(cpuBefore).toNanos() / 1e6 / Math.max(1, succeeded);
         double perSecond = (double) succeeded / FULL_SPEED.toSeconds();
         var receipts = new ArrayList<String>();
-        try (var writes = Writes.of(guide.slug(), system.clientPorts())) {
-            List<Load.Second> before;
+        try (var writes = DurabilityProbe.of(guide.slug(), system.clientPorts())) {
+            List<LoadGenerator.Second> before;
             Histogram latencies;
-            List<Load.Second> after;
+            List<LoadGenerator.Second> after;
             try (var writer = Executors.newSingleThreadScheduledExecutor()) {
                 Runnable write = () -> {
                     try {
@@ -117,17 +117,19 @@ final class SystemRun implements AutoCloseable {
             if (receipts.isEmpty()) {
                 throw new IllegalStateException(guide.slug() + " accepted no writes");
             }
-            long failedBefore = before.stream().mapToLong(Load.Second::failed).sum();
-            long failed = after.stream().mapToLong(Load.Second::failed).sum();
-            long all = failed + after.stream().mapToLong(Load.Second::succeeded).sum();
+            long failedBefore =
+                    before.stream().mapToLong(LoadGenerator.Second::failed).sum();
+            long failed = after.stream().mapToLong(LoadGenerator.Second::failed).sum();
+            long all = failed
+                    + after.stream().mapToLong(LoadGenerator.Second::succeeded).sum();
             return new Measured(
                     "%s s | %s | %s ms | %s ms | %s ms%s"
                             .formatted(
-                                    Report.rounded(ready.toMillis() / 1e3),
-                                    Report.rounded(perSecond),
-                                    Report.rounded(cpuMillis),
-                                    Report.rounded(latencies.getValueAtPercentile(50) / 1e6),
-                                    Report.rounded(latencies.getValueAtPercentile(99) / 1e6),
+                                    ResultsDocument.rounded(ready.toMillis() / 1e3),
+                                    ResultsDocument.rounded(perSecond),
+                                    ResultsDocument.rounded(cpuMillis),
+                                    ResultsDocument.rounded(latencies.getValueAtPercentile(50) / 1e6),
+                                    ResultsDocument.rounded(latencies.getValueAtPercentile(99) / 1e6),
                                     failedBefore == 0 ? "" : ", " + failedBefore + " failed"),
                     "%,d of %,d | %,d of %,d | %s"
                             .formatted(failed, all, writes.lost(receipts), receipts.size(), recovery(before, after)));
@@ -175,14 +177,18 @@ final class SystemRun implements AutoCloseable {
     }
 
     /// Describes how long latency, throughput and errors took to return to about their earlier levels.
-    static String recovery(List<Load.Second> before, List<Load.Second> after) {
-        double slowest =
-                before.stream().mapToDouble(Load.Second::p99Millis).max().orElseThrow();
-        long fewest = before.stream().mapToLong(Load.Second::succeeded).min().orElseThrow();
-        long failed = before.stream().mapToLong(Load.Second::failed).max().orElseThrow();
+    static String recovery(List<LoadGenerator.Second> before, List<LoadGenerator.Second> after) {
+        double slowest = before.stream()
+                .mapToDouble(LoadGenerator.Second::p99Millis)
+                .max()
+                .orElseThrow();
+        long fewest =
+                before.stream().mapToLong(LoadGenerator.Second::succeeded).min().orElseThrow();
+        long failed =
+                before.stream().mapToLong(LoadGenerator.Second::failed).max().orElseThrow();
         int normal = after.size();
         while (normal > 0) {
-            Load.Second second = after.get(normal - 1);
+            LoadGenerator.Second second = after.get(normal - 1);
             if (second.p99Millis() > 2 * slowest || second.succeeded() < fewest / 2 || second.failed() > failed) {
                 break;
             }
@@ -194,8 +200,8 @@ final class SystemRun implements AutoCloseable {
         return normal == 0 ? "at once" : "after " + normal + " s";
     }
 
-    private List<Load.Second> next(int count) throws InterruptedException {
-        var next = new ArrayList<Load.Second>();
+    private List<LoadGenerator.Second> next(int count) throws InterruptedException {
+        var next = new ArrayList<LoadGenerator.Second>();
         while (next.size() < count) {
             next.add(seconds.take());
         }
@@ -203,7 +209,7 @@ final class SystemRun implements AutoCloseable {
     }
 
     String video() throws Exception {
-        return VideoWork.measure(system.clientPorts().getFirst(), system.serverPorts());
+        return VideoPipelineMeasurement.measure(system.clientPorts().getFirst(), system.serverPorts());
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import onsite.systems.run.OwnEngine;
 import onsite.systems.run.SystemGuide;
 
@@ -30,8 +30,8 @@ public final class SystemsBench {
         this.root = root;
     }
 
-    /// @param words the repository's root, then what to measure: names of systems, and `embedded` or `real`. Without
-    ///     any, it measures everything, and only then updates the document.
+    /// @param words the repository's root, then what to measure: names of systems, and `embedded` or `real`.
+    ///     Without any, it measures everything, and only then updates the document.
     public static void main(String[] words) throws Exception {
         var names = new ArrayList<>(Arrays.asList(words).subList(1, words.length));
         boolean embedded = names.contains(EMBEDDED) || !names.contains(REAL);
@@ -43,9 +43,9 @@ public final class SystemsBench {
             }
         }
         if (real && !OwnEngine.installed()) {
-            refuse("Install these packages first: " + Engine.PACKAGES);
+            refuse("Install these packages first: " + BackingService.PACKAGES);
         }
-        String machine = Report.machine();
+        String machine = ResultsDocument.machine();
         var systems = SystemGuide.all().stream()
                 .filter(guide -> names.isEmpty() || names.contains(guide.slug()))
                 .toList();
@@ -64,7 +64,7 @@ public final class SystemsBench {
         String report = bench.tables() + "\n\n" + machine;
         System.out.println(report);
         if (words.length == 1) {
-            Report.write(bench.root.resolve("bench/results/systems.md"), "bench/systems", report);
+            ResultsDocument.write(bench.root.resolve("bench/results/systems.md"), "bench/systems", report);
         }
     }
 
@@ -75,15 +75,15 @@ public final class SystemsBench {
 
     /// RabbitMQ takes long to start, so it only runs for the system that needs it.
     private void measureWithEngines(List<SystemGuide> systems) throws Exception {
-        try (var postgres = engine(Engine.POSTGRESQL);
-                var redis = engine(Engine.REDIS)) {
+        try (var postgres = engine(BackingService.POSTGRESQL);
+                var redis = engine(BackingService.REDIS)) {
             postgres.start();
             redis.start();
             for (SystemGuide guide : systems) {
                 var ports = new HashMap<>(postgres.option());
                 ports.putAll(redis.option());
                 if (guide.slug().equals(VIDEO)) {
-                    try (var rabbit = engine(Engine.RABBITMQ)) {
+                    try (var rabbit = engine(BackingService.RABBITMQ)) {
                         rabbit.start();
                         ports.putAll(rabbit.option());
                         measure(guide, ports);
@@ -96,7 +96,7 @@ public final class SystemsBench {
     }
 
     /// An engine is a daemon, so it would outlive a Ctrl+C.
-    private static OwnEngine engine(Engine kind) throws IOException {
+    private static OwnEngine engine(BackingService kind) throws IOException {
         var engine = new OwnEngine(kind);
         Runnable stop = () -> {
             try {

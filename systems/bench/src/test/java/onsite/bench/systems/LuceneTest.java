@@ -2,7 +2,7 @@ package onsite.bench.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import onsite.systems.searchengine.JavaComments;
+import onsite.systems.searchengine.JavadocCorpus;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class LuceneTest {
     @Test
     void nineOfTheBestTenAreThoseOfLucene() throws Exception {
-        Assumptions.assumeTrue(JavaComments.exist(), "this JDK has no source");
-        var peer = new LucenePeer();
+        Assumptions.assumeTrue(JavadocCorpus.exist(), "this JDK has no source");
+        var peer = new LuceneComparison();
         try (var lucene = peer.lucene()) {
             assertThat(peer.overlap(peer.index(), lucene)).isGreaterThan(0.9);
         }

@@ -10,18 +10,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import onsite.systems.blocks.resilience.Outage;
+import onsite.systems.blocks.resilience.OutageLogger;
 
 /// Counts in memory and flushes once a second. No caller waits for a write, and a thousand clicks on one link become
 /// one update. The price: `kill -9` loses up to a second of counts. A clean shutdown loses none.
 public final class BatchedCounter implements AutoCloseable {
     private final Map<String, Long> unsaved = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final Outage outage = new Outage("Saving counts");
+    private final OutageLogger outage = new OutageLogger("Saving counts");
     private final Consumer<SortedMap<String, Long>> save;
 
-    /// @param save adds the counts to the stored ones. They're sorted, so that two servers lock rows in the same order
-    ///     and can't deadlock.
+    /// @param save adds the counts to the stored ones. They're sorted, so that two servers lock rows in the same
+    ///     order and can't deadlock.
     public BatchedCounter(Consumer<SortedMap<String, Long>> save) {
         this.save = save;
         var _ = timer.scheduleWithFixedDelay(this::flush, 1, 1, TimeUnit.SECONDS);

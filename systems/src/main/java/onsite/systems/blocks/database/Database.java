@@ -29,12 +29,12 @@ public final class Database implements AutoCloseable {
 
     private final HikariDataSource connections = new HikariDataSource();
     private final Jdbi jdbi;
-    private final Optional<OneWriter> oneWriter;
+    private final Optional<SerializedWriter> oneWriter;
     private volatile Duration delay = Duration.ZERO;
     private volatile int lostPercent;
 
     /// @param oneWriter if only one process can write at a time
-    private Database(String url, Optional<OneWriter> oneWriter) {
+    private Database(String url, Optional<SerializedWriter> oneWriter) {
         this.oneWriter = oneWriter;
         connections.setJdbcUrl(url);
         connections.setMaximumPoolSize(CONNECTIONS);
@@ -44,7 +44,7 @@ public final class Database implements AutoCloseable {
     /// @param file is created if it doesn't exist
     public static Database sqlite(Path file) {
         try {
-            var oneWriter = new OneWriter(Path.of(file + "-lock"));
+            var oneWriter = new SerializedWriter(Path.of(file + "-lock"));
             return new Database("jdbc:sqlite:" + file + SQLITE_OPTIONS, Optional.of(oneWriter));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -110,6 +110,6 @@ public final class Database implements AutoCloseable {
     @Override
     public void close() {
         connections.close();
-        oneWriter.ifPresent(OneWriter::close);
+        oneWriter.ifPresent(SerializedWriter::close);
     }
 }

@@ -7,7 +7,7 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Clock;
 import java.time.Duration;
 import onsite.systems.blocks.resilience.CircuitBreaker;
-import onsite.systems.blocks.resilience.Outage;
+import onsite.systems.blocks.resilience.OutageLogger;
 import onsite.systems.blocks.resilience.Unavailable;
 import org.jdbi.v3.core.ConnectionFactory;
 
@@ -24,7 +24,7 @@ final class PostgresPool implements ConnectionFactory {
     private static final int WAITS_MAX = 120;
 
     private final HikariDataSource connections;
-    private final Outage outage = new Outage("PostgreSQL");
+    private final OutageLogger outage = new OutageLogger("PostgreSQL");
     private final CircuitBreaker breaker = new CircuitBreaker(
             new CircuitBreaker.Settings(1, Duration.ofSeconds(1), Duration.ofMillis(500), 1), Clock.systemUTC());
 

@@ -13,7 +13,7 @@ import io.netty.util.concurrent.Promise;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import onsite.systems.blocks.resilience.Outage;
+import onsite.systems.blocks.resilience.OutageLogger;
 
 /// A Redis client that fails fast while Redis is down, and reconnects within a second of its return.
 ///
@@ -39,7 +39,7 @@ public final class Redis implements AutoCloseable {
             .reconnectDelay(Delay.exponential(Duration.ofMillis(10), Duration.ofMillis(500), 2, TimeUnit.MILLISECONDS))
             .build();
 
-    private final Outage outage = new Outage("Redis");
+    private final OutageLogger outage = new OutageLogger("Redis");
     private final RedisClient client;
     private volatile boolean closed;
 

@@ -55,9 +55,9 @@ public record Sql(String text) {
         });
     }
 
-    private <T> T run(Handle db, PreparedStatements.Use<T> use) {
+    private <T> T run(Handle db, PreparedStatementCache.Use<T> use) {
         try {
-            return PreparedStatements.use(db.getConnection(), text, use);
+            return PreparedStatementCache.use(db.getConnection(), text, use);
         } catch (SQLException e) {
             throw new UnableToExecuteStatementException(e.getMessage() + " in " + text, e, null);
         }

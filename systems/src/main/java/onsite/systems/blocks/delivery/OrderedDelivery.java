@@ -21,8 +21,8 @@ public final class OrderedDelivery<M> {
 
     private static final int PAGE = 100;
 
-    /// How long existing streams are held back from a new reader. Otherwise, one that reconnects would get new messages
-    /// before the ones it missed.
+    /// How long existing streams are held back from a new reader. Otherwise, one that reconnects would get new
+    /// messages before the ones it missed.
     private static final Duration TIME_TO_RESUME = Duration.ofSeconds(1);
 
     private static final class Position {

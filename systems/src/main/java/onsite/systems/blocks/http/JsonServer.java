@@ -49,7 +49,7 @@ public final class JsonServer {
                     config.startup.showJavalinBanner = false;
                     config.startup.showOldJavalinVersionWarning = false;
                     config.jetty.modifyServer(jetty -> jetty.setStopTimeout(STOP_MILLIS_MAX));
-                    var methods = new Methods(config);
+                    var methods = new HttpMethodRules(config);
                     config.routes.exception(HttpResponseException.class, (e, http) -> refuse(e, http, methods));
                     config.routes.exception(Exception.class, JsonServer::apologize);
                     routes.accept(config.routes);
@@ -57,7 +57,7 @@ public final class JsonServer {
                 .start("127.0.0.1", port);
     }
 
-    private static void refuse(HttpResponseException e, Context http, Methods methods) {
+    private static void refuse(HttpResponseException e, Context http, HttpMethodRules methods) {
         String sentence = e.getStatus() == 405
                 ? http.path() + " only accepts " + methods.allow(http) + "."
                 : String.valueOf(e.getMessage());

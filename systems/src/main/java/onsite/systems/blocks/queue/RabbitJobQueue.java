@@ -26,7 +26,7 @@ public final class RabbitJobQueue extends JobQueue {
 
     private static final Duration TABLE_PAUSE = Duration.ofSeconds(5);
 
-    private final Broker broker;
+    private final RabbitConnection broker;
     private final Clock clock;
     private Instant takenAt;
     private Instant lookedAtTable;
@@ -36,7 +36,7 @@ public final class RabbitJobQueue extends JobQueue {
     public RabbitJobQueue(Database database, Clock clock, String address, String name) {
         super(database, clock);
         this.clock = clock;
-        broker = new Broker(address, name, clock);
+        broker = new RabbitConnection(address, name, clock);
         takenAt = clock.instant();
         lookedAtTable = takenAt;
     }

@@ -3,7 +3,7 @@ package onsite.systems.blocks.redis;
 import java.util.stream.Stream;
 
 /// A value with several elements. A key whose container is empty doesn't exist.
-sealed interface Container permits SortedSet, Hashes.Hash, Lists.Items, Sets.Members {
+sealed interface Container permits SortedSet, HashCommands.Hash, ListCommands.Items, SetCommands.Members {
     /// The name that `TYPE` reports.
     String type();
 

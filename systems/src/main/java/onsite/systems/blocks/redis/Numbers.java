@@ -29,14 +29,14 @@ public final class Numbers {
     }
 
     public static long integer(String text) {
-        return whole(text).orElseThrow(() -> new Refused("ERR value is not an integer or out of range"));
+        return whole(text).orElseThrow(() -> new CommandException("ERR value is not an integer or out of range"));
     }
 
     static long sum(long one, long other) {
         try {
             return Math.addExact(one, other);
         } catch (ArithmeticException e) {
-            throw new Refused("ERR increment or decrement would overflow");
+            throw new CommandException("ERR increment or decrement would overflow");
         }
     }
 
@@ -56,7 +56,7 @@ public final class Numbers {
         } else if (HEXADECIMAL.matcher(lower).matches()) {
             return Double.parseDouble(lower + "p0") + 0.0;
         }
-        throw new Refused(error);
+        throw new CommandException(error);
     }
 
     /// With 17 digits, like `%.17g` in C: `3`, `0.10000000000000001`, `1e+21` or `inf`.
@@ -83,7 +83,7 @@ public final class Numbers {
     private static BigDecimal decimal(String text) {
         double rough = score(text.length() > DECIMAL_LENGTH_MAX ? "" : text);
         if (Double.isInfinite(rough)) {
-            throw new Refused("ERR increment would produce NaN or Infinity");
+            throw new CommandException("ERR increment would produce NaN or Infinity");
         }
         return rough != 0 && DECIMAL.matcher(text.toLowerCase(Locale.ROOT)).matches()
                 ? new BigDecimal(text)

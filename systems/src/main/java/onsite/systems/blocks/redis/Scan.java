@@ -17,16 +17,16 @@ public record Scan(long cursor, String pattern, long count, Optional<String> typ
         Optional<String> type = Optional.empty();
         for (int i = 1; i < words.size(); i += 2) {
             if (i + 1 == words.size()) {
-                throw Refused.syntax();
+                throw CommandException.syntax();
             }
             switch (words.get(i).toUpperCase(Locale.ROOT)) {
                 case "MATCH" -> pattern = words.get(i + 1);
                 case "COUNT" -> count = Numbers.integer(words.get(i + 1));
                 case "TYPE" -> type = Optional.of(words.get(i + 1));
-                default -> throw Refused.syntax();
+                default -> throw CommandException.syntax();
             }
             if (count < 1) {
-                throw Refused.syntax();
+                throw CommandException.syntax();
             }
         }
         return new Scan(cursor, pattern, count, type);
@@ -36,17 +36,17 @@ public record Scan(long cursor, String pattern, long count, Optional<String> typ
         try {
             return text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
-            throw new Refused("ERR invalid cursor");
+            throw new CommandException("ERR invalid cursor");
         }
     }
 
     /// Returns a whole container at once, as Redis does with small ones.
     ///
     /// @param elements each starts with the word that has to match
-    static String whole(Call call, Stream<List<String>> elements) {
+    static String whole(CommandCall call, Stream<List<String>> elements) {
         Scan scan = of(call.from(2));
         if (scan.type.isPresent()) {
-            throw Refused.syntax();
+            throw CommandException.syntax();
         }
         return reply(
                 0,

@@ -91,12 +91,12 @@ public final class Scripts {
         try {
             long keys = Numbers.integer(words.get(2));
             if (keys > words.size() - 3) {
-                throw new Refused("ERR Number of keys can't be greater than number of args");
+                throw new CommandException("ERR Number of keys can't be greater than number of args");
             }
             if (keys < 0) {
-                throw new Refused("ERR Number of keys can't be negative");
+                throw new CommandException("ERR Number of keys can't be negative");
             }
-        } catch (Refused e) {
+        } catch (CommandException e) {
             return e.reply();
         }
         var arguments = new ArrayList<>(List.of("" + SECONDS_MAX, Reply.none(resp3), sha1(words.get(1))));

@@ -125,7 +125,7 @@ public final class Store {
     public Stream<String> keys(int from, int to, String type) {
         return slots.subList(from, to).stream()
                 .flatMap(slot -> slot.entrySet().stream())
-                .filter(each -> Keys.typeOf(each.getValue().value).equalsIgnoreCase(type))
+                .filter(each -> KeyCommands.typeOf(each.getValue().value).equalsIgnoreCase(type))
                 .map(Map.Entry::getKey);
     }
 

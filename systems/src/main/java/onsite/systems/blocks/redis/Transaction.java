@@ -31,7 +31,7 @@ public final class Transaction {
             Set<String> keys = Set.copyOf(Commands.keys(words));
             return scripts.run(words, resp3, command -> runForScript(command, keys));
         }
-        var call = new Call(store, words, now, resp3);
+        var call = new CommandCall(store, words, now, resp3);
         String reply = Commands.run(call);
         if (!call.changed().isEmpty() && Commands.keys(words).size() == 1) {
             changes.add(words);
@@ -52,7 +52,7 @@ public final class Transaction {
         }
         try {
             Commands.check(words);
-        } catch (Refused e) {
+        } catch (CommandException e) {
             return Reply.error("ERR Wrong number of args calling Redis command from script");
         }
         for (String key : Commands.keys(words)) {
@@ -63,8 +63,8 @@ public final class Transaction {
         return run(words, false);
     }
 
-    /// The commands that replicate this transaction to another store. Each has one key, its second word. Scripts are
-    /// replicated by their effects.
+    /// The commands that replicate this transaction to another store. Each has one key, its second word. Scripts
+    /// are replicated by their effects.
     public List<List<String>> changes() {
         return changes;
     }

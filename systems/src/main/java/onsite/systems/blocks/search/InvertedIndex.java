@@ -108,8 +108,8 @@ public final class InvertedIndex {
         postings.values().removeIf(list -> list.documents() == 0);
     }
 
-    /// This index's statistics for some words. Like Lucene, it counts old versions, too: to leave them out, we'd have
-    /// to look up all their words.
+    /// This index's statistics for some words. Like Lucene, it counts old versions, too: to leave them out, we'd
+    /// have to look up all their words.
     public Statistics statistics(List<String> query) {
         lock.readLock().lock();
         try {

@@ -20,9 +20,9 @@ public record Query(List<List<String>> phrases) {
         var parts = PART.matcher(text);
         while (parts.find()) {
             if (parts.group(1) == null) {
-                Words.of(parts.group()).forEach(word -> phrases.add(List.of(word)));
-            } else if (!Words.of(parts.group(1)).isEmpty()) {
-                phrases.add(Words.of(parts.group(1)));
+                Tokenizer.of(parts.group()).forEach(word -> phrases.add(List.of(word)));
+            } else if (!Tokenizer.of(parts.group(1)).isEmpty()) {
+                phrases.add(Tokenizer.of(parts.group(1)));
             }
         }
         return new Query(phrases);

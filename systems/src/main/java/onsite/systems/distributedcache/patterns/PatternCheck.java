@@ -20,7 +20,8 @@ public final class PatternCheck {
 
     private PatternCheck() {}
 
-    /// Runs the check in a separate process, because Lua is native code: whatever goes wrong in there, we can kill it.
+    /// Runs the check in a separate process, because Lua is native code: whatever goes wrong in there, we can kill
+    /// it.
     ///
     /// @param port of any node
     public static PatternResult run(CachePattern pattern, String program, int port)
@@ -71,7 +72,7 @@ public final class PatternCheck {
 
     static PatternResult here(String slug, String program, int port) {
         var passed = new ArrayList<String>();
-        try (var stage = new Stage(port, program)) {
+        try (var stage = new ScenarioRunner(port, program)) {
             for (Scenario scenario : Scenario.of(slug)) {
                 Optional<PatternResult> failure = play(scenario, stage, passed);
                 if (failure.isPresent()) {
@@ -85,13 +86,13 @@ public final class PatternCheck {
         }
     }
 
-    private static Optional<PatternResult> play(Scenario scenario, Stage stage, List<String> passed) {
+    private static Optional<PatternResult> play(Scenario scenario, ScenarioRunner stage, List<String> passed) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
                 stage.reset();
                 scenario.play().accept(stage);
                 return Optional.empty();
-            } catch (Stage.Mistake e) {
+            } catch (ScenarioRunner.Mistake e) {
                 if (!e.dependsOnTime() || stage.wasQuick()) {
                     String problem = String.valueOf(e.getMessage());
                     return Optional.of(

@@ -6,19 +6,19 @@ import java.util.function.Consumer;
 /// One thing that a solution has to get right.
 ///
 /// @param claim what we can say about a solution that passes, and no more
-record Scenario(String claim, Consumer<Stage> play) {
+record Scenario(String claim, Consumer<ScenarioRunner> play) {
     static List<Scenario> of(String slug) {
         return switch (slug) {
-            case "expiry" -> Reads.expiry();
-            case "cache-aside" -> Reads.cacheAside();
-            case "refresh-ahead" -> Reads.refreshAhead();
-            case "stampede" -> Reads.stampede();
-            case "write-through" -> Writes.writeThrough();
-            case "write-behind" -> Writes.writeBehind();
-            case "counter" -> Coordination.counter();
-            case "leaderboard" -> Coordination.leaderboard();
-            case "rate-limit" -> Coordination.rateLimit();
-            case "lock" -> Coordination.lock();
+            case "expiry" -> ReadScenarios.expiry();
+            case "cache-aside" -> ReadScenarios.cacheAside();
+            case "refresh-ahead" -> ReadScenarios.refreshAhead();
+            case "stampede" -> ReadScenarios.stampede();
+            case "write-through" -> WriteScenarios.writeThrough();
+            case "write-behind" -> WriteScenarios.writeBehind();
+            case "counter" -> CoordinationScenarios.counter();
+            case "leaderboard" -> CoordinationScenarios.leaderboard();
+            case "rate-limit" -> CoordinationScenarios.rateLimit();
+            case "lock" -> CoordinationScenarios.lock();
             default -> throw new IllegalArgumentException("no scenarios for " + slug);
         };
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import onsite.systems.blocks.database.Database;
 import onsite.systems.blocks.queue.JobQueue.State;
-import onsite.systems.run.Engine;
+import onsite.systems.run.BackingService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ class RabbitJobQueueTest {
 
     @BeforeEach
     void open() {
-        Assumptions.assumeTrue(Engine.RABBITMQ.isUp(), "./onsite system engines start");
+        Assumptions.assumeTrue(BackingService.RABBITMQ.isUp(), "./onsite system engines start");
         database = Database.sqlite(folder.resolve("data.db"));
     }
 
@@ -41,7 +41,7 @@ class RabbitJobQueueTest {
     }
 
     private JobQueue worker() {
-        return new RabbitJobQueue(database, Clock.systemUTC(), Engine.RABBITMQ.address(), name);
+        return new RabbitJobQueue(database, Clock.systemUTC(), BackingService.RABBITMQ.address(), name);
     }
 
     /// RabbitMQ delivers what a broken connection gives back a moment later.

@@ -45,7 +45,7 @@ class InvertedIndexTest {
     }
 
     private void put(String id, String text) {
-        index.put(id, Words.of(text));
+        index.put(id, Tokenizer.of(text));
     }
 
     private List<String> find(String query) {
@@ -59,7 +59,8 @@ class InvertedIndexTest {
 
     @Test
     void splitsTextsOfAnyShape() {
-        assertThat(Words.of("Don't use java.util's maps")).containsExactly("don't", "use", "java", "util's", "maps");
-        assertThat(Words.of("a" + "'a".repeat(400_000))).hasSize(1);
+        assertThat(Tokenizer.of("Don't use java.util's maps"))
+                .containsExactly("don't", "use", "java", "util's", "maps");
+        assertThat(Tokenizer.of("a" + "'a".repeat(400_000))).hasSize(1);
     }
 }

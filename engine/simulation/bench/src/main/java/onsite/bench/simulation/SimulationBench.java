@@ -9,8 +9,8 @@ import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
-import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
+import onsite.simulation.run.SimulationResult;
 
 /// Prints millions of events per second on one core. Every simulator gets the same queue, and
 /// should measure the same wait.
@@ -68,7 +68,7 @@ public final class SimulationBench {
         double wait = 0;
         for (int round = 0; round < ROUNDS; round++) {
             long began = cpuNanos();
-            Run run = Simulation.run(design);
+            SimulationResult run = Simulation.run(design);
             best = Math.max(best, 1e3 * run.events() / (cpuNanos() - began));
             wait = run.whole().component(component).meanWait().value();
         }

@@ -1,0 +1,84 @@
+package onsite.app;
+
+import io.javalin.http.Context;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import onsite.app.context.AppContext;
+import onsite.app.context.PerPersonCache;
+import onsite.app.incident.RunningShopRegistry;
+import onsite.app.models.LanguageModelSettings;
+import onsite.app.practice.AssignedExercise;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.store.Person;
+import onsite.app.store.Store;
+import onsite.app.submissions.JudgingMetrics;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.SubmissionService;
+import onsite.app.web.Html;
+import onsite.app.web.Routes;
+import onsite.app.web.Site;
+import onsite.app.web.WebServer;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+
+/// Everything that differs between a single-user server and a group's server.
+sealed interface Deployment permits LocalDeployment, GroupDeployment {
+    Store openStore();
+
+    SharedProgramRunner programRunner();
+
+    /// @param stop stops judging, and closes the submissions
+    record Judging(SubmissionService submissions, Runnable stop) {}
+
+    Judging judging(
+            Store store,
+            Function<ExerciseId, Optional<Grader>> graders,
+            SharedProgramRunner shared,
+            JudgingMetrics metrics);
+
+    LanguageModelSettings languageModel();
+
+    RunningShopRegistry shops(SharedProgramRunner shared, Path folder);
+
+    /// The user who sent the request.
+    Person person(Context request);
+
+    /// Deployment-specific routes, which are registered before all others.
+    List<Routes> routes(AppContext app);
+
+    /// The part of Today that shows what teachers assigned.
+    default Function<Context, Html> assigned(AppContext app) {
+        return _ -> Html.NONE;
+    }
+
+    /// The assigned exercises that are up next for a person.
+    default List<AssignedExercise> homework(Store store, Person person, ExerciseRegistry exercises) {
+        return List.of();
+    }
+
+    /// Preloads the practice history for the first page, asynchronously.
+    ///
+    /// @return completes when it's done, and never fails
+    default CompletableFuture<?> preload(PerPersonCache<PracticeHistory> practice) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /// @param latest in development, supplies the hot-reloaded site
+    WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry);
+
+    /// Starts the background tasks that run alongside the server.
+    ///
+    /// @return stops them
+    default Runnable startBackgroundTasks(Store store, WebServer web) {
+        return () -> {};
+    }
+
+    /// The lines to print once the server is ready.
+    List<String> startupMessage(Store store, WebServer web);
+}

@@ -1,0 +1,131 @@
+package onsite.app;
+
+import io.javalin.http.Context;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import onsite.app.command.CommandContext;
+import onsite.app.context.AppContext;
+import onsite.app.incident.RunningShopRegistry;
+import onsite.app.models.LanguageModelSettings;
+import onsite.app.people.AuthRoutes;
+import onsite.app.people.Invitations;
+import onsite.app.practice.AssignedExercise;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.store.Person;
+import onsite.app.store.Store;
+import onsite.app.submissions.JudgingMetrics;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.SubmissionService;
+import onsite.app.teaching.AssignmentPages;
+import onsite.app.teaching.DueAssignments;
+import onsite.app.teaching.TeacherPages;
+import onsite.app.web.Html;
+import onsite.app.web.RequestGuard;
+import onsite.app.web.RequestIdentity;
+import onsite.app.web.Routes;
+import onsite.app.web.Site;
+import onsite.app.web.WebServer;
+import onsite.app.worker.BuildFingerprint;
+import onsite.app.worker.EmbeddedWorker;
+import onsite.app.worker.JudgeWorker;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+
+/// The multi-user deployment: all data is in PostgreSQL, and users sign in.
+record GroupDeployment(CommandContext context, GroupSettings settings, int port) implements Deployment {
+    @Override
+    public Store openStore() {
+        return Store.open(settings.database());
+    }
+
+    @Override
+    public SharedProgramRunner programRunner() {
+        return context.runnerForGroup();
+    }
+
+    /// Uses a subfolder, because the data folder itself may hold the operator's personal API key.
+    @Override
+    public LanguageModelSettings languageModel() {
+        return new LanguageModelSettings(context.home().directory().resolve("group"));
+    }
+
+    @Override
+    public RunningShopRegistry shops(SharedProgramRunner shared, Path folder) {
+        return RunningShopRegistry.ofGroup(
+                shared, folder, Math.max(1, Runtime.getRuntime().availableProcessors() / 2), context.clock());
+    }
+
+    @Override
+    public Judging judging(
+            Store store,
+            Function<ExerciseId, Optional<Grader>> graders,
+            SharedProgramRunner shared,
+            JudgingMetrics metrics) {
+        BuildFingerprint edition = BuildFingerprint.of(context.content());
+        Clock clock = context.clock();
+        var submissions = SubmissionService.ofGroup(
+                graders, shared::mayRun, store, edition.text(), metrics, clock, new SecureRandom());
+        if (!settings.judging()) {
+            return new Judging(submissions, submissions::close);
+        }
+        int cores = Runtime.getRuntime().availableProcessors();
+        var worker = EmbeddedWorker.start(() -> JudgeWorker.of(store, graders, shared, edition, cores, clock));
+        return new Judging(submissions, () -> {
+            submissions.close();
+            worker.close();
+        });
+    }
+
+    @Override
+    public Person person(Context request) {
+        return RequestIdentity.of(request).signedIn().person();
+    }
+
+    @Override
+    public List<Routes> routes(AppContext app) {
+        return List.of(
+                new AuthRoutes(app, settings.group(), settings.provider()),
+                new TeacherPages(app),
+                new AssignmentPages(app));
+    }
+
+    @Override
+    public Function<Context, Html> assigned(AppContext app) {
+        return new AssignmentPages(app)::today;
+    }
+
+    @Override
+    public List<AssignedExercise> homework(Store store, Person person, ExerciseRegistry exercises) {
+        LocalDate today = LocalDate.ofInstant(context.clock().instant(), ZoneId.systemDefault());
+        return new DueAssignments(store, today).of(person, exercises);
+    }
+
+    @Override
+    public WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry) {
+        var guard = new RequestGuard(new SecureRandom(), settings.group().address());
+        return WebServer.startForGroup(settings.listen(), port, site, latest, guard, registry);
+    }
+
+    @Override
+    public List<String> startupMessage(Store store, WebServer web) {
+        String address = settings.group().address().map(Object::toString).orElse(web.address());
+        List<String> lines = new ArrayList<>();
+        lines.add("Onsite is at " + address + " (press Ctrl+C to stop it)");
+        if (!address.equals(web.address())) {
+            lines.add("This server listens on " + web.address());
+        }
+        new Invitations(store, context.clock())
+                .first()
+                .ifPresent(path -> lines.add("To become its first administrator, open " + address + path));
+        return lines;
+    }
+}

@@ -1,0 +1,147 @@
+package onsite.app;
+
+import io.javalin.http.Context;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import onsite.app.command.CommandContext;
+import onsite.app.command.RunningServer;
+import onsite.app.context.AppContext;
+import onsite.app.context.PerPersonCache;
+import onsite.app.incident.RunningShopRegistry;
+import onsite.app.models.LanguageModelSettings;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.store.DataFolder;
+import onsite.app.store.DatabaseMaintenance;
+import onsite.app.store.JudgingLocks;
+import onsite.app.store.Person;
+import onsite.app.store.Store;
+import onsite.app.submissions.JudgingMetrics;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.SubmissionService;
+import onsite.app.web.AccessToken;
+import onsite.app.web.RequestGuard;
+import onsite.app.web.Routes;
+import onsite.app.web.Site;
+import onsite.app.web.WebServer;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The single-user deployment: a SQLite file with backups, no sign-in, and the command line as a client.
+record LocalDeployment(CommandContext context, DataFolder home, int port) implements Deployment {
+    private static final Logger log = LoggerFactory.getLogger(LocalDeployment.class);
+
+    @Override
+    public Store openStore() {
+        return Store.open(home.database());
+    }
+
+    @Override
+    public SharedProgramRunner programRunner() {
+        return context.runnerForServer();
+    }
+
+    @Override
+    public Judging judging(
+            Store store,
+            Function<ExerciseId, Optional<Grader>> graders,
+            SharedProgramRunner shared,
+            JudgingMetrics metrics) {
+        var submissions = new SubmissionService(
+                graders,
+                shared::mayRun,
+                store.submissions(),
+                JudgingLocks.open(home.claims()),
+                metrics,
+                context.clock(),
+                new SecureRandom());
+        return new Judging(submissions, submissions::close);
+    }
+
+    @Override
+    public LanguageModelSettings languageModel() {
+        return new LanguageModelSettings(home.directory());
+    }
+
+    @Override
+    public RunningShopRegistry shops(SharedProgramRunner shared, Path folder) {
+        return new RunningShopRegistry(shared, folder);
+    }
+
+    @Override
+    public Person person(Context request) {
+        return Person.LOCAL;
+    }
+
+    @Override
+    public List<Routes> routes(AppContext app) {
+        return List.of();
+    }
+
+    @Override
+    public CompletableFuture<?> preload(PerPersonCache<PracticeHistory> practice) {
+        Executor threads =
+                task -> Thread.ofPlatform().daemon().name("remembering").start(task);
+        return CompletableFuture.supplyAsync(() -> practice.of(Person.LOCAL), threads)
+                .thenCompose(history -> history.readAhead(threads))
+                .exceptionally(e -> {
+                    log.debug("the practice history can't be read ahead; the first page that needs it tries again", e);
+                    return null;
+                });
+    }
+
+    @Override
+    public WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry) {
+        var random = new SecureRandom();
+        return WebServer.start(port, site, latest, new RequestGuard(random), AccessToken.of(home, random), registry);
+    }
+
+    @Override
+    public Runnable startBackgroundTasks(Store store, WebServer web) {
+        var maintenance = new DatabaseMaintenance(store, context.clock(), ZoneId.systemDefault());
+        Optional<RunningServer> announced = announce(web.port());
+        return () -> {
+            announced.ifPresent(this::withdraw);
+            maintenance.close();
+        };
+    }
+
+    /// Tells the command line where this server is. If that fails, the command line starts its own judge.
+    private Optional<RunningServer> announce(int taken) {
+        try {
+            return Optional.of(RunningServer.announce(home, taken, context.environment()));
+        } catch (IOException e) {
+            log.warn("the command line can't find this server: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void withdraw(RunningServer announced) {
+        try {
+            announced.withdraw(home);
+        } catch (IOException e) {
+            log.debug("this server's file can't be deleted; the command line ignores it", e);
+        }
+    }
+
+    @Override
+    public List<String> startupMessage(Store store, WebServer web) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Onsite is at " + web.address() + " (press Ctrl+C to stop it)");
+        if (web.needsToken()) {
+            lines.add("The first time, open " + web.token().link(web.port()));
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,219 @@
+package onsite.app;
+
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
+import onsite.app.assisted.AssistantCommand;
+import onsite.app.authoring.ContentCheckCommand;
+import onsite.app.authoring.ContentNewCommand;
+import onsite.app.authoring.ContentTableCommand;
+import onsite.app.cards.CardReviewCommand;
+import onsite.app.cards.CardsCheckCommand;
+import onsite.app.cards.CardsCommand;
+import onsite.app.cards.CardsExportCommand;
+import onsite.app.cards.CardsImportCommand;
+import onsite.app.career.ImportApplicationsCommand;
+import onsite.app.codereview.ListReviewsCommand;
+import onsite.app.coding.JudgeCommand;
+import onsite.app.coding.PrepareCommand;
+import onsite.app.coding.ProblemsCommand;
+import onsite.app.coding.StartCommand;
+import onsite.app.coding.WatchCommand;
+import onsite.app.command.CommandContext;
+import onsite.app.command.CommandErrorHandler;
+import onsite.app.history.HistoryCheckCommand;
+import onsite.app.incident.DrillCommands;
+import onsite.app.lab.LabListCommand;
+import onsite.app.lab.LabPlayCommand;
+import onsite.app.lab.LabRecordCommand;
+import onsite.app.lab.LabReplayCommand;
+import onsite.app.lab.MaelstromCommand;
+import onsite.app.offers.CompareOffersCommand;
+import onsite.app.plan.PlanCommand;
+import onsite.app.plan.TodayCommand;
+import onsite.app.progress.MemoryReplayCommand;
+import onsite.app.progress.StatsCommand;
+import onsite.app.setup.AddressCommand;
+import onsite.app.setup.BackupCommand;
+import onsite.app.setup.DoctorCommand;
+import onsite.app.setup.ExportCommand;
+import onsite.app.setup.ImportCommand;
+import onsite.app.setup.ModelsCommand;
+import onsite.app.setup.RecoverCommand;
+import onsite.app.setup.RestoreCommand;
+import onsite.app.system.EnginesCommand;
+import onsite.app.system.SystemListCommand;
+import onsite.app.system.SystemRunCommand;
+import onsite.app.systemdesign.SimulateCommand;
+import onsite.app.terminal.ExitCode;
+import onsite.app.terminal.Terminal;
+import onsite.app.worker.WorkerCommand;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// The root picocli command.
+@Command(
+        name = "onsite",
+        description = {
+            "A workbench for backend engineers who are preparing for interviews.",
+            "Without a command, it starts the web app."
+        },
+        sortOptions = false,
+        mixinStandardHelpOptions = true,
+        version = "Onsite 1")
+public final class RootCommand implements Callable<Integer> {
+    private final IntFunction<Integer> server;
+
+    @Mixin
+    private ServeCommand.Port port = new ServeCommand.Port();
+
+    private RootCommand(IntFunction<Integer> server) {
+        this.server = server;
+    }
+
+    /// Runs one command to completion.
+    ///
+    /// @param server serves on a port until shutdown, and returns the exit code
+    /// @return the exit code
+    public static int run(CommandContext context, IntFunction<Integer> server, String... words) {
+        Terminal terminal = context.terminal();
+        CommandLine line = commandsFor(context, server, words);
+        line.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
+                .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
+                .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+                .setUsageHelpWidth(Terminal.WIDTH)
+                .setExecutionExceptionHandler((e, at, parsed) -> CommandErrorHandler.report(e, terminal))
+                .setParameterExceptionHandler((e, given) -> misused(e, terminal));
+        offerHelp(line);
+        try {
+            return line.execute(words);
+        } finally {
+            terminal.out().flush();
+            terminal.err().flush();
+        }
+    }
+
+    /// Registers every subcommand, or only the one needed if the arguments start the server or the judge.
+    static CommandLine commandsFor(CommandContext context, IntFunction<Integer> server, String... words) {
+        var line = new CommandLine(new RootCommand(server)).addSubcommand(new ServeCommand(context, server));
+        if (words.length > 0 && words[0].equals("judge")) {
+            line.addSubcommand(new JudgeCommand(context));
+        } else if (!serves(words)) {
+            addCommands(line, context);
+        }
+        return line;
+    }
+
+    /// Whether the arguments start the web app. Checked early, so that startup doesn't wait for picocli to inspect
+    /// all the other commands.
+    private static boolean serves(String[] words) {
+        return words.length == 0 || words[0].equals("serve") || words[0].startsWith("--port");
+    }
+
+    private static void addCommands(CommandLine line, CommandContext context) {
+        var content = CommandGroup.of(
+                        "content",
+                        "For authors: creates and checks problems.",
+                        "Use ./onsite content check, new, table or ask.")
+                .addSubcommand(new ContentCheckCommand(context, new TemporaryServerPageChecker(context)))
+                .addSubcommand(new ContentNewCommand(context))
+                .addSubcommand(new ContentTableCommand(context))
+                .addSubcommand(new AskCommand(context))
+                .addSubcommand(new ListReviewsCommand(context));
+        var cards = new CommandLine(new CardsCommand(context))
+                .addSubcommand(new CardsExportCommand(context))
+                .addSubcommand(new CardsImportCommand(context))
+                .addSubcommand(new CardsCheckCommand(context));
+        var models = new CommandLine(new ModelsCommand(context)).addSubcommand(new ModelsCommand.Fetch(context));
+        var memory = CommandGroup.of("memory", "Shows how the memory model works.", "Use ./onsite memory replay.")
+                .addSubcommand(new MemoryReplayCommand(context));
+        var system = CommandGroup.of(
+                        "system",
+                        "Runs systems that you can load and break.",
+                        "Use ./onsite system list, run or engines.")
+                .addSubcommand(new SystemListCommand(context))
+                .addSubcommand(new SystemRunCommand(context, System.in))
+                .addSubcommand(new EnginesCommand(context));
+        var offers = CommandGroup.of("offers", "Compares job offers.", "Use ./onsite offers compare FILE….")
+                .addSubcommand(new CompareOffersCommand(context.terminal(), context.clock()));
+        var history = CommandGroup.of(
+                        "history",
+                        "Checks what concurrent clients saw.",
+                        "Use ./onsite history check --model MODEL FILE.")
+                .addSubcommand(new HistoryCheckCommand(context.terminal(), context.clock()));
+        var design = CommandGroup.of("design", "Simulates system designs.", "Use ./onsite design simulate FILE.")
+                .addSubcommand(new SimulateCommand(context.terminal()));
+        line.addSubcommand(new JudgeCommand(context))
+                .addSubcommand(new ProblemsCommand(context))
+                .addSubcommand(new StartCommand(context))
+                .addSubcommand(new WatchCommand(context))
+                .addSubcommand(new PrepareCommand(context))
+                .addSubcommand(new AssistantCommand(context))
+                .addSubcommand(content)
+                .addSubcommand(cards)
+                .addSubcommand(new CardReviewCommand(context, System.in))
+                .addSubcommand(new StatsCommand(context))
+                .addSubcommand(memory)
+                .addSubcommand(new PlanCommand(context))
+                .addSubcommand(new TodayCommand(context))
+                .addSubcommand(lab(context))
+                .addSubcommand(drill(context))
+                .addSubcommand(system)
+                .addSubcommand(design)
+                .addSubcommand(offers)
+                .addSubcommand(history)
+                .addSubcommand(new WorkerCommand(context))
+                .addSubcommand(new DoctorCommand(context))
+                .addSubcommand(new AddressCommand(context))
+                .addSubcommand(new InviteCommand(context))
+                .addSubcommand(models)
+                .addSubcommand(new ImportApplicationsCommand(context, context.keyboard()))
+                .addSubcommand(new ExportCommand(context))
+                .addSubcommand(new ImportCommand(context))
+                .addSubcommand(new BackupCommand(context))
+                .addSubcommand(new RestoreCommand(context))
+                .addSubcommand(new RecoverCommand(context));
+    }
+
+    private static CommandLine lab(CommandContext context) {
+        return CommandGroup.of(
+                        "lab",
+                        "Tests your code on simulated servers, with injected failures.",
+                        "Use ./onsite lab list, replay, play, run or record.")
+                .addSubcommand(new LabListCommand(context))
+                .addSubcommand(new MaelstromCommand(context))
+                .addSubcommand(new LabReplayCommand(context))
+                .addSubcommand(new LabPlayCommand(context))
+                .addSubcommand(new LabRecordCommand(context));
+    }
+
+    private static CommandLine drill(CommandContext context) {
+        CommandLine drill = CommandGroup.of(
+                "drill",
+                "Puts you on call for a shop in which something breaks.",
+                "Use ./onsite drill list, start, status, do, pin, tell or stop.");
+        DrillCommands.all(context).forEach(drill::addSubcommand);
+        return drill;
+    }
+
+    private static void offerHelp(CommandLine line) {
+        line.getSubcommands().values().forEach(command -> {
+            command.getCommandSpec().mixinStandardHelpOptions(true);
+            offerHelp(command);
+        });
+    }
+
+    @Override
+    public Integer call() {
+        return ServeCommand.serve(server, port);
+    }
+
+    private static int misused(CommandLine.ParameterException e, Terminal terminal) {
+        String command = e.getCommandLine().getCommandSpec().qualifiedName();
+        terminal.err().println(e.getMessage());
+        terminal.err().println("Help: " + command.replaceFirst("^onsite", "./onsite") + " --help");
+        return ExitCode.BAD_INPUT;
+    }
+}

@@ -1,0 +1,141 @@
+package onsite.app;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import onsite.app.coding.CommandRoutes;
+import onsite.app.command.CommandContext;
+import onsite.app.context.AppContext;
+import onsite.app.context.PerPersonCache;
+import onsite.app.incident.CapacityPages;
+import onsite.app.incident.DrillPages;
+import onsite.app.incident.RunningShopRegistry;
+import onsite.app.mock.LiveRooms;
+import onsite.app.mock.LiveSocketRoutes;
+import onsite.app.mock.LocalNetworkSharing;
+import onsite.app.mock.MockContext;
+import onsite.app.mock.MockSessionService;
+import onsite.app.mock.SharedRoundPages;
+import onsite.app.plan.NextStepRecommender;
+import onsite.app.plan.StudyPlanService;
+import onsite.app.plan.TodaysList;
+import onsite.app.practice.ExerciseSearch;
+import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.progress.LoopReadiness;
+import onsite.app.rounds.RoundScorer;
+import onsite.app.setup.ModelHub;
+import onsite.app.speaking.Recordings;
+import onsite.app.speaking.SpeakingPages;
+import onsite.app.store.DataFolder;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Person;
+import onsite.app.store.Store;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.SubmissionService;
+import onsite.app.system.LiveSystems;
+import onsite.app.web.Routes;
+import onsite.app.web.Site;
+import onsite.app.web.Templates;
+import onsite.catalog.snapshot.Content;
+import onsite.listening.models.ModelStore;
+import onsite.listening.questions.QuestionMatcher;
+
+/// Wires the pages and the API for one version of the content. In development, they're rebuilt when the content
+/// changes; this record's components are reused.
+record SiteFactory(
+        CommandContext context,
+        DataFolder home,
+        Store store,
+        ModelStore models,
+        Deployment deployment,
+        SharedProgramRunner shared,
+        SubmissionService submissions,
+        LiveRooms live,
+        LocalNetworkSharing network,
+        LiveSystems systems,
+        RunningShopRegistry shops,
+        Recordings recordings,
+        Templates templates,
+        PrometheusMeterRegistry registry,
+        SecureRandom random) {
+
+    PerPersonCache<PracticeHistory> practice(Content content) {
+        return new PerPersonCache<>(person -> context.practice(content, store.journal(person)));
+    }
+
+    Site site(Content content, PerPersonCache<PracticeHistory> practice) {
+        Clock clock = context.clock();
+        var plans = new PerPersonCache<>(person -> new StudyPlanService(content, practice.of(person), clock));
+        var lists = new PerPersonCache<>(person ->
+                new TodaysList(store.journal(person), content.decks(), practice.of(person), plans.of(person)));
+        var next = new PerPersonCache<>(
+                person -> new NextStepRecommender(lists.of(person), practice.of(person), plans.of(person)));
+        var scores = new PerPersonCache<>(
+                person -> new RoundScorer(store.journal(person), content.catalog(), ExerciseStage::ids, clock));
+        var readiness =
+                new PerPersonCache<>(person -> readiness(person, content, practice.of(person), scores.of(person)));
+        var sessions = new PerPersonCache<>(person -> new MockSessionService(
+                store.journal(person),
+                scores.of(person),
+                clock,
+                random,
+                readiness.of(person)::foreseen,
+                live::changed));
+        var app = new AppContext(
+                content,
+                store,
+                deployment::person,
+                practice,
+                person -> next.of(person)
+                        .steps(deployment.homework(
+                                store, person, practice.of(person).exercises())),
+                person -> sessions.of(person).ownRooms(),
+                new ExerciseSearch(),
+                models,
+                new QuestionMatcher(models),
+                deployment.languageModel(),
+                submissions,
+                shared::toolchain,
+                shared::canRun,
+                (problem, input) -> shared.judge().validate(problem, input),
+                templates,
+                clock,
+                ZoneId.systemDefault(),
+                random);
+        var mocks = new MockContext(app, sessions, live, shared::canRun);
+        var pages = new PageRoutes(
+                app,
+                readiness,
+                plans,
+                lists,
+                mocks,
+                systems,
+                shared,
+                home.directory(),
+                ModelHub.of(context.environment()),
+                deployment.assigned(app));
+        List<Routes> routes = new ArrayList<>(deployment.routes(app));
+        routes.addAll(List.of(new ApiRoutes(app, registry), pages, new LiveSocketRoutes(mocks)));
+        routes.add(new CommandRoutes(app, context, home));
+        routes.add(new SharedRoundPages(mocks, network));
+        routes.add(new SpeakingPages(app, recordings));
+        routes.add(new DrillPages(app, shops));
+        routes.add(new CapacityPages(app, shops));
+        context.features().forEach(feature -> routes.add(feature.pages(app)));
+        return new Site(routes, pages);
+    }
+
+    private LoopReadiness readiness(Person person, Content content, PracticeHistory practice, RoundScorer scores) {
+        return new LoopReadiness(
+                store.journal(person).entries(EntryKind.TARGET),
+                practice,
+                practice.rounds(),
+                scores::vote,
+                content.interview(),
+                context.clock());
+    }
+}

@@ -1,0 +1,196 @@
+package onsite.app.assisted;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import onsite.app.assisted.AssistedStep.Event;
+import onsite.app.editor.MultiFileDiff;
+import onsite.app.models.ModelServer;
+import onsite.app.submissions.EditorCode;
+import onsite.app.web.Html;
+import onsite.app.web.JsonResponses;
+import onsite.app.web.Markdown;
+import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.assisted.TestRun;
+
+/// The view model of an assisted round's workspace. It never reveals whether a proposal is correct.
+///
+/// @param model the candidate's own language model, if they have one
+public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model, Instant now) {
+    public static final int REPAIR_MINUTES = 5;
+
+    /// @param mine whether the candidate said it
+    public record Line(String speaker, boolean mine, Html text) {}
+
+    /// @param number identifies the proposal in a form
+    /// @param fits false if the candidate has to copy it by hand
+    public record Open(
+            int number,
+            String speaker,
+            String title,
+            Html says,
+            MultiFileDiff changes,
+            boolean fits,
+            boolean prepared) {}
+
+    public AssistedExercise exercise() {
+        return round.exercise();
+    }
+
+    public boolean isCoding() {
+        return round.phase() == AssistedRound.Phase.CODING;
+    }
+
+    public boolean isRepair() {
+        return round.phase() == AssistedRound.Phase.OVER;
+    }
+
+    public long seconds() {
+        AssistedStep start = round.first(Event.REOPENED).orElse(round.steps().getFirst());
+        return Duration.between(start.at(), now).toSeconds();
+    }
+
+    public int secondsMost() {
+        return 60 * (isRepair() ? REPAIR_MINUTES : exercise().about().minutes());
+    }
+
+    public Html task(int stage) {
+        return Markdown.render(exercise().stage(stage).task());
+    }
+
+    /// The README without its title, which the page already shows.
+    public Html readme() {
+        return Markdown.render(exercise().readme().replaceFirst("\\A# .*", ""));
+    }
+
+    /// The latest test results. During the repair, they're the debrief's until the candidate reruns the tests.
+    public Optional<TestRun> tests() {
+        int since = round.first(Event.REOPENED).map(AssistedStep::number).orElse(0);
+        return round.lastTested()
+                .filter(step -> step.number() > since)
+                .flatMap(step -> step.json(TestRun.class))
+                .or(() -> round.replay().filter(_ -> isRepair()).map(HiddenTestReplay::last));
+    }
+
+    public boolean areTestsOld() {
+        return !isRepair()
+                && round.lastTested()
+                        .filter(step -> !step.files().equals(round.files()))
+                        .isPresent();
+    }
+
+    public List<Line> lines() {
+        var lines = new ArrayList<Line>();
+        List<ProposalOffer> offers = round.offers();
+        for (AssistedStep step : round.steps()) {
+            if (step.event() == Event.ASKED) {
+                lines.add(new Line("You", true, plain(step.get("text"))));
+            } else if (step.event() == Event.REPLIED) {
+                lines.add(new Line(speaker(step), false, Markdown.render(step.get("text"))));
+            }
+            offers.stream()
+                    .filter(offer -> offer.made().number() == step.number())
+                    .filter(offer -> offer.closed().isPresent())
+                    .map(offer -> offer.proposal().title() + " (" + state(offer) + ")")
+                    .forEach(text -> lines.add(new Line(speaker(step), false, plain(text))));
+        }
+        return lines;
+    }
+
+    private static Html plain(String text) {
+        return Markdown.render(text.replaceAll("\\p{Punct}", "\\\\$0"));
+    }
+
+    private static String state(ProposalOffer offer) {
+        if (offer.isApplied()) {
+            return offer.isKept() ? "applied" : "undone";
+        }
+        return offer.decision().isPresent() ? "discarded" : "left open";
+    }
+
+    static String speaker(AssistedStep step) {
+        return step.get("model").isEmpty() ? "Assistant" : "Assistant (AI: " + step.get("model") + ")";
+    }
+
+    public Optional<Open> open() {
+        return round.open()
+                .map(offer -> new Open(
+                        offer.made().number(),
+                        speaker(offer.made()),
+                        offer.proposal().title(),
+                        Markdown.render(offer.proposal().says()),
+                        offer.changes(round.files()),
+                        offer.fits(round.files()),
+                        !offer.isByModel()));
+    }
+
+    /// The title of the proposal that Undo would revert.
+    public Optional<String> undoable() {
+        return round.undoable().map(offer -> offer.proposal().title());
+    }
+
+    public boolean mayAskModel() {
+        return model.filter(server -> ModelAssistant.isAllowed(round, server)).isPresent();
+    }
+
+    /// Whether the results are the debrief's, which lack the candidate's own tests.
+    public boolean areTestsFromDebrief() {
+        return isRepair()
+                && round.first(Event.REOPENED)
+                        .filter(start -> round.all(Event.TESTED).noneMatch(step -> step.number() > start.number()))
+                        .isPresent();
+    }
+
+    /// The file to open first: the stage's tests while coding, and afterward a source file that the candidate
+    /// should read.
+    private String firstFile() {
+        String tests = exercise().stage(round.stage()).tests();
+        if (isCoding()) {
+            return tests;
+        }
+        Stream<String> blamed = isRepair()
+                ? AssistedDebrief.of(round).decisions().stream()
+                        .filter(each -> each.outcome() == ProposalDecision.Outcome.MISSED)
+                        .flatMap(each -> each.blamed().stream())
+                        .map(ProposalDecision.Blamed::file)
+                : Stream.empty();
+        Stream<String> changed = MultiFileDiff.between(exercise().starter(), round.files()).files().stream()
+                .map(MultiFileDiff.File::name);
+        return Stream.concat(blamed, changed)
+                .filter(name -> round.files().containsKey(name))
+                .filter(name -> !name.equals(exercise().dialect().ownTests()))
+                .findFirst()
+                .orElse(tests);
+    }
+
+    /// The JSON configuration for `assisted.js`.
+    public Html json() {
+        AssistedExercise exercise = exercise();
+        var files = new TreeMap<>(round.files());
+        var starter = new TreeMap<>(exercise.starter());
+        var given = exercise.given(round.stage());
+        files.putAll(given);
+        starter.putAll(given);
+        ObjectNode json = JsonResponses.object()
+                .put("address", round.address())
+                .put("language", exercise.about().language().id())
+                .put("version", round.version())
+                .put("text", EditorCode.join(files))
+                .put("first", firstFile())
+                .put("tests", exercise.dialect().ownTests())
+                .put("frozen", !isCoding() && !isRepair());
+        given.keySet().forEach(json.putArray("locked")::add);
+        var reserved = json.putArray("reserved");
+        exercise.tests().keySet().forEach(reserved::add);
+        exercise.hidden().keySet().forEach(reserved::add);
+        reserved.add(exercise.dialect().question());
+        return EditorCode.script(
+                json,
+                List.of(EditorCode.of(exercise.about().language(), true, EditorCode.join(starter), Optional.empty())));
+    }
+}

@@ -1,0 +1,71 @@
+package onsite.app.cards;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.OwnDeck;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.Journal;
+import onsite.app.web.Routes;
+import onsite.app.web.Tab;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Card;
+import onsite.exercise.Deck;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+
+/// Registers flashcards as an exercise type.
+public final class CardsFeature implements Feature {
+    private static final Duration EXPECTED = Duration.ofMinutes(2);
+
+    @Override
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        List<Exercise> cards = content.decks().decks().values().stream()
+                .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, deck, card.topics())))
+                .toList();
+        return new ExerciseCollection(
+                ExerciseId.CARD,
+                "Cards",
+                () -> OwnDeck.of(journal)
+                        .map(own -> Stream.concat(
+                                        own.cards().stream().map(card -> exercise(card, own, List.of())),
+                                        cards.stream())
+                                .toList())
+                        .orElse(cards),
+                PracticeListing.of("Cards", 80, "/practice/card", "Review key facts just before you'd forget them.")
+                        .linking(new Tab("Write a card", OwnCardPages.PATH)));
+    }
+
+    @Override
+    public Routes pages(AppContext app) {
+        return routes -> {
+            new CardReviewPages(app).addTo(routes);
+            new OwnCardPages(app).addTo(routes);
+        };
+    }
+
+    private static Exercise exercise(Card card, Deck deck, List<String> topics) {
+        return new Exercise(
+                ExerciseId.card(card.id()),
+                card.question()
+                        .replaceFirst("^```.*\n", "")
+                        .lines()
+                        .takeWhile(line -> !line.isBlank() && !line.startsWith("```"))
+                        .collect(Collectors.joining(" "))
+                        .replace("`", ""),
+                List.of(),
+                Difficulty.EASY,
+                deck.name(),
+                topics,
+                deck.rounds().stream().sorted().toList(),
+                EXPECTED,
+                Optional.empty(),
+                card.question());
+    }
+}

@@ -1,0 +1,280 @@
+package onsite.app.career;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.career.BoardView.Card;
+import onsite.app.career.BoardView.Chance;
+import onsite.app.career.BoardView.Column;
+import onsite.app.career.BoardView.Ended;
+import onsite.app.career.BoardView.Next;
+import onsite.app.context.AppContext;
+import onsite.career.application.Application;
+import onsite.career.application.ApplicationBoard;
+import onsite.career.application.Appointment;
+import onsite.career.application.DateLabels;
+import onsite.career.application.EmailType;
+import onsite.career.application.FollowUp;
+import onsite.career.application.Stage;
+import onsite.career.application.StagePassRate;
+import onsite.career.application.TrackedApplication;
+import onsite.career.application.TrackedApplication.Change;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.HiringProcess;
+import onsite.exercise.interview.HiringProcess.FunnelStep;
+
+/// Builds the view of the application board.
+final class BoardPresenter {
+    static final String EMAIL_TIME = "5 min";
+
+    private final ApplicationBoard board;
+    private final LocalDate today;
+    private final List<FollowUp> followUps;
+    private final Map<String, FollowUp> firstFollowUps = new HashMap<>();
+    private final Optional<HiringProcess> usual;
+    private final List<String> companies;
+
+    BoardPresenter(ApplicationBoard board, AppContext app) {
+        this.board = board;
+        this.today = board.today();
+        this.followUps = board.followUps();
+        followUps.forEach(each -> firstFollowUps.putIfAbsent(each.application().id(), each));
+        this.usual = app.interview().process();
+        this.companies = app.interview().companies().values().stream()
+                .map(Company::name)
+                .sorted()
+                .toList();
+    }
+
+    /// @param changed the id of the application that the candidate just changed
+    BoardView view(Optional<String> changed, ApplicationForm adding) {
+        return new BoardView(
+                changed.flatMap(this::changed),
+                board.all().isEmpty() ? Optional.empty() : Optional.of(next()),
+                (int) board.open()
+                        .map(each -> each.now().stage())
+                        .filter(stage -> stage != Stage.SAVED && stage != Stage.SIGNED)
+                        .count(),
+                Stream.of(Stage.values())
+                        .map(this::column)
+                        .filter(each ->
+                                each.stage() != Stage.SAVED || !each.cards().isEmpty())
+                        .toList(),
+                board.all().stream()
+                        .filter(each -> !each.now().isOpen())
+                        .map(each -> new Ended(
+                                each.id(),
+                                each.company() + (board.role(each).isEmpty() ? "" : " (" + board.role(each) + ")"),
+                                new ApplicationStatus(
+                                                each.now().stage(), each.now().outcome())
+                                        .label(),
+                                DateLabels.brief(each.since(), today),
+                                followUp(each)
+                                        .filter(FollowUp::due)
+                                        .map(FollowUp::brief)
+                                        .orElse("")))
+                        .toList(),
+                StagePassRate.of(board.all(), today).stream()
+                        .filter(odds -> odds.decided() > 0)
+                        .map(this::chance)
+                        .toList(),
+                usual,
+                companies,
+                adding);
+    }
+
+    private Optional<BoardView.Changed> changed(String id) {
+        return board.all().stream()
+                .filter(each -> each.id().equals(id))
+                .filter(each -> !words(each, each.changes().size() - 1).isEmpty())
+                .findFirst()
+                .map(each -> new BoardView.Changed(
+                        id,
+                        each.changes().getLast().at().toEpochMilli(),
+                        each.company() + ": " + words(each, each.changes().size() - 1),
+                        needsDate(each.now())));
+    }
+
+    private static boolean needsDate(Application now) {
+        return now.isOpen() && now.next().isEmpty() && (now.stage().hasInterviews() || now.stage() == Stage.OFFER);
+    }
+
+    /// Describes a change, such as `Checked in`; empty if only details were edited.
+    static String words(TrackedApplication application, int index) {
+        Change change = application.changes().get(index);
+        Application after = change.after();
+        Optional<Application> before = index == 0
+                ? Optional.empty()
+                : Optional.of(application.changes().get(index - 1).after());
+        if (before.filter(there -> there.outcome() == after.outcome()).isEmpty() && !after.isOpen()) {
+            return after.outcome().label();
+        }
+        if (change.sent().isPresent()) {
+            return change.sent().get().sent();
+        }
+        return before.filter(there -> there.stage() == after.stage())
+                        .filter(there -> there.outcome() == after.outcome())
+                        .isPresent()
+                ? ""
+                : after.stage().label();
+    }
+
+    private Next next() {
+        return followUps.stream()
+                .findFirst()
+                .map(first -> first.isPressing(today) && first.is(Appointment.Kind.INTERVIEW)
+                        ? interview(first)
+                        : first.due() ? due(first) : upcoming(first))
+                .orElseGet(this::nothingPlanned);
+    }
+
+    private Next interview(FollowUp next) {
+        return new Next(
+                next.when(today),
+                "",
+                next.title(),
+                next.why(),
+                "Open the checklist",
+                "/day",
+                "Open " + next.application().company(),
+                address(next.application().id()),
+                "appointment");
+    }
+
+    private Next upcoming(FollowUp next) {
+        return new Next(
+                "Nothing due today",
+                "",
+                next.title()
+                        + " "
+                        + DateLabels.in(next.on(), today)
+                        + next.time().map(time -> " at " + time).orElse(""),
+                next.why(),
+                "Open " + next.application().company(),
+                address(next.application().id()),
+                "",
+                "",
+                "appointment");
+    }
+
+    private Next nothingPlanned() {
+        Optional<TrackedApplication> signed = board.signed();
+        Optional<TrackedApplication> saved =
+                board.open().filter(each -> each.now().stage() == Stage.SAVED).findFirst();
+        if (signed.isEmpty() && saved.isPresent()) {
+            return new Next(
+                    "Nothing due today",
+                    "",
+                    "Apply to " + saved.get().company(),
+                    "You saved this job, but haven't applied yet.",
+                    "Open " + saved.get().company(),
+                    address(saved.get().id()),
+                    "",
+                    "",
+                    "letter");
+        }
+        return new Next(
+                "Nothing due today",
+                "",
+                signed.map(each -> "You signed with " + each.company()).orElse("Apply to another company"),
+                signed.isPresent() ? "Congratulations!" : "Aim for 10 or 20 applications, not just one.",
+                signed.map(each -> "Open " + each.company()).orElse("Add an application"),
+                signed.map(each -> address(each.id())).orElse("#add"),
+                "",
+                "",
+                "letter");
+    }
+
+    private Next due(FollowUp due) {
+        boolean offer = due.application().now().stage() == Stage.OFFER;
+        String page = address(due.application().id());
+        String eyebrow = due.isFixed() && !due.on().isBefore(today) ? due.when(today) : DateLabels.due(due.on(), today);
+        boolean answers = due.is(Appointment.Kind.ANSWER);
+        return new Next(
+                eyebrow,
+                due.letter().isPresent() ? EMAIL_TIME : "",
+                due.title(),
+                due.why(),
+                due.letter().isPresent()
+                        ? "Write the email"
+                        : answers
+                                ? "Compare your offers"
+                                : "Open " + due.application().company(),
+                answers
+                        ? "/offers"
+                        : due.letter().map(each -> letter(page, each)).orElse(page),
+                answers
+                        ? "Open " + due.application().company()
+                        : due.letter().isPresent()
+                                ? offer
+                                        ? "See the offer"
+                                        : "Open " + due.application().company()
+                                : "",
+                answers || !offer ? page : "/offers",
+                due.letter().isPresent() ? "letter" : answers ? "offer" : "appointment");
+    }
+
+    static String address(String id) {
+        return "/applications/" + id;
+    }
+
+    static String letter(String page, EmailType letter) {
+        return page + "/write/" + letter.id();
+    }
+
+    private Optional<FollowUp> followUp(TrackedApplication application) {
+        return Optional.ofNullable(firstFollowUps.get(application.id()));
+    }
+
+    private String when(FollowUp each) {
+        return each.on().isBefore(today) ? "Overdue" : each.when(today);
+    }
+
+    private Column column(Stage stage) {
+        return new Column(
+                stage,
+                board.open()
+                        .filter(each -> each.now().stage() == stage)
+                        .map(this::card)
+                        .toList());
+    }
+
+    private Card card(TrackedApplication each) {
+        List<FollowUp> all = board.followUps(each);
+        Stream<FollowUp> fixed = all.stream().filter(FollowUp::isFixed);
+        Stream<FollowUp> other = all.stream()
+                .filter(next -> !next.isFixed())
+                .filter(next -> next.due() || all.stream().noneMatch(FollowUp::isFixed))
+                .limit(1);
+        List<BoardView.Line> lines = Stream.concat(fixed, other)
+                .map(next -> new BoardView.Line(next.brief(), when(next), next.due() || next.isPressing(today)))
+                .toList();
+        return new Card(
+                each.id(),
+                each.company(),
+                board.role(each),
+                lines.isEmpty() && each.isSilent(today)
+                        ? List.of(new BoardView.Line("No news since", DateLabels.brief(each.since(), today), false))
+                        : lines,
+                each.now().stage().next());
+    }
+
+    private Chance chance(StagePassRate odds) {
+        Stage to = odds.stage().next().orElseThrow();
+        return new Chance(
+                odds, to, count(odds.stage()).flatMap(from -> count(to).map(passed -> (double) passed / from)));
+    }
+
+    /// How many applications reach this stage in the typical hiring funnel.
+    private Optional<Integer> count(Stage stage) {
+        String id = stage == Stage.APPLIED ? "application" : stage.id();
+        return usual.stream()
+                .flatMap(process -> process.funnel().stream())
+                .filter(step -> step.stage().equals(id) && step.count() > 0)
+                .map(FunnelStep::count)
+                .findFirst();
+    }
+}

@@ -1,0 +1,94 @@
+package onsite.app.career;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.store.EntryKind;
+import onsite.app.store.EntryKind.Text;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.SubmissionId;
+import onsite.app.web.Form;
+import onsite.app.web.FormParams;
+import onsite.app.web.FormattedTime;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.Routes;
+import onsite.career.application.ApplicationBoard;
+import onsite.career.application.Appointment;
+import onsite.career.application.FollowUp;
+import onsite.exercise.interview.InterviewDayGuide;
+
+/// Routes for the interview day page: checklists, a breathing exercise, and the candidate's list of wins.
+public final class InterviewDayPages implements Routes {
+    private static final InterviewDayGuide NOTHING =
+            new InterviewDayGuide(List.of(), new InterviewDayGuide.Breathing(4, 4, 4, 4, 5), List.of(), List.of());
+
+    private final AppContext app;
+
+    public InterviewDayPages(AppContext app) {
+        this.app = app;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get("/day", context -> show(app.user(context), context, new Form(Map.of())));
+        routes.post("/day/wins", this::add);
+        routes.post("/day/wins/{id}/strike", this::strike);
+    }
+
+    private void show(UserContext user, Context context, Form form) {
+        ApplicationBoard board = ApplicationPages.board(app, user);
+        var view = new InterviewDayView(
+                app.interview().day().orElse(NOTHING),
+                nextInterview(board),
+                board.today(),
+                wins(user).current().reversed().stream()
+                        .map(win -> new InterviewDayView.Noted(
+                                win.id(), win.body().text(), FormattedTime.of(win.addedAt(), app.now(), app.zone())))
+                        .toList(),
+                form);
+        app.show(context, "career/day", "Interview day", PageLayout.Section.JOBS, view);
+    }
+
+    private static Optional<FollowUp> nextInterview(ApplicationBoard board) {
+        return board.fixed().stream()
+                .filter(each -> each.is(Appointment.Kind.INTERVIEW))
+                .findFirst();
+    }
+
+    private void add(Context context) {
+        UserContext user = app.user(context);
+        var form = new Form(FormParams.typed(context, List.of("text"), Integer.MAX_VALUE));
+        String text = form.value("text");
+        form.require("text", "Write down something that went well.");
+        if (text.length() > Text.CHARACTERS_MAX) {
+            form.complain("text", "Use at most " + Text.CHARACTERS_MAX + " characters.");
+        }
+        if (form.hasComplaints()) {
+            context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            show(user, context, form);
+            return;
+        }
+        wins(user).put(SubmissionId.next(app.now(), app.random()).text(), new Text(text), app.now());
+        context.redirect("/day#wins", HttpStatus.SEE_OTHER);
+    }
+
+    private void strike(Context context) {
+        UserContext user = app.user(context);
+        String id = context.pathParam("id");
+        if (wins(user).find(id).isEmpty()) {
+            throw new HttpErrorException(404, "No such win", "This note no longer exists.");
+        }
+        wins(user).remove(id, app.now());
+        context.redirect("/day#wins", HttpStatus.SEE_OTHER);
+    }
+
+    private static JournalEntries<Text> wins(UserContext user) {
+        return user.journal().entries(EntryKind.WIN);
+    }
+}

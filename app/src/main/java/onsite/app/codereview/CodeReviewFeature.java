@@ -1,0 +1,76 @@
+package onsite.app.codereview;
+
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import onsite.app.context.AppContext;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.LazyContent;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.Journal;
+import onsite.app.web.Routes;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.Teaser;
+import onsite.exercise.interview.RoundType;
+import onsite.explorer.Kata;
+import onsite.explorer.KataCatalog;
+
+/// Registers code reviews as an exercise type.
+public final class CodeReviewFeature implements Feature {
+    static final String KIND = ExerciseRegistry.REVIEWS;
+    static final int MINUTES = 10;
+
+    static final Exercise THREADS = exercise(
+            "threads",
+            "Review five concurrent classes",
+            "It works on one thread. Does it work on two?",
+            "Five classes claim to be thread-safe. Which would you merge?");
+
+    private static final Exercise PROBLEMS = exercise(
+            "problems",
+            "Review five solutions",
+            "It passes the examples. Is it done?",
+            "Five solutions pass their examples. Which would you merge?");
+
+    private final LazyContent<ReviewProgramPool> problems =
+            new LazyContent<>(content -> ReviewProgramPool.ofProblems(content.catalog(), content.root()));
+    private final LazyContent<SortedMap<Slug, Kata>> katas =
+            new LazyContent<>(content -> KataCatalog.read(content.root()).katas());
+
+    private static Exercise exercise(String slug, String name, String question, String text) {
+        return new Exercise(
+                        new ExerciseId(KIND, new Slug(slug)),
+                        name,
+                        List.of("code review", "pull request", "Is it done?"),
+                        Difficulty.MEDIUM,
+                        "Code reviews",
+                        List.of(),
+                        List.of(RoundType.CODE_REVIEW),
+                        Duration.ofMinutes(MINUTES),
+                        Optional.empty(),
+                        text)
+                .with(new Teaser(question, ""));
+    }
+
+    @Override
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        // A content folder without `reviews.tsv` has nothing to review.
+        List<Exercise> rounds =
+                Files.exists(content.root().resolve(ReviewProgramPool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();
+        return new ExerciseCollection(
+                KIND, "Code reviews", () -> rounds, PracticeListing.REVIEWS.inChapter("Code reviews"));
+    }
+
+    @Override
+    public Routes pages(AppContext app) {
+        return new CodeReviewPages(app, () -> problems.of(app.content()), () -> katas.of(app.content()));
+    }
+}

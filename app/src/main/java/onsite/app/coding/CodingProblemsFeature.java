@@ -1,0 +1,100 @@
+package onsite.app.coding;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.context.Feature;
+import onsite.app.editor.CodePages;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.LazyContent;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.Journal;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.web.Routes;
+import onsite.app.web.Tab;
+import onsite.catalog.Catalog;
+import onsite.catalog.TeaserFiles;
+import onsite.catalog.guide.Roadmap;
+import onsite.catalog.snapshot.Content;
+import onsite.coach.evidence.ExpectedTime;
+import onsite.exercise.Category;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundType;
+import onsite.judge.ProblemGrader;
+
+/// Registers coding problems as an exercise type.
+public final class CodingProblemsFeature implements Feature {
+    private static final PracticeListing LISTING = PracticeListing.CODING
+            .inChapters(
+                    Exercise::group,
+                    PracticeListing.CATEGORIES.stream().map(Category::label).toList())
+            .linking(new Tab("Your topics", "/roadmap"), new Tab("When to use which", "/approaches"));
+
+    private final LazyContent<List<Exercise>> listed =
+            LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));
+
+    @Override
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        return shelf(listed.of(content));
+    }
+
+    public static ExerciseCollection shelf(Catalog catalog) {
+        return shelf(exercises(catalog));
+    }
+
+    private static ExerciseCollection shelf(List<Exercise> problems) {
+        return new ExerciseCollection(ExerciseId.PROBLEM, "Problems", () -> problems, LISTING);
+    }
+
+    private static List<Exercise> exercises(Catalog catalog) {
+        List<Roadmap.Topic> roadmap =
+                catalog.guide().roadmap().map(Roadmap::topics).orElse(List.of());
+        return catalog.problems().values().stream()
+                .map(problem -> exercise(problem, roadmap))
+                .toList();
+    }
+
+    @Override
+    public Routes pages(AppContext app) {
+        return new CodePages<>(
+                app,
+                ExerciseId.PROBLEM,
+                new ProblemTask(),
+                slug -> app.catalog().problem(slug).orElseThrow());
+    }
+
+    @Override
+    public Optional<Grader> grader(ExerciseId exercise, Content content, SharedProgramRunner shared) {
+        return content.catalog().problem(exercise).map(problem -> new ProblemGrader(problem, shared::judge));
+    }
+
+    private static Exercise exercise(Problem problem, List<Roadmap.Topic> roadmap) {
+        SequencedSet<String> topics = new LinkedHashSet<>(problem.topics());
+        roadmap.stream()
+                .filter(topic -> topic.problems().contains(problem.slug()))
+                .forEach(topic -> topics.add(topic.id()));
+        return new Exercise(
+                ExerciseId.problem(problem.slug()),
+                problem.name(),
+                Stream.concat(
+                                problem.aliases().stream(),
+                                problem.similarTo().stream().map(task -> "Similar to " + task))
+                        .toList(),
+                problem.difficulty(),
+                problem.category().label(),
+                List.copyOf(topics),
+                List.of(RoundType.CODING, RoundType.DEBUGGING),
+                ExpectedTime.of(problem.difficulty()),
+                Optional.empty(),
+                problem.statement(),
+                TeaserFiles.read(problem.directory(), problem.directory()).teaser(),
+                List.of(Language.values()));
+    }
+}

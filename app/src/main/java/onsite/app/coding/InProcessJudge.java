@@ -1,0 +1,56 @@
+package onsite.app.coding;
+
+import onsite.app.command.CommandContext;
+import onsite.app.submissions.LanguageLookup;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.StallRetryingGrader;
+import onsite.app.submissions.VerdictOnlyGrader;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.Terminal;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.judge.ProblemGrader;
+
+/// Judges any exercise type in the command line's own process, when no server does.
+final class InProcessJudge implements AutoCloseable {
+    private final CommandContext context;
+    private final SharedProgramRunner own;
+
+    /// @param own opened lazily
+    InProcessJudge(CommandContext context, SharedProgramRunner own) {
+        this.context = context;
+        this.own = own;
+    }
+
+    /// @return the exit code
+    /// @throws BadInputException if the exercise has no grader, or the language isn't installed
+    int run(JudgeTask task, Terminal terminal) throws InterruptedException {
+        Grader grader = task.problem()
+                .<Grader>map(each -> new ProblemGrader(each, own::judge))
+                .orElseGet(() -> grader(task.submission().exercise()));
+        Language language = task.submission().language();
+        LanguageLookup.require(own.runner().toolchain(language), language, BadInputException::new);
+        Grader wanted = task.explain() ? grader : new VerdictOnlyGrader(grader);
+        return task.run(new StallRetryingGrader(wanted, context.clock()), terminal);
+    }
+
+    /// Generates tests in the background. Never asks whether code may run without a sandbox.
+    void prepare(Problem problem, Language language) {
+        if (own.mayRun()) {
+            new ProblemGrader(problem, own::judge).prepare(language);
+        }
+    }
+
+    private Grader grader(ExerciseId exercise) {
+        return context.grader(exercise, context.loadContent(), own)
+                .orElseThrow(() ->
+                        new BadInputException("There's no exercise " + exercise + " that you can submit code for."));
+    }
+
+    @Override
+    public void close() {
+        own.close();
+    }
+}

@@ -1,0 +1,147 @@
+package onsite.app.coding;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.editor.SubmissionView;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.NextStep;
+import onsite.app.store.StoredSubmission;
+import onsite.app.store.SubmissionId;
+import onsite.app.submissions.SubmissionHistoryView;
+import onsite.app.web.FormParams;
+import onsite.app.web.Html;
+import onsite.app.web.PageLayout;
+import onsite.app.web.Routes;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Problem;
+
+/// Routes for the submission history, and for a single submission.
+public final class SubmissionHistoryPages implements Routes {
+    private static final int PAGE = 50;
+
+    private final AppContext app;
+
+    public SubmissionHistoryPages(AppContext app) {
+        this.app = app;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get("/submissions", this::all);
+        routes.get("/problems/{slug}/submissions", this::ofProblem);
+        routes.get("/submissions/{id}", this::one);
+        routes.get("/submissions/{id}/result", this::result);
+        routes.post("/submissions/{id}/judge", this::judge);
+        routes.post("/submissions/{id}/rating", this::correct);
+    }
+
+    private void judge(Context context) {
+        UserContext user = app.user(context);
+        StoredSubmission stored = user.lookup().submission(context);
+        app.submissions().judge(stored);
+        context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
+    }
+
+    private void correct(Context context) {
+        UserContext user = app.user(context);
+        StoredSubmission stored = user.lookup().submission(context);
+        user.journal().done().correct(stored.id(), FormParams.rating(context), app.now());
+        context.redirect("/submissions/" + stored.id().text(), HttpStatus.SEE_OTHER);
+    }
+
+    private void all(Context context) {
+        UserContext user = app.user(context);
+        list(user, context, Optional.ofNullable(context.queryParam("for")).map(user.lookup()::exercise));
+    }
+
+    private void ofProblem(Context context) {
+        UserContext user = app.user(context);
+        list(user, context, Optional.of(user.lookup().problem(context).id()));
+    }
+
+    private void list(UserContext user, Context context, Optional<ExerciseId> exercise) {
+        Optional<SubmissionId> before =
+                Optional.ofNullable(context.queryParam("before")).flatMap(SubmissionId::of);
+        List<StoredSubmission> found = user.journal().history().newest(exercise, before, PAGE + 1);
+        List<SubmissionHistoryView.Row> rows = found.stream()
+                .limit(PAGE)
+                .map(stored -> SubmissionHistoryView.Row.of(
+                        stored, named(user, stored.submission().exercise()), user.results()))
+                .toList();
+        String address = exercise.map(SubmissionHistoryView::address).orElse("/submissions");
+        Optional<String> older = found.size() > PAGE
+                ? Optional.of(address
+                        + (address.contains("?") ? "&" : "?")
+                        + "before="
+                        + rows.getLast().id())
+                : Optional.empty();
+        Optional<NextStep> next = exercise.isPresent()
+                ? Optional.empty()
+                : rows.isEmpty()
+                        ? user.next().among(List.of(ExerciseId.PROBLEM))
+                        : user.next().now();
+        var view = new SubmissionHistoryView(exercise.map(each -> named(user, each)), rows, older, next);
+        String title =
+                view.exercise().map(each -> "Submissions for " + each.name()).orElse("Submissions");
+        app.show(context, "coding/submissions", title, PageLayout.Section.PROGRESS, view);
+    }
+
+    private void one(Context context) {
+        UserContext user = app.user(context);
+        StoredSubmission stored = user.lookup().submission(context);
+        if (!redirected(user, context, stored)) {
+            Optional<Problem> problem =
+                    app.catalog().problem(stored.submission().exercise());
+            Map<String, Object> result = Map.of("result", user.results().view(stored, problem), "everyTest", true);
+            SubmissionView.show(
+                    app,
+                    context,
+                    stored,
+                    ExerciseRegistry.address(stored.submission().exercise()),
+                    new Html(app.templates().text("submissions/result", result)));
+        }
+    }
+
+    /// Renders only the result fragment, for pages that are already open.
+    private void result(Context context) {
+        UserContext user = app.user(context);
+        StoredSubmission stored = user.lookup().submission(context);
+        if (!redirected(user, context, stored)) {
+            Optional<Problem> problem =
+                    app.catalog().problem(stored.submission().exercise());
+            app.templates()
+                    .render(
+                            context,
+                            "submissions/result",
+                            Map.of("result", user.results().view(stored, problem)));
+        }
+    }
+
+    /// Redirects to the exercise type's own submission page, if it has one.
+    private static boolean redirected(UserContext user, Context context, StoredSubmission stored) {
+        ExerciseId whole = ExerciseStage.whole(stored.submission().exercise());
+        ExerciseRegistry exercises = user.practice().exercises();
+        boolean own = exercises
+                        .shelf(whole.kind())
+                        .filter(ExerciseCollection::showsSubmissions)
+                        .isPresent()
+                && exercises.find(whole).isPresent();
+        if (own) {
+            context.redirect(ExerciseRegistry.address(whole) + "/submissions/" + stored.id(), HttpStatus.SEE_OTHER);
+        }
+        return own;
+    }
+
+    private static SubmissionHistoryView.Named named(UserContext user, ExerciseId id) {
+        return new SubmissionHistoryView.Named(
+                ExerciseRegistry.address(id), user.practice().exercises().name(id));
+    }
+}

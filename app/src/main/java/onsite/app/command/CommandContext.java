@@ -1,0 +1,211 @@
+package onsite.app.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import onsite.app.context.Feature;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.rounds.PastRounds;
+import onsite.app.store.DataFolder;
+import onsite.app.store.Journal;
+import onsite.app.submissions.SandboxWaiver;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.terminal.BadInputException;
+import onsite.app.terminal.Terminal;
+import onsite.catalog.Catalog;
+import onsite.catalog.Decks;
+import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.ContentSnapshot;
+import onsite.coach.memory.ReviewScheduler;
+import onsite.coach.memory.SchedulerSettings;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Language;
+import onsite.listening.models.ModelStore;
+import onsite.workshop.ProgramRunner;
+import onsite.workshop.ProgramRunnerSettings;
+import onsite.workshop.sandbox.HostFailure;
+
+/// The environment and services of a CLI command.
+///
+/// @param content the folder that holds `problems/` and `cards/`
+/// @param snapshot caches the parsed content, in the build folder; empty to parse it every time
+/// @param features the exercise types
+public record CommandContext(
+        Terminal terminal,
+        Map<String, String> environment,
+        Path userHome,
+        Path content,
+        Optional<Path> snapshot,
+        Clock clock,
+        List<Feature> features) {
+
+    public CommandContext {
+        features = List.copyOf(features);
+        environment = Map.copyOf(environment);
+    }
+
+    /// @throws onsite.app.store.StoreException when the folder can't be used
+    public DataFolder home() {
+        return DataFolder.open(environment, userHome);
+    }
+
+    /// Standard input, if it's an interactive terminal.
+    public Optional<InputStream> keyboard() {
+        return Optional.of(System.in).filter(_ -> "terminal".equals(System.getProperty("onsite.in")));
+    }
+
+    public ServerClient server() {
+        return new ServerClient(terminal, environment, userHome, content);
+    }
+
+    /// The model store: in the data folder, unless `ONSITE_MODELS` names another folder.
+    public ModelStore models() {
+        String named = environment.getOrDefault("ONSITE_MODELS", "");
+        return new ModelStore(named.isBlank() ? home().directory().resolve("models") : Path.of(named));
+    }
+
+    /// A program runner that opens on first use.
+    public SharedProgramRunner programRunner() {
+        return asking(this::settings);
+    }
+
+    /// A program runner that never prompts in the terminal.
+    public SharedProgramRunner runnerForServer() {
+        DataFolder home = home();
+        return new SharedProgramRunner(
+                () -> open(settings().forOnePerson()), new SandboxWaiver(() -> home, environment));
+    }
+
+    /// A program runner for `cores` concurrent timed runs.
+    public SharedProgramRunner runnerForWorker(int cores) {
+        ProgramRunnerSettings some = settings().withWorkers(cores);
+        return new SharedProgramRunner(() -> open(some), new SandboxWaiver(this::home, environment, false));
+    }
+
+    /// Empty if the exercise doesn't exist or has no grader.
+    public Optional<Grader> grader(ExerciseId exercise, Content everything, SharedProgramRunner shared) {
+        return features.stream()
+                .flatMap(feature -> feature.grader(exercise, everything, shared).stream())
+                .findFirst();
+    }
+
+    /// A program runner that always requires a sandbox, even if the data folder or the environment waives it.
+    public SharedProgramRunner runnerForGroup() {
+        return new SharedProgramRunner(() -> open(settings()), new SandboxWaiver(this::home, environment, false));
+    }
+
+    /// A program runner for a single submission: it opens faster and doesn't start other languages.
+    public SharedProgramRunner runnerForOneSubmission(Language language) {
+        return asking(() -> settings().forOneIn(language));
+    }
+
+    private SharedProgramRunner asking(Supplier<ProgramRunnerSettings> settings) {
+        var waiver = new SandboxWaiver(this::home, environment);
+        return new SharedProgramRunner(
+                () -> open(settings.get().forOnePerson()),
+                waiver,
+                new SandboxWaiverPrompt(waiver, terminal, keyboard()));
+    }
+
+    private ProgramRunnerSettings settings() {
+        Path cache = home().cache();
+        return ProgramRunnerSettings.in(cache).withToolchains(toolchains(cache)).withGo(go());
+    }
+
+    /// Keeps compiled toolchains with the build, so that a new data folder doesn't need its own. If
+    /// the user can't write there, they go into the data folder.
+    private Path toolchains(Path cache) {
+        return Optional.ofNullable(System.getProperty("onsite.toolchains"))
+                .map(Path::of)
+                .or(() -> snapshot.map(Path::getParent)
+                        .filter(Files::isWritable)
+                        .map(build -> build.resolve("toolchains")))
+                .orElse(cache);
+    }
+
+    private static ProgramRunner open(ProgramRunnerSettings settings) {
+        try {
+            return ProgramRunner.open(settings);
+        } catch (FileAlreadyExistsException | AccessDeniedException e) { // they only name the path
+            throw new BadInputException(
+                    "The judge needs a folder that it can write to at "
+                            + e.getFile()
+                            + ". Move what's there, or change its permissions.",
+                    e);
+        } catch (IOException e) {
+            throw new BadInputException(
+                    HostFailure.behind(e)
+                            .filter(HostFailure.DISK::equals)
+                            .map(HostFailure::sentence)
+                            .orElse("The judge can't use " + settings.cacheDir() + ": " + e.getMessage() + "."),
+                    e);
+        }
+    }
+
+    private Optional<Path> go() {
+        return Optional.ofNullable(environment.get("ONSITE_GO"))
+                .filter(named -> !named.isBlank())
+                .map(Path::of);
+    }
+
+    /// Reads the problems from disk, bypassing the cache.
+    ///
+    /// @throws BadInputException if there are none
+    public Catalog catalog() {
+        requireProblems();
+        return Catalog.read(content);
+    }
+
+    /// Loads all content.
+    ///
+    /// @throws BadInputException if there are no problems
+    public Content loadContent() {
+        requireProblems();
+        return snapshot.map(file -> ContentSnapshot.read(content, file)).orElseGet(() -> Content.read(content));
+    }
+
+    public PracticeHistory practice(Content everything, Journal journal) {
+        return new PracticeHistory(
+                journal,
+                new PastRounds(journal.sessions()),
+                Feature.exercises(features, everything, journal),
+                new ReviewScheduler(SchedulerSettings.DEFAULT),
+                ZoneId.systemDefault(),
+                clock);
+    }
+
+    private void requireProblems() {
+        if (!Files.isDirectory(content.resolve("problems"))) {
+            throw new BadInputException("There are no problems at "
+                    + content
+                    + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains"
+                    + " problems/.");
+        }
+    }
+
+    /// @throws BadInputException if there are no card files
+    public Decks decks() {
+        return requireCards(Decks.read(content));
+    }
+
+    /// @throws BadInputException if there are no card files
+    public Decks requireCards(Decks decks) {
+        if (decks.decks().isEmpty() && decks.diagnostics().isEmpty()) {
+            throw new BadInputException("There are no cards at "
+                    + content
+                    + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains"
+                    + " cards/.");
+        }
+        return decks;
+    }
+}

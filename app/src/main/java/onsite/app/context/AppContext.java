@@ -1,0 +1,141 @@
+package onsite.app.context;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import onsite.app.models.InterviewerRemarks;
+import onsite.app.models.LanguageModelSettings;
+import onsite.app.practice.ExerciseSearch;
+import onsite.app.practice.NextSteps;
+import onsite.app.practice.PracticeArea;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.SelfRating;
+import onsite.app.rounds.MockRoundLinker;
+import onsite.app.store.Journal;
+import onsite.app.store.Person;
+import onsite.app.store.Store;
+import onsite.app.submissions.CustomInputValidator;
+import onsite.app.submissions.DraftRequestHandler;
+import onsite.app.submissions.RequestLookup;
+import onsite.app.submissions.ResultViewBuilder;
+import onsite.app.submissions.SubmissionService;
+import onsite.app.web.PageLayout;
+import onsite.app.web.Templates;
+import onsite.catalog.Catalog;
+import onsite.catalog.Decks;
+import onsite.catalog.interview.InterviewContent;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Exercise;
+import onsite.exercise.Language;
+import onsite.listening.models.ModelStore;
+import onsite.listening.questions.QuestionMatcher;
+import onsite.workshop.language.Toolchain;
+
+/// The services that all users share: content, the database, submissions and templates. Routes keep it, and get a
+/// [UserContext] from it for each request.
+///
+/// @param people identifies a request's user
+/// @param practice each user's practice history
+/// @param next each user's recommendations
+/// @param rooms link a user's interviews to mock rounds
+/// @param understanding matches a candidate's free-text questions
+/// @param toolchains whether a language can be judged here
+/// @param installed a nonblocking `toolchains`: true until detection has finished
+/// @param zone the time zone for day boundaries
+public record AppContext(
+        Content content,
+        Store store,
+        Function<Context, Person> people,
+        PerPersonCache<PracticeHistory> practice,
+        Function<Person, NextSteps> next,
+        Function<Person, MockRoundLinker> rooms,
+        ExerciseSearch search,
+        ModelStore models,
+        QuestionMatcher understanding,
+        LanguageModelSettings ownModel,
+        SubmissionService submissions,
+        Function<Language, Toolchain> toolchains,
+        Predicate<Language> installed,
+        CustomInputValidator inputCheck,
+        Templates templates,
+        Clock clock,
+        ZoneId zone,
+        RandomGenerator random) {
+
+    /// Builds the user context. Call it once per request, and pass the result on.
+    public UserContext user(Context context) {
+        return user(people.apply(context));
+    }
+
+    public UserContext user(Person person) {
+        Journal journal = store.journal(person);
+        PracticeHistory history = practice.of(person);
+        return new UserContext(
+                person,
+                journal,
+                history,
+                new SelfRating(history, journal.done(), clock),
+                new RequestLookup(
+                        catalog(), history.exercises(), submissions::judges, journal.history()::find, toolchains),
+                new DraftRequestHandler(journal, clock),
+                results().with(done -> next.apply(person).after(done), catalog()::followUps),
+                () -> next.apply(person));
+    }
+
+    /// Adds the self-rating routes.
+    ///
+    /// @param path of the exercise's page
+    public void addRating(RoutesConfig routes, String path, BiFunction<UserContext, Context, Exercise> exercise) {
+        routes.post(path + "/done", context -> {
+            UserContext user = user(context);
+            user.rating().done(context, exercise.apply(user, context));
+        });
+        routes.post(path + "/undo", context -> {
+            UserContext user = user(context);
+            user.rating().undo(context, exercise.apply(user, context));
+        });
+    }
+
+    /// Result views for mock rounds, which give no hints and don't suggest a next step.
+    public ResultViewBuilder results() {
+        return new ResultViewBuilder(clock, zone, submissions::awaited);
+    }
+
+    /// The remarks of the user's language model in a conversation.
+    public InterviewerRemarks remarks(UserContext user, String conversation) {
+        return new InterviewerRemarks(ownModel, user.journal(), conversation, clock);
+    }
+
+    public Catalog catalog() {
+        return content.catalog();
+    }
+
+    public Decks decks() {
+        return content.decks();
+    }
+
+    public InterviewContent interview() {
+        return content.interview();
+    }
+
+    public Instant now() {
+        return clock.instant();
+    }
+
+    /// Responds with a page, as [Templates#show] does.
+    public void show(Context context, String template, String title, PageLayout.Section section, Object view) {
+        templates.show(
+                context,
+                template,
+                title,
+                section,
+                view,
+                () -> PracticeArea.tabs(practice.of(people.apply(context)).exercises()));
+    }
+}

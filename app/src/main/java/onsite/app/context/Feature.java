@@ -1,0 +1,52 @@
+package onsite.app.context;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.practice.ExerciseCheck;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.store.Journal;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.web.Routes;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Slug;
+
+/// The extension point through which an exercise type provides its exercises, pages, graders and checks.
+public interface Feature {
+    ExerciseCollection shelf(Content content, Journal journal);
+
+    /// Collects the exercises of all features.
+    static ExerciseRegistry exercises(List<Feature> features, Content content, Journal journal) {
+        return new ExerciseRegistry(features.stream()
+                .map(feature -> feature.shelf(content, journal))
+                .toList());
+    }
+
+    /// The routes for its exercises: `/KIND/SLUG`, unless [ExerciseRegistry#address] says otherwise.
+    default Routes pages(AppContext app) {
+        return _ -> {};
+    }
+
+    /// The grader for an exercise's submissions. Empty if the exercise is of another type, or takes no code.
+    ///
+    /// @param shared only use it once there's a submission, because it may still be starting
+    default Optional<Grader> grader(ExerciseId exercise, Content content, SharedProgramRunner shared) {
+        return Optional.empty();
+    }
+
+    /// Empty unless it has an exercise with this slug that can be started in a terminal.
+    ///
+    /// @param content the content folder rather than the loaded content, because a command reads as little as it
+    ///     can
+    default Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
+        return Optional.empty();
+    }
+
+    /// The checks for `content check`. Coding problems have their own.
+    default List<ExerciseCheck> checks(Content content, SharedProgramRunner shared) {
+        return List.of();
+    }
+}

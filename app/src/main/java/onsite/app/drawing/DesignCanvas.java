@@ -1,0 +1,142 @@
+package onsite.app.drawing;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.drawing.LayeredGraphLayout.Box;
+import onsite.app.drawing.LayeredGraphLayout.Direction;
+import onsite.app.drawing.LayeredGraphLayout.Edge;
+import onsite.app.drawing.LayeredGraphLayout.Node;
+import onsite.app.drawing.LayeredGraphLayout.Spacing;
+import onsite.app.text.TextLayout;
+import onsite.design.DiagramShapes;
+import onsite.design.DiagramShapes.Arrow;
+import onsite.design.DiagramShapes.Shape;
+import onsite.design.MetricFormat;
+
+/// A system design as boxes and lines.
+///
+/// @param words the description for screen readers
+public record DesignCanvas(String width, String height, List<Component> components, List<Line> lines, String words) {
+    private static final String CLIENTS = " clients";
+    private static final Map<String, String> FREE = Map.of("memory", "in each server", "external", "not ours");
+    private static final int LETTERS_MAX = 17;
+
+    /// Limit on components plus arrows. Layout time grows much faster than linearly.
+    public static final int SIZE_MAX = 300;
+
+    private static final double WIDTH = 152;
+    private static final double HEIGHT = 48;
+    private static final double BAR = 128;
+
+    /// @param name as in the text; empty for clients
+    /// @param note such as `4 machines` or `58% busy`
+    /// @param state `full` or empty
+    /// @param bar the width of the utilization bar; empty without a run
+    public record Component(
+            String name, String label, String note, String state, String bar, boolean selected, String x, String y) {}
+
+    /// @param waits whether the call is synchronous
+    public record Line(String path, String label, String x, String y, boolean waits) {}
+
+    /// Whether [#of] would leave the picture empty.
+    public static boolean isTooLarge(String text) {
+        List<Shape> shapes = DiagramShapes.of(text).orElse(List.of());
+        int arrows = shapes.stream().mapToInt(shape -> shape.arrows().size()).sum();
+        return shapes.size() + arrows + DiagramShapes.entries(text).size() > SIZE_MAX;
+    }
+
+    /// @param selected the name of a component; may be empty
+    /// @param busy each component's utilization in a run; empty to show their sizes
+    public static DesignCanvas of(String text, String selected, Map<String, Double> busy) {
+        if (isTooLarge(text)) {
+            return new DesignCanvas("0", "0", List.of(), List.of(), "This design is too large to draw.");
+        }
+        List<Shape> shapes = DiagramShapes.of(text).orElse(List.of());
+        List<String> names = shapes.stream().map(Shape::name).toList();
+        List<Node> nodes = new ArrayList<>();
+        List<Edge> edges = new ArrayList<>();
+        List<Arrow> arrows = new ArrayList<>(DiagramShapes.entries(text));
+        arrows.removeIf(entry -> !names.contains(entry.to()));
+        arrows.forEach(entry -> edges.add(new Edge(CLIENTS, entry.to())));
+        if (!arrows.isEmpty()) {
+            nodes.add(new Node(CLIENTS, WIDTH, HEIGHT));
+        }
+        for (Shape shape : byName(shapes).values()) {
+            nodes.add(new Node(shape.name(), WIDTH, HEIGHT));
+            for (Arrow arrow : shape.arrows()) {
+                if (names.contains(arrow.to()) && !arrow.to().equals(shape.name())) {
+                    edges.add(new Edge(shape.name(), arrow.to()));
+                    arrows.add(arrow);
+                }
+            }
+        }
+        LayeredGraphLayout drawing = LayeredGraphLayout.of(nodes, edges, Direction.DOWN, new Spacing(40, 16, 14));
+        Map<String, Shape> byName = byName(shapes);
+        List<Line> lines = new ArrayList<>();
+        for (int i = 0; i < arrows.size(); i++) {
+            lines.add(line(drawing.lines().get(i), arrows.get(i)));
+        }
+        return new DesignCanvas(
+                LayeredGraphLayout.number(Math.ceil(drawing.width())),
+                LayeredGraphLayout.number(Math.ceil(drawing.height())),
+                drawing.boxes().stream()
+                        .map(box -> component(box, Optional.ofNullable(byName.get(box.id())), selected, busy))
+                        .toList(),
+                lines,
+                edges.stream()
+                        .map(edge -> (edge.from().equals(CLIENTS)
+                                        ? "Clients call "
+                                        : MetricFormat.label(edge.from()) + " calls ")
+                                + MetricFormat.label(edge.to()))
+                        .collect(Collectors.joining(", ", "A design: ", ".")));
+    }
+
+    private static Map<String, Shape> byName(List<Shape> shapes) {
+        return shapes.stream().collect(Collectors.toMap(Shape::name, each -> each, (a, _) -> a, LinkedHashMap::new));
+    }
+
+    /// Puts the label at the arrow's head, because several arrows may share a starting point.
+    private static Line line(LayeredGraphLayout.Line drawn, Arrow arrow) {
+        var end = drawn.points().getLast();
+        return new Line(
+                drawn.path(),
+                arrow.label(),
+                LayeredGraphLayout.number(end.x() + 6),
+                LayeredGraphLayout.number(end.y() - 14),
+                arrow.waits());
+    }
+
+    private static Component component(Box box, Optional<Shape> shape, String selected, Map<String, Double> all) {
+        Optional<Double> busy = Optional.ofNullable(all.get(box.id()))
+                .filter(_ -> shape.filter(it -> !FREE.containsKey(it.setting("kind")))
+                        .isPresent());
+        boolean isFull = shape.isPresent() && busy.filter(share -> share > 0.97).isPresent();
+        return new Component(
+                shape.map(Shape::name).orElse(""),
+                shape.map(it -> TextLayout.cut(MetricFormat.label(it.name()), LETTERS_MAX))
+                        .orElse("Clients"),
+                shape.map(it -> busy.map(DesignCanvas::busy).orElseGet(() -> note(it)))
+                        .orElse(""),
+                isFull ? "full" : "",
+                busy.map(share -> LayeredGraphLayout.number(BAR * Math.min(1, share)))
+                        .orElse(""),
+                shape.isPresent() && box.id().equals(selected),
+                LayeredGraphLayout.number(box.x()),
+                LayeredGraphLayout.number(box.y()));
+    }
+
+    private static String busy(double share) {
+        return share < 0.005 ? "under 1% busy" : Math.round(100 * share) + "% busy";
+    }
+
+    private static String note(Shape shape) {
+        String noun = shape.setting("machines").isEmpty() ? "server" : "machine";
+        String count = shape.setting(noun + "s");
+        return FREE.getOrDefault(
+                shape.setting("kind"), count.isEmpty() ? "" : count + " " + noun + (count.equals("1") ? "" : "s"));
+    }
+}

@@ -1,0 +1,166 @@
+package onsite.app.editor;
+
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseStage;
+import onsite.app.practice.LearnedExercise;
+import onsite.app.store.Draft;
+import onsite.app.store.Draft.Origin;
+import onsite.app.store.Draft.Text;
+import onsite.app.store.DraftKey;
+import onsite.app.store.Journal;
+import onsite.app.store.StoredSubmission;
+import onsite.app.submissions.EditorCode;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+
+/// The candidate's progress through an exercise's stages, which are 1-based. When a finished exercise is due again, a
+/// new attempt starts at the first stage, with the starter code.
+///
+/// @param stages the number of stages
+/// @param since only submissions after this time count
+public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, Instant since, Instant now) {
+    /// A grace period: the editor's last autosave may arrive after the submission.
+    private static final Duration LATE = Duration.ofMinutes(1);
+
+    /// One entry of the stage bar in `stages.jte`.
+    ///
+    /// @param address empty until the previous stage is passed
+    public record Part(int number, boolean passed, String address) {}
+
+    static StagedAttempt of(ExerciseId exercise, int stages, UserContext user, Instant now) {
+        return new StagedAttempt(
+                user.journal(),
+                exercise,
+                stages,
+                user.practice()
+                        .now()
+                        .of(exercise)
+                        .filter(known -> !known.dueAt(user.practice().zone()).isAfter(now))
+                        .map(LearnedExercise::at)
+                        .orElse(Instant.EPOCH),
+                now);
+    }
+
+    /// A fresh attempt from that time on, such as the start of a mock round.
+    StagedAttempt restartedAt(Instant moment) {
+        return new StagedAttempt(journal, exercise, stages, moment.minus(LATE), now);
+    }
+
+    /// The id of a stage's submissions and drafts.
+    ExerciseId id(int stage) {
+        return new ExerciseStage(exercise, stage).idAmong(stages);
+    }
+
+    /// The newest submission that passed a stage; empty for stage 0.
+    public Optional<StoredSubmission> passed(int stage) {
+        return stage < 1
+                ? Optional.empty()
+                : journal.history()
+                        .lastAccepted(id(stage), Optional.empty())
+                        .filter(accepted -> accepted.at().isAfter(since));
+    }
+
+    public Optional<StoredSubmission> lastRun(int stage) {
+        return journal.history().lastRun(id(stage)).filter(run -> run.at().isAfter(since));
+    }
+
+    boolean wasEverSolved() {
+        return journal.history().lastAccepted(exercise, Optional.empty()).isPresent();
+    }
+
+    /// The URL of a stage's page, or of one of its forms.
+    ///
+    /// @param action such as `hints/0`; empty for the page
+    String address(int stage, String action) {
+        return ExerciseRegistry.address(exercise)
+                + (action.isEmpty() ? "" : "/" + action)
+                + (stages > 1 ? "?stage=" + stage : "");
+    }
+
+    /// Like [#address(int, String)], but also selects the editor's language.
+    public String address(int stage, String action, Language language) {
+        return address(stage, action) + (stages > 1 ? "&" : "?") + "language=" + language.id();
+    }
+
+    public boolean isOpen(int stage) {
+        return stage == 1 || passed(stage - 1).isPresent();
+    }
+
+    /// The first stage that isn't passed, or else the last.
+    public int next() {
+        return numbers().filter(stage -> passed(stage).isEmpty()).findFirst().orElse(stages);
+    }
+
+    /// The stage in the query, if it's unlocked; otherwise [#next].
+    int asked(Context context) {
+        String asked = context.queryParam("stage");
+        return numbers()
+                .filter(stage -> String.valueOf(stage).equals(asked) && isOpen(stage))
+                .findFirst()
+                .orElseGet(this::next);
+    }
+
+    public List<Part> parts() {
+        return numbers()
+                .mapToObj(stage -> new Part(stage, passed(stage).isPresent(), isOpen(stage) ? address(stage, "") : ""))
+                .toList();
+    }
+
+    private IntStream numbers() {
+        return IntStream.rangeClosed(1, stages);
+    }
+
+    private DraftKey editor(int stage, Language language) {
+        return exercise.is(ExerciseId.PROBLEM)
+                ? new DraftKey.OfProblem(exercise.slug(), language)
+                : new DraftKey.OfExercise(id(stage), language);
+    }
+
+    /// A stage's starter code: the submission that passed the previous stage. If that was in another language, the
+    /// previous stage's draft in this one, or else the task's own starter.
+    private <E> String starter(CodeTask<E> task, E model, int stage, Language language) {
+        return passed(stage - 1)
+                .map(StoredSubmission::submission)
+                .filter(passed -> passed.language() == language)
+                .map(passed -> task.files(model, stage) instanceof EditorView.Files.One(var names)
+                        ? passed.files()
+                                .getOrDefault(
+                                        names.getOrDefault(language.id(), ""),
+                                        passed.files().firstEntry().getValue())
+                        : EditorCode.join(passed.files()))
+                .or(() -> stage == 1 ? Optional.empty() : typed(stage - 1, language))
+                .or(() -> task.starter(model, stage, language))
+                .orElseGet(() -> stage == 1 ? "" : starter(task, model, stage - 1, language));
+    }
+
+    private Optional<String> typed(int stage, Language language) {
+        return journal.drafts()
+                .find(editor(stage, language))
+                .filter(draft -> !isOld(draft))
+                .map(draft -> draft.text().source());
+    }
+
+    private boolean isOld(Draft draft) {
+        return draft.at().isBefore(since.plus(LATE));
+    }
+
+    /// The editor's initial code. Resets a draft from an earlier attempt, which stays in the version history.
+    public <E> EditorCode code(CodeTask<E> task, E model, int stage, Language language, boolean installed) {
+        String starter = starter(task, model, stage, language);
+        DraftKey editor = editor(stage, language);
+        Optional<Draft> draft = journal.drafts().find(editor);
+        if (draft.isPresent() && isOld(draft.get())) {
+            journal.drafts()
+                    .save(editor, Text.of(starter), Origin.UNKNOWN, draft.get().version(), List.of(), now);
+            draft = journal.drafts().find(editor);
+        }
+        return EditorCode.of(language, installed, starter, draft);
+    }
+}

@@ -1,0 +1,53 @@
+package onsite.app.incident;
+
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.Journal;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.Teaser;
+import onsite.incident.capacity.CapacityExercise;
+import onsite.incident.drill.DrillCatalog;
+
+/// Registers capacity exercises as an exercise type. They use the drills' shop, so a content folder without drills has
+/// none.
+public final class CapacityFeature implements Feature {
+
+    static final String KIND = "capacity";
+
+    private static final Duration EXPECTED = Duration.ofMinutes(10);
+    private static final List<Exercise> ALL =
+            Stream.of(CapacityExercise.values()).map(CapacityFeature::exercise).toList();
+
+    @Override
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        List<Exercise> exercises = Files.isDirectory(content.root().resolve(DrillCatalog.FOLDER)) ? ALL : List.of();
+        return new ExerciseCollection(
+                KIND, "Capacity", () -> exercises, PracticeListing.INCIDENTS.inChapter("Capacity"));
+    }
+
+    /// Has no round type, because no real interview involves a running shop.
+    static Exercise exercise(CapacityExercise study) {
+        return new Exercise(
+                        new ExerciseId(KIND, new Slug(study.id())),
+                        study.title(),
+                        List.of("capacity planning", "load test", "Little's law"),
+                        Difficulty.MEDIUM,
+                        "Capacity",
+                        List.of(DrillType.THEME, "capacity"),
+                        List.of(),
+                        EXPECTED,
+                        Optional.empty(),
+                        study.task())
+                .with(new Teaser(study.question(), ""));
+    }
+}

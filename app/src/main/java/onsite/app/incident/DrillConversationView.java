@@ -1,0 +1,7 @@
+package onsite.app.incident;
+
+import java.util.List;
+import onsite.incident.shift.DrillConversation;
+
+/// The view model of `talk.jte`: a drill conversation in progress.
+public record DrillConversationView(DrillConversation talk, String address, List<ActionMenu> menus) {}

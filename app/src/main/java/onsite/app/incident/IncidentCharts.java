@@ -1,0 +1,76 @@
+package onsite.app.incident;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.incident.drill.UserJourney;
+import onsite.incident.live.Gauge;
+import onsite.incident.shift.CustomerImpact;
+import onsite.incident.shift.DebriefPhrases;
+import onsite.incident.shift.Shift;
+
+/// The charts that the console and the debrief share.
+final class IncidentCharts {
+
+    private IncidentCharts() {}
+
+    /// Charts page views and checkouts per second, overlaid with the affected customers.
+    ///
+    /// @param knew the second from which failures are highlighted
+    static StripChart customers(Shift shift, Optional<Integer> knew) {
+        CustomerImpact impact = shift.impact();
+        IntToDoubleFunction bad = at -> impact.suffered(at, at + 1);
+        IntToDoubleFunction all = at -> bad.applyAsDouble(at)
+                + Stream.of(UserJourney.BROWSE, UserJourney.BUY)
+                        .map(it -> impact.of(it, at, at + 1))
+                        .mapToInt(it -> it.all() - it.bad())
+                        .sum();
+        int from = knew.orElse(Integer.MAX_VALUE);
+        return StripChart.areas(
+                shift.now(),
+                1,
+                new StripChart.Series("ok", all),
+                new StripChart.Series("lost", bad),
+                new StripChart.Series("later", at -> at >= from ? bad.applyAsDouble(at) : 0));
+    }
+
+    /// @param labeled whether to label the last action
+    static List<StripChart.Moment> actions(Shift shift, boolean labeled) {
+        List<Shift.CompletedAction> deeds = shift.completedActions();
+        return IntStream.range(0, deeds.size())
+                .mapToObj(at -> new StripChart.Moment(
+                        deeds.get(at).began(),
+                        labeled && at == deeds.size() - 1
+                                ? "You " + DebriefPhrases.brief(deeds.get(at).action())
+                                : "",
+                        false))
+                .toList();
+    }
+
+    /// @param absent the value after the end of the list
+    static IntToDoubleFunction values(List<? extends Number> values, double absent) {
+        return at -> at < values.size() ? values.get(at).doubleValue() : absent;
+    }
+
+    static StripChart gauge(Gauge gauge, int seconds) {
+        return StripChart.line(seconds, Math.max(1, gauge.limit().orElse(10.0)), values(gauge.values(), Double.NaN));
+    }
+
+    /// The gauge's latest value, or 0 if it has none.
+    static double latest(Gauge gauge) {
+        return gauge.values().reversed().stream()
+                .filter(value -> !value.isNaN())
+                .findFirst()
+                .orElse(0.0);
+    }
+
+    /// Such as `Connections in use: 6 of 6`.
+    static String reading(Gauge gauge) {
+        return gauge.label()
+                + ": "
+                + Math.round(latest(gauge))
+                + gauge.limit().map(limit -> " of " + Math.round(limit)).orElse("");
+    }
+}

@@ -1,0 +1,237 @@
+package onsite.app.incident;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.web.HttpErrorException;
+import onsite.catalog.text.ErrorText;
+import onsite.incident.drill.AlertRule;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.Evidence;
+import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.Signal;
+import onsite.incident.drill.UserJourney;
+import onsite.incident.live.LiveShop;
+import onsite.incident.live.QueryResult;
+import onsite.incident.live.ShopException;
+import onsite.incident.shift.Shift;
+import onsite.incident.shift.ShiftEvent;
+
+/// The candidate's actions during a shift. Each method throws [HttpErrorException] if the action is invalid in the
+/// current state.
+record OnCallActions(Drill drill, RunningShop running) {
+
+    static final int CHARACTERS_MAX = 500;
+
+    private static final int NEXT_MINUTES_MAX = 120;
+
+    Shift shift() {
+        return new Shift(drill, running.entries());
+    }
+
+    /// Called every second: records new pages, and monitors the last minute after the candidate declares the
+    /// incident over.
+    void tick() {
+        synchronized (running) {
+            List<AlertRule.Page> pages = running.shop().pages();
+            for (AlertRule.Page page :
+                    pages.subList(shift().all(ShiftEvent.Type.PAGE).size(), pages.size())) {
+                running.add(ShiftEvent.Type.PAGE, Map.of("text", page.sentence()));
+            }
+            Shift shift = shift();
+            Optional<String> objection = shift.objection();
+            if (objection.isPresent()) {
+                running.add(ShiftEvent.Type.NOT_OVER, Map.of("text", objection.get()));
+            } else if (shift.calledOver()
+                    .filter(over -> shift.now() >= over + shift.lastMinute())
+                    .isPresent()) {
+                running.end(ShiftEvent.Ending.HELD, "");
+            }
+        }
+    }
+
+    static HttpErrorException refusal(String sentence) {
+        return new HttpErrorException(422, "That won't work", sentence);
+    }
+
+    static OperatorAction parse(String words) {
+        try {
+            return OperatorAction.parse(words);
+        } catch (IllegalArgumentException e) {
+            throw refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    void acknowledge() {
+        Shift shift = shift();
+        if (shift.paged().isPresent() && shift.acknowledged().isEmpty()) {
+            running.add(ShiftEvent.Type.ACKNOWLEDGE, Map.of());
+        }
+    }
+
+    /// Actions take seconds, and run one at a time.
+    ///
+    /// @return completes with the `DONE` or `REFUSED` entry
+    CompletableFuture<ShiftEvent> act(OperatorAction action) {
+        LiveShop shop = running.shop();
+        synchronized (running) {
+            Optional<ShiftEvent> underway = shift().underway();
+            if (underway.isPresent()) {
+                throw new HttpErrorException(
+                        409,
+                        "One at a time",
+                        "That wasn't started. Wait until “" + underway.get().text() + "” is done.");
+            }
+            running.add(ShiftEvent.Type.ACTION, Map.of("text", action.words()));
+        }
+        return CompletableFuture.supplyAsync(
+                () -> carryOut(shop, action), Thread.ofPlatform().daemon().name("action")::start);
+    }
+
+    private ShiftEvent carryOut(LiveShop shop, OperatorAction action) {
+        ShiftEvent.Type type = ShiftEvent.Type.DONE;
+        String text;
+        try {
+            text = shop.act(action);
+        } catch (ShopException e) {
+            // Only a refusal guarantees that nothing has changed.
+            type = e.reason() == ShopException.Reason.REFUSED ? ShiftEvent.Type.REFUSED : ShiftEvent.Type.DONE;
+            text = e.sentence();
+        } catch (InterruptedException _) {
+            type = ShiftEvent.Type.REFUSED;
+            text = "The shop has stopped.";
+        }
+        var fields = Map.of("text", text.substring(0, Math.min(text.length(), CHARACTERS_MAX)));
+        running.add(type, fields);
+        return new ShiftEvent(type, shop.now(), fields);
+    }
+
+    /// Runs a read-only SQL statement.
+    QueryResult query(String sql) {
+        return asked(() -> running.shop().telemetry().query(sql));
+    }
+
+    static <T> T asked(Supplier<T> question) {
+        try {
+            return question.get();
+        } catch (ShopException e) {
+            throw refusal(e.sentence());
+        } catch (IllegalArgumentException e) {
+            throw refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// @param key of evidence that a page has shown, or that's visible now
+    void pin(String key) {
+        LiveShop shop = running.shop();
+        List<Evidence> seen = Stream.concat(
+                        Stream.ofNullable(running.shown().get(key)), shop.telemetry().evidence(key).stream())
+                .toList();
+        if (seen.isEmpty()) {
+            throw refusal("That evidence is no longer available. Open it again.");
+        }
+        List<Signal> signals = drill.signals().stream()
+                .filter(signal -> seen.stream().anyMatch(signal::isShownBy))
+                .toList();
+        String visible = signals.stream()
+                .filter(Signal::decides)
+                .flatMap(signal -> signal.when().stream())
+                .filter(clue ->
+                        seen.stream().anyMatch(each -> clue.foundIn(each).isPresent()))
+                .flatMap(clue -> shop.sighting(clue).stream())
+                .map(LiveShop.Sighting::second)
+                .min(Integer::compare)
+                .map(String::valueOf)
+                .orElse("");
+        String first = firstLogged(shop, key);
+        synchronized (running) {
+            List<ShiftEvent> pins = shift().pins();
+            if (pins.stream().anyMatch(pin -> pin.get("key").equals(key))) {
+                return;
+            }
+            if (pins.size() >= Shift.PINS_MAX) {
+                throw refusal("You can keep " + Shift.PINS_MAX + " pins. Remove a weaker one first.");
+            }
+            String ids = signals.stream().map(Signal::id).collect(Collectors.joining(" "));
+            running.add(
+                    ShiftEvent.Type.PIN,
+                    Map.of(
+                            "key",
+                            key,
+                            "text",
+                            seen.getFirst().title(),
+                            "signals",
+                            ids,
+                            "visible",
+                            visible,
+                            "first",
+                            first));
+        }
+    }
+
+    /// The second in which a log message first appeared; empty for other evidence.
+    private static String firstLogged(LiveShop shop, String key) {
+        return shop.telemetry().logs().stream()
+                .filter(group -> group.evidence().key().equals(key))
+                .findFirst()
+                .map(group -> String.valueOf(SignalDetailBuilder.first(group)))
+                .orElse("");
+    }
+
+    void unpin(String key) {
+        if (shift().pins().stream().anyMatch(pin -> pin.get("key").equals(key))) {
+            running.add(ShiftEvent.Type.UNPIN, Map.of("key", key));
+        }
+    }
+
+    /// @param about the names of the affected journeys, or `nothing`; may be empty
+    /// @param next minutes until the next update; may be empty
+    void tell(String text, List<String> about, String next) {
+        List<String> known = Stream.concat(
+                        UserJourney.OF_CUSTOMERS.stream().map(UserJourney::word), Stream.of("nothing"))
+                .toList();
+        if (!known.containsAll(about)) {
+            throw refusal("Say what's affected with " + ErrorText.either(known) + ".");
+        }
+        if (about.contains("nothing") && about.size() > 1) {
+            throw refusal("Choose either “nothing” or what's affected, not both.");
+        }
+        String minutes = next.replaceFirst("(?<=\\d) ?m(in)?$", "");
+        if (!next.isEmpty() && !(minutes.matches("[1-9]\\d{0,2}") && Integer.parseInt(minutes) <= NEXT_MINUTES_MAX)) {
+            throw refusal("Promise the next update in 1 to " + NEXT_MINUTES_MAX + " minutes, such as 10m.");
+        }
+        running.add(
+                ShiftEvent.Type.TELL, Map.of("text", checked(text), "about", String.join(" ", about), "next", minutes));
+    }
+
+    void note(String text) {
+        running.add(ShiftEvent.Type.NOTE, Map.of("text", checked(text)));
+    }
+
+    private static String checked(String text) {
+        if (text.isBlank() || text.length() > CHARACTERS_MAX) {
+            throw refusal("Write 1 to " + CHARACTERS_MAX + " characters.");
+        }
+        return text.strip();
+    }
+
+    /// Declares the incident over, which starts the last minute of observation.
+    void callOver() {
+        synchronized (running) {
+            Shift shift = shift();
+            if (shift.paged().isEmpty()) {
+                throw refusal("The pager hasn't rung yet.");
+            }
+            if (shift.underway().isPresent()) {
+                throw refusal("Wait until your last action is done.");
+            }
+            if (shift.calledOver().isEmpty()) {
+                running.add(ShiftEvent.Type.OVER, Map.of());
+            }
+        }
+    }
+}

@@ -1,0 +1,8 @@
+package onsite.app.incident;
+
+import onsite.incident.shift.Shift;
+
+/// The view model of `cause.jte`, where the candidate names the root cause.
+///
+/// @param notice why the shift ended
+public record RootCauseView(Shift shift, String address, String notice) {}

@@ -1,0 +1,170 @@
+package onsite.app.incident;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import onsite.app.store.Person;
+import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.web.HttpErrorException;
+import onsite.incident.live.LiveShop;
+import onsite.incident.live.ShopLauncher;
+import onsite.incident.shift.ShiftEvent;
+import onsite.workshop.sandbox.BuildFolder;
+import org.jspecify.annotations.Nullable;
+
+/// The registry of running shops: at most one per user. Thread-safe.
+public final class RunningShopRegistry implements AutoCloseable {
+
+    /// Longer than any running shift goes without an entry.
+    private static final Duration SILENCE_MAX = Duration.ofHours(2);
+
+    private final SharedProgramRunner shared;
+    private final Path folder;
+    private final Map<Person, RunningShop> latest = new ConcurrentHashMap<>();
+    private final Optional<Sharing> sharing;
+    private @Nullable ShopLauncher shops;
+
+    /// Settings for a group's server, which may be one of several.
+    private record Sharing(int shopsMax, Clock clock) {}
+
+    /// Starts a shop in a folder.
+    interface Opening {
+        LiveShop open(ShopLauncher shops, Path folder) throws InterruptedException;
+    }
+
+    /// @param folder for the log files. A shop's logs are kept until the next shop starts
+    public RunningShopRegistry(SharedProgramRunner shared, Path folder) {
+        this(shared, folder, Optional.empty());
+    }
+
+    private RunningShopRegistry(SharedProgramRunner shared, Path folder, Optional<Sharing> sharing) {
+        this.shared = shared;
+        this.folder = folder;
+        this.sharing = sharing;
+    }
+
+    /// @param shopsMax the limit on concurrent shops; more would slow each other down and distort measurements
+    public static RunningShopRegistry ofGroup(SharedProgramRunner shared, Path folder, int shopsMax, Clock clock) {
+        return new RunningShopRegistry(shared, folder, Optional.of(new Sharing(shopsMax, clock)));
+    }
+
+    Optional<RunningShop> of(Person person) {
+        return Optional.ofNullable(latest.get(person)).filter(shop -> !shop.hasEnded());
+    }
+
+    Optional<RunningShop> of(Person person, IncidentAttemptLog.Attempt attempt) {
+        return of(person).filter(shop -> shop.attempt().id().equals(attempt.id()));
+    }
+
+    /// Starts a shop asynchronously. The attempt gets a `READY` entry when the shop is up, or else an `END`.
+    ///
+    /// @param everySecond called while the shop runs
+    /// @throws HttpErrorException if this user already has one
+    RunningShop start(
+            Person person,
+            IncidentAttemptLog logbook,
+            Supplier<IncidentAttemptLog.Attempt> begin,
+            Opening opening,
+            Consumer<RunningShop> everySecond) {
+        if (!shared.mayRun()) {
+            throw SharedProgramRunner.refusal();
+        }
+        synchronized (latest) {
+            if (of(person).isPresent()) {
+                throw new HttpErrorException(
+                        409,
+                        "A shop is already running",
+                        "You can only run one shop at a time. End "
+                                + of(person)
+                                        .map(shop -> shop.attempt().exercise())
+                                        .orElse("it")
+                                + " first.");
+            }
+            long running =
+                    latest.values().stream().filter(shop -> !shop.hasEnded()).count();
+            if (sharing.filter(it -> running >= it.shopsMax()).isPresent()) {
+                throw new HttpErrorException(
+                        409,
+                        "No room for another shop",
+                        "Others are using all the shops that this server can run. Try again in a" + " few minutes.");
+            }
+            discardOldLogs();
+            IncidentAttemptLog.Attempt attempt = begin.get();
+            var shop = new RunningShop(logbook, attempt);
+            latest.put(person, shop);
+            shop.run(() -> opening.open(shops(), folder.resolve(attempt.id().text())), everySecond);
+            return shop;
+        }
+    }
+
+    private synchronized ShopLauncher shops() {
+        if (shops == null) {
+            shops = new ShopLauncher(shared.runner(), Clock.systemUTC());
+        }
+        return shops;
+    }
+
+    private void discardOldLogs() {
+        List<String> used = latest.values().stream()
+                .filter(shop -> !shop.hasEnded())
+                .map(shop -> shop.attempt().id().text())
+                .toList();
+        try (Stream<Path> all = Files.list(Files.createDirectories(folder))) {
+            all.filter(each -> !used.contains(each.getFileName().toString())).forEach(BuildFolder::discard);
+        } catch (IOException e) {
+            throw new HttpErrorException(
+                    500, "No room for the shop", "Onsite can't use " + folder + ": " + e.getMessage() + ".");
+        }
+    }
+
+    /// Loads an attempt, and ends it if it has neither a shop nor an `END` entry, which means that Onsite was
+    /// killed.
+    IncidentAttemptLog.Attempt settled(
+            Person person, IncidentAttemptLog logbook, Supplier<IncidentAttemptLog.Attempt> read) {
+        synchronized (latest) {
+            IncidentAttemptLog.Attempt attempt = read.get();
+            if (attempt.isTalk()
+                    || attempt.has(ShiftEvent.Type.END)
+                    || of(person, attempt).isPresent()) {
+                return attempt;
+            }
+            if (sharing.filter(it -> mayRunElsewhere(attempt, it.clock())).isPresent()) {
+                throw new HttpErrorException(
+                        409,
+                        "This shop is on another server",
+                        "Another server of your group started it. Reload the page, or start again"
+                                + " if that server is gone.");
+            }
+            // If the shop ended just now, its own entry wins and this one is dropped.
+            logbook.add(
+                    attempt,
+                    new ShiftEvent(
+                            ShiftEvent.Type.END,
+                            attempt.entries().getLast().second(),
+                            Map.of("why", ShiftEvent.Ending.INTERRUPTED.id())));
+            return read.get();
+        }
+    }
+
+    /// A shop that ran on this server would have left a log folder.
+    private boolean mayRunElsewhere(IncidentAttemptLog.Attempt attempt, Clock clock) {
+        Instant last = attempt.at().plusSeconds(attempt.entries().getLast().second());
+        return !Files.exists(folder.resolve(attempt.id().text()))
+                && clock.instant().isBefore(last.plus(SILENCE_MAX));
+    }
+
+    @Override
+    public void close() {
+        latest.values().forEach(shop -> shop.end(ShiftEvent.Ending.INTERRUPTED, ""));
+    }
+}

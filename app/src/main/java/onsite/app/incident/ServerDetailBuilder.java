@@ -1,0 +1,99 @@
+package onsite.app.incident;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.Tab;
+import onsite.incident.drill.ShopService;
+import onsite.incident.live.Gauge;
+import onsite.incident.live.HeapHistogram;
+import onsite.incident.live.ShopTelemetry;
+import onsite.incident.live.ThreadDump;
+import onsite.incident.shift.Shift;
+
+/// Builds the detail view of a server or the database: gauges, settings, thread dumps and heap histograms.
+record ServerDetailBuilder(Shift shift, ShopTelemetry sights) {
+    static final String THREADS = "threads:";
+    static final String HEAP = "heap:";
+
+    List<SignalDetail> server(String name) {
+        List<SignalDetail> parts = new ArrayList<>();
+        for (Gauge gauge : sights.gauges()) {
+            if (gauge.server().equals(name)) {
+                parts.add(new SignalDetail(
+                        gauge.label(),
+                        gauge.evidence(),
+                        SignalDetailBuilder.curve(
+                                shift,
+                                Math.round(IncidentCharts.latest(gauge))
+                                        + gauge.limit()
+                                                .map(it -> " of " + Math.round(it))
+                                                .orElse("")
+                                        + " at "
+                                        + shift.clock(shift.now())
+                                        + ", up to "
+                                        + Math.round(gauge.highest()),
+                                IncidentCharts.gauge(gauge, shift.now()))));
+            }
+        }
+        if (!parts.isEmpty()) {
+            parts.add(parts.removeLast().with(ObservabilityRecipe.gauges(name)));
+        }
+        if (name.equals(ConsolePanels.DATABASE)) {
+            SignalDetailBuilder.table(sights::jobs).forEach(parts::add);
+        }
+        if (name.equals(ConsolePanels.DATABASE) || name.startsWith(ShopService.MAILER.word())) {
+            SignalDetailBuilder.table(sights::queue).forEach(parts::add);
+        }
+        sights.servers().stream().filter(server -> server.name().equals(name)).forEach(server -> {
+            String settings = server.settings().entrySet().stream()
+                    .map(each -> each.getKey().word() + " " + each.getValue())
+                    .collect(Collectors.joining(", "));
+            parts.add(new SignalDetail("Settings: " + settings, server.evidence(), new SignalDetail.Nothing()));
+            parts.add(new SignalDetail(
+                    "",
+                    new SignalDetail.Tools(
+                            "inside-" + name,
+                            List.of(
+                                    new Tab("Take a thread dump", THREADS + name),
+                                    new Tab("Take a heap histogram", HEAP + name)))));
+        });
+        return parts;
+    }
+
+    static List<SignalDetail> threads(ThreadDump dump) {
+        List<List<String>> rows = dump.groups().stream()
+                .map(group -> List.of(
+                        String.valueOf(group.threads()),
+                        group.state().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        String.join(" ← ", group.frames())))
+                .toList();
+        var groups = new SignalDetail(
+                        "What the threads of " + dump.server() + " are doing",
+                        dump.evidence(),
+                        new SignalDetail.Rows(List.of("Threads", "State", "Where"), rows))
+                .with(ObservabilityRecipe.jcmd("Thread.print"));
+        return dump.deadlock().isEmpty()
+                ? List.of(groups)
+                : List.of(groups, new SignalDetail("The JVM adds", new SignalDetail.Text(dump.deadlock())));
+    }
+
+    static SignalDetail heap(HeapHistogram heap) {
+        List<List<String>> rows = heap.rows().stream()
+                .map(row -> List.of(
+                        row.type(),
+                        String.format(Locale.US, "%,d", row.objects()),
+                        HumanFormat.bytes(row.bytes()),
+                        row.moreObjects()
+                                .map(more -> String.format(Locale.US, "%+,d", more))
+                                .orElse("")))
+                .toList();
+        return new SignalDetail(
+                        "The heap of " + heap.server() + ". Take another histogram later to see what grows.",
+                        heap.evidence(),
+                        new SignalDetail.Rows(List.of("Class", "Objects", "Size", "Since last time"), rows))
+                .with(ObservabilityRecipe.jcmd("GC.class_histogram"));
+    }
+}

@@ -1,0 +1,80 @@
+package onsite.app.lab;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import onsite.app.text.TextLayout;
+import onsite.labs.world.Replay.Event;
+
+/// Describes disk events in the storage labs.
+final class DiskNarrator {
+    private static final Set<Event.Kind> KINDS = Set.of(Event.Kind.WRITE, Event.Kind.READ, Event.Kind.FULL);
+
+    /// In the lab about orders, each line of this file is a parcel.
+    private static final String SHIPMENTS = "shipments";
+
+    private DiskNarrator() {}
+
+    static boolean isAboutDisks(Event event) {
+        return KINDS.contains(event.kind())
+                || (event.kind() == Event.Kind.APPEND && event.target().equals(SHIPMENTS));
+    }
+
+    static String bytes(long count) {
+        return StyledSentence.count(count, "byte", "bytes");
+    }
+
+    static String read(Event read) {
+        return "reads " + bytes(number(read.target())) + " from its disk";
+    }
+
+    static String refused(Event full) {
+        return "can't append %s to %s: the disk is full".formatted(bytes(number(full.text())), full.target());
+    }
+
+    /// Describes a write, eliding the spaces that pad a page.
+    static String written(Event write) {
+        String text = afterSpace(write.text()).replaceAll(" [ …]{3,}", " … ");
+        return "writes %s to %s at byte %s"
+                .formatted(
+                        TextLayout.cut(text, NarrativeLine.NOTE_MAX),
+                        write.target(),
+                        StyledSentence.number(number(write.text())));
+    }
+
+    /// Describes the writes that a crash lost or tore.
+    static List<StyledSentence> losses(List<Event> events) {
+        var sentences = new ArrayList<StyledSentence>();
+        var lost = new LinkedHashMap<String, Integer>();
+        for (Event event : events) {
+            if (event.kind() == Event.Kind.LOSS && number(event.text()) == 0) {
+                lost.merge(event.target(), 1, Integer::sum);
+            } else if (event.kind() == Event.Kind.LOSS) {
+                sentences.add(StyledSentence.of(
+                        "A write to {} is torn: the disk has saved only the first {} of its {}.",
+                        StyledSentence.code(event.target()),
+                        StyledSentence.number(number(event.text())),
+                        bytes(number(afterSpace(event.text())))));
+            }
+        }
+        lost.forEach((file, count) -> sentences.add(
+                count == 1
+                        ? StyledSentence.of("A write to {} wasn't synced yet, and is lost.", StyledSentence.code(file))
+                        : StyledSentence.of(
+                                "{} writes to {} weren't synced yet, and are lost.",
+                                StyledSentence.number(count),
+                                StyledSentence.code(file))));
+        return sentences;
+    }
+
+    private static String afterSpace(String text) {
+        return text.substring(text.indexOf(' ') + 1);
+    }
+
+    /// Parses the leading number, or returns 0: an imported story may contain anything.
+    private static long number(String text) {
+        String first = text.split(" ", 2)[0];
+        return first.matches("\\d{1,9}") ? Long.parseLong(first) : 0;
+    }
+}

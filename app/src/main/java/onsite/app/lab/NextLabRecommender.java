@@ -1,0 +1,42 @@
+package onsite.app.lab;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.NextStep;
+import onsite.app.practice.PracticeState;
+import onsite.app.web.ExerciseThumbnail;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+
+/// Recommends the next exercise after a lab.
+final class NextLabRecommender {
+    private NextLabRecommender() {}
+
+    /// The next unfinished lab. Once all are done, falls back to the general recommendation.
+    static Optional<NextStep> after(ExerciseId done, UserContext user) {
+        List<ExerciseId> all = user.practice()
+                .exercises()
+                .all(ExerciseRegistry.LAB)
+                .map(Exercise::id)
+                .toList();
+        PracticeState remembered = user.practice().now();
+        return LabOrder.after(done, all)
+                .filter(id -> !remembered.isDone(id))
+                .findFirst()
+                .flatMap(user.practice().exercises()::find)
+                .map(next -> new NextStep(
+                        Optional.of(next.id()),
+                        next.name(),
+                        next.question(),
+                        ExerciseThumbnail.of(next),
+                        next.minutes(),
+                        next.group(),
+                        remembered.unsolved().containsKey(next.id()) ? "Continue" : "Start",
+                        ExerciseRegistry.address(next.id()),
+                        Optional.empty(),
+                        false))
+                .or(() -> user.next(done));
+    }
+}

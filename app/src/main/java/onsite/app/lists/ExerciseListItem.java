@@ -1,0 +1,54 @@
+package onsite.app.lists;
+
+import java.util.Optional;
+import onsite.app.practice.ExerciseSearch;
+import onsite.app.practice.NextStep;
+import onsite.app.practice.ProblemQuery.State;
+import onsite.app.practice.SearchExcerpt;
+import onsite.exercise.Exercise;
+
+/// An exercise in a list, or a page in search results.
+///
+/// @param text its teaser question, or the excerpt that matched the search
+/// @param kind such as `Threads`; empty if all items are of one kind
+/// @param exercise empty for a page
+/// @param standing the status text, such as `Done once, due in 8 days`; empty if it's new
+/// @param next present if it's the recommended next step
+public record ExerciseListItem(
+        String address,
+        SearchExcerpt name,
+        SearchExcerpt text,
+        String kind,
+        Optional<Exercise> exercise,
+        State state,
+        String standing,
+        Optional<NextStep> next) {
+
+    public boolean done() {
+        return state == State.SOLVED;
+    }
+
+    /// The exercise, if its difficulty and minutes are worth showing: they're the same for all cards.
+    public Optional<Exercise> measured() {
+        return exercise.filter(each -> !each.isBrief());
+    }
+
+    public boolean brief() {
+        return exercise.filter(Exercise::isBrief).isPresent();
+    }
+
+    /// The expected time. For the next step, uses the plan's estimate, which is lower for a review.
+    public int minutes() {
+        return next.map(NextStep::minutes)
+                .orElseGet(() -> exercise.orElseThrow().minutes());
+    }
+
+    ExerciseListItem in(String group) {
+        return new ExerciseListItem(address, name, text, group, exercise, state, standing, next);
+    }
+
+    ExerciseListItem found(ExerciseSearch.Match match, String in) {
+        SearchExcerpt where = match.where().isEmpty() ? text : match.where();
+        return new ExerciseListItem(address, match.name(), where, in, exercise, state, standing, next);
+    }
+}

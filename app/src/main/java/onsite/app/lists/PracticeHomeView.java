@@ -1,0 +1,36 @@
+package onsite.app.lists;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.app.practice.CardQueue;
+import onsite.app.practice.NextStep;
+import onsite.app.practice.PracticeArea;
+import onsite.app.web.ExerciseThumbnail;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+
+/// The view model of the Practice home page.
+///
+/// @param minutes the user's available time
+/// @param next a recommendation that fits in that time
+public record PracticeHomeView(int minutes, Optional<NextStep> next, List<Tile> tiles) {
+
+    /// @param tally such as `23 of 200`, or `5 due, 10 new` for cards
+    /// @param unit of the tally, for screen readers
+    public record Tile(
+            String name, String address, ExerciseThumbnail sketch, String tally, String unit, String summary) {
+        static Tile of(PracticeArea area, ExerciseProgress standings, CardQueue cards) {
+            List<Exercise> exercises = area.exercises();
+            boolean due = exercises.getFirst().id().is(ExerciseId.CARD)
+                    && !cards.due().isEmpty();
+
+            return new Tile(
+                    area.name(),
+                    area.address(),
+                    ExerciseThumbnail.named(area.kinds().getFirst()),
+                    due ? cards.words() : standings.tally(exercises),
+                    due ? "" : standings.unit(exercises),
+                    area.listing().summary());
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package onsite.app.mock;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
+import onsite.app.store.Draft;
+import onsite.app.store.DraftKey;
+import onsite.app.store.StoredSubmission;
+import onsite.app.store.SubmissionId;
+import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InputHelp;
+import onsite.app.submissions.ProblemStatement;
+import onsite.app.submissions.ResultViewBuilder;
+import onsite.app.submissions.VerdictBadge;
+import onsite.catalog.Catalog;
+import onsite.catalog.InputNotation;
+import onsite.coach.mock.ComplexityGoal;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundType;
+import onsite.workshop.language.StarterCode;
+
+/// Builds the [CodingView] of a problem in a round.
+public final class CodingViewBuilder {
+    private final Catalog catalog;
+    private final MockSessionService sessions;
+    private final Function<SubmissionId, Optional<StoredSubmission>> submissions;
+    private final Predicate<Language> available;
+    private final ResultViewBuilder results;
+    private final Supplier<Optional<Language>> usual;
+
+    public CodingViewBuilder(
+            AppContext app, UserContext user, MockSessionService sessions, Predicate<Language> available) {
+        this.catalog = app.catalog();
+        this.sessions = sessions;
+        this.submissions = user.journal().history()::find;
+        this.available = available;
+        this.results = app.results();
+        this.usual = user::usualLanguage;
+    }
+
+    /// @return empty if the item isn't a coding problem, or is no longer in the catalog
+    Optional<CodingView> view(RoundState round, RoundItem item) {
+        return problem(item).map(problem -> view(round, item, problem));
+    }
+
+    Optional<Problem> problem(RoundItem item) {
+        return Optional.of(item.plan().exercise())
+                .filter(exercise -> exercise.is(ExerciseId.PROBLEM))
+                .flatMap(problem -> catalog.problem(problem.slug()));
+    }
+
+    private CodingView view(RoundState round, RoundItem item, Problem problem) {
+        boolean debugging = item.plan().type() == RoundType.DEBUGGING;
+        List<Draft> drafts = sessions.codes(round.id()).stream()
+                .filter(draft -> draft.editor() instanceof DraftKey.OfRound editor && editor.item() == item.index())
+                .toList();
+        List<EditorCode> codes = codes(problem, drafts, debugging);
+        List<StoredSubmission> runs = runs(item);
+        return new CodingView(
+                problem.slug().text(),
+                problem.name(),
+                ProblemStatement.of(problem, Clarifications.statement(problem)),
+                problem.interview().hints().size() - item.hints().size(),
+                item.approach(),
+                runs.isEmpty() && new InterviewerReplies(problem, item).doubts(),
+                item.stage() == InterviewConversation.COMPLEXITY && item.plan().type() == RoundType.CODING,
+                item.complexity(),
+                item.tests().stream()
+                        .map(test -> new CodingView.OwnTest(
+                                InputNotation.showInput(problem.signature(), test.input()), test.expected()))
+                        .toList(),
+                InputHelp.of(problem.signature()),
+                problem.examples().isEmpty()
+                        ? ""
+                        : InputNotation.showInput(
+                                problem.signature(),
+                                problem.examples().getFirst().input()),
+                problem.complexity().sizeMeans(),
+                ComplexityGoal.of(problem).perCall(),
+                codes,
+                language(drafts, codes),
+                runs.stream().map(this::run).toList(),
+                runs.stream().findFirst().map(r -> results.view(r, Optional.of(problem))));
+    }
+
+    private List<StoredSubmission> runs(RoundItem item) {
+        return Stream.concat(item.runs().stream(), item.submissions().stream())
+                .flatMap(sent -> submissions.apply(sent.id()).stream())
+                .sorted(java.util.Comparator.comparing(StoredSubmission::at).reversed())
+                .toList();
+    }
+
+    private CodingView.Run run(StoredSubmission stored) {
+        return new CodingView.Run(
+                stored.id().text(),
+                stored.counts() ? "Submission" : "Test run",
+                stored.judgement().map(Judgement::verdict).map(VerdictBadge::of).orElse(VerdictBadge.WAITING));
+    }
+
+    private List<EditorCode> codes(Problem problem, List<Draft> drafts, boolean debugging) {
+        List<EditorCode> codes = new ArrayList<>();
+        for (Language language : Language.values()) {
+            Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
+            codes.add(EditorCode.of(
+                    language,
+                    available.test(language),
+                    broken.orElseGet(() -> StarterCode.of(problem.signature(), language)),
+                    drafts.stream()
+                            .filter(draft -> draft.editor().language() == language)
+                            .findFirst()));
+        }
+        return codes;
+    }
+
+    /// The buggy starter code for a debugging round: the package's first wrong answer, without its leading
+    /// comments, which describe the bug.
+    private static Optional<String> withAMistake(Problem problem, Language language) {
+        Path folder = problem.directory().resolve("submissions").resolve("wrong_answer");
+        if (!Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            Optional<Path> first = files.filter(f -> f.toString().endsWith("." + language.extension()))
+                    .sorted()
+                    .findFirst();
+            return first.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Files.readString(first.get())
+                            .lines()
+                            .dropWhile(line -> line.isBlank() || line.startsWith("//") || line.startsWith("#"))
+                            .collect(Collectors.joining("\n", "", "\n")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The language of the latest draft; otherwise the candidate's usual one; otherwise any that's installed.
+    private String language(List<Draft> drafts, List<EditorCode> codes) {
+        return drafts.stream()
+                .findFirst()
+                .map(draft -> draft.editor().language().id())
+                .or(() -> usual.get().filter(available).map(Language::id))
+                .or(() -> codes.stream()
+                        .filter(EditorCode::available)
+                        .map(EditorCode::language)
+                        .findFirst())
+                .orElse(Language.JAVA.id());
+    }
+}

@@ -1,0 +1,202 @@
+package onsite.app.mock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.context.UserContext;
+import onsite.app.rounds.LoopState;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundPlan;
+import onsite.app.rounds.RoundResult;
+import onsite.app.rounds.RoundState;
+import onsite.app.text.HumanFormat;
+import onsite.catalog.interview.InterviewContent;
+import onsite.coach.mock.HiringDecision;
+import onsite.coach.mock.LoopDecision;
+import onsite.coach.mock.MockLoop.LoopRound;
+import onsite.coach.mock.RoundVote;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.Round;
+
+/// Builds the [LoopView] of a loop. A round's result stays hidden until the candidate has guessed it.
+record LoopViewBuilder(
+        InterviewContent content,
+        UserContext user,
+        MockSessionService sessions,
+        LiveRooms rooms,
+        RoundDebriefBuilder debriefs) {
+
+    /// @param site the server's address, such as `http://localhost:8080`
+    LoopView view(LoopState loop, String site) {
+        List<RoundState> begun = sessions.rounds(loop);
+        List<LoopView.Round> rounds = new ArrayList<>();
+        List<RoundState> replaced = sessions.replaced(loop);
+        boolean turn = true;
+        for (LoopRound round : loop.loop().rounds()) {
+            Optional<RoundState> state = begun.stream()
+                    .filter(r -> r.plan().number() == round.number())
+                    .findFirst();
+            List<String> tries = tries(round, replaced);
+            rounds.add(
+                    state.filter(LoopViewBuilder::isDone).isPresent()
+                            ? done(round, state.get(), tries)
+                            : open(round, state, turn, tries));
+            turn = turn && state.filter(LoopViewBuilder::isDone).isPresent();
+        }
+        return new LoopView(
+                loop.id().text(),
+                loop.company(),
+                loop.loop().level().label(),
+                String.valueOf(loop.loop().seed()),
+                HumanFormat.minutes(loop.loop().duration().toMinutes()),
+                site + "/interviewer/" + loop.link(),
+                rooms.has(loop.id(), LiveRooms.Side.INTERVIEWER),
+                state(loop, begun),
+                rounds,
+                decision(loop, begun).map(HiringDecision::reasons).orElse(List.of()),
+                turn ? "" : friend(loop),
+                turn ? user.next().now() : Optional.empty(),
+                begun.stream()
+                        .filter(LoopViewBuilder::isDone)
+                        .flatMap(round -> debriefs.stories().without(round).stream())
+                        .distinct()
+                        .toList(),
+                content.company(loop.loop().company()).map(Company::tips).orElse(List.of()));
+    }
+
+    /// Which rounds need a friend; empty if none does.
+    private static String friend(LoopState loop) {
+        String talks = loop.loop().rounds().stream()
+                .filter(round -> RoundPlan.of(loop.id(), round).isMostlyTalk())
+                .map(LoopRound::title)
+                .collect(Collectors.joining(", "));
+        return talks.isEmpty()
+                ? ""
+                : "Onsite can't grade a conversation. For a hiring decision, a friend has to interview you in "
+                        + talks
+                        + ".";
+    }
+
+    /// A line about the earlier tries of a round, if it had any.
+    private List<String> tries(LoopRound round, List<RoundState> replaced) {
+        List<RoundState> earlier = replaced.stream()
+                .filter(each -> each.plan().number() == round.number())
+                .toList();
+        if (earlier.isEmpty()) {
+            return List.of();
+        }
+        String count = earlier.size() == 1 ? "Second try" : "Try " + (earlier.size() + 1);
+        return List.of(count + ". Last time: " + String.join(" ", debriefs.headline(earlier.getLast())));
+    }
+
+    private static boolean isDone(RoundState round) {
+        return round.ended() && round.isRevealed();
+    }
+
+    /// Whether any rounds remain.
+    static boolean isOpen(LoopState loop, List<RoundState> begun) {
+        return begun.stream().filter(RoundState::ended).count()
+                < loop.loop().rounds().size();
+    }
+
+    /// A loop's status, in a few words.
+    String state(LoopState loop, List<RoundState> begun) {
+        long over = begun.stream().filter(RoundState::ended).count();
+        int all = loop.loop().rounds().size();
+        return decision(loop, begun)
+                .map(decision -> decision.outcome().label())
+                .orElse(
+                        begun.isEmpty()
+                                ? "Not started"
+                                : over == all ? "All rounds done" : "Round " + (over + 1) + " of " + all);
+    }
+
+    /// The label of the round's phase; empty if it equals the round's name.
+    static String phase(Round round) {
+        String phase = round.phase().label();
+        return phase.equals(round.name()) ? "" : phase;
+    }
+
+    private Optional<HiringDecision> decision(LoopState loop, List<RoundState> begun) {
+        if (begun.stream().filter(LoopViewBuilder::isDone).count()
+                < loop.loop().rounds().size()) {
+            return Optional.empty();
+        }
+        List<RoundVote> votes = new ArrayList<>();
+        List<LoopRound> unheard = new ArrayList<>();
+        for (RoundState state : begun) {
+            LoopRound round = loop.loop().rounds().get(state.plan().number() - 1);
+            RoundResult result = sessions.result(state);
+            if (result.vote().isPresent()) {
+                votes.add(new RoundVote(round, result.vote()));
+            } else if (result.counts()) {
+                unheard.add(round);
+            }
+        }
+        return Optional.of(LoopDecision.of(votes, unheard, begun.size() - votes.size() - unheard.size()));
+    }
+
+    private static LoopView.Round open(LoopRound round, Optional<RoundState> state, boolean turn, List<String> tries) {
+        List<String> lines = new ArrayList<>(round.gaps());
+        lines.addAll(tries);
+        if (round.exercises().size() > 1) {
+            lines.addFirst(HumanFormat.count(round.exercises().size(), "question", "questions"));
+        }
+        boolean ended = state.filter(RoundState::ended).isPresent();
+        return new LoopView.Round(
+                round.number(),
+                state.map(RoundState::address).orElse(""),
+                turn ? "circle-dot" : "circle",
+                round.round().name(),
+                round.round().minutes(),
+                lines,
+                state.map(s -> ended ? "Ended" : s.paused() ? "Paused" : "In progress")
+                        .orElse(round.round().minutes() + " min"),
+                !turn ? "" : state.isEmpty() ? "Start" : ended ? "See how it went" : "Continue",
+                false,
+                false);
+    }
+
+    private LoopView.Round done(LoopRound round, RoundState state, List<String> tries) {
+        RoundResult result = sessions.result(state);
+        List<String> lines = new ArrayList<>();
+        if (result.why().isEmpty() && (result.scores().size() == 1 || !result.counts())) {
+            lines.add(String.join(" ", debriefs.headline(state)));
+        }
+        if (!result.why().isEmpty()) {
+            lines.add(result.why());
+        }
+        state.items().forEach(item -> verdict(item).ifPresent(lines::add));
+        if (!state.remark().isEmpty()) {
+            lines.add("Your interviewer: “" + state.remark() + "”");
+        }
+        lines.addAll(tries);
+        return new LoopView.Round(
+                round.number(),
+                state.address(),
+                result.vote()
+                        .map(vote -> vote.isForHiring() ? "circle-check" : "circle-x")
+                        .orElse("circle-dashed"),
+                round.round().name(),
+                round.round().minutes(),
+                lines,
+                result.counts() ? result.words() : "Doesn't count",
+                "",
+                result.vote().isEmpty(),
+                result.vote().filter(Grade::isForHiring).isPresent());
+    }
+
+    private Optional<String> verdict(RoundItem item) {
+        return item.submissions().reversed().stream()
+                .flatMap(sent -> sessions.scores().judgement(sent.id()).stream())
+                .findFirst()
+                .map(Judgement::label)
+                .or(() -> Optional.of("Not submitted")
+                        .filter(_ -> item.plan().exercise().is(ExerciseId.PROBLEM)))
+                .map(label -> debriefs.rounds().name(item) + ": " + label);
+    }
+}

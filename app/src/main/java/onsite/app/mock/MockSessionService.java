@@ -1,0 +1,206 @@
+package onsite.app.mock;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import onsite.app.rounds.LoopJson;
+import onsite.app.rounds.LoopState;
+import onsite.app.rounds.MockRoundLinker;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundPlan;
+import onsite.app.rounds.RoundResult;
+import onsite.app.rounds.RoundScorer;
+import onsite.app.rounds.RoundState;
+import onsite.app.store.Draft;
+import onsite.app.store.Journal;
+import onsite.app.store.SessionId;
+import onsite.app.store.SessionLog;
+import onsite.app.store.SessionLog.Kind;
+import onsite.coach.mock.CodingEvidence.Attempt;
+import onsite.coach.mock.MockLoop;
+import onsite.exercise.interview.RoundType;
+
+/// Starts, updates and loads one user's mock rounds and loops. Thread-safe.
+public final class MockSessionService {
+    private final Journal journal;
+    private final RoundScorer scores;
+    private final SessionLog log;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final Function<RoundType, OptionalDouble> foreseen;
+    private final Consumer<SessionId> changed;
+
+    /// @param random must be unpredictable
+    /// @param foreseen the predicted chance of passing a round type, based on practice so far
+    /// @param changed called with a loop's id when it changes, to notify its viewers
+    public MockSessionService(
+            Journal journal,
+            RoundScorer scores,
+            Clock clock,
+            RandomGenerator random,
+            Function<RoundType, OptionalDouble> foreseen,
+            Consumer<SessionId> changed) {
+        this.journal = journal;
+        this.scores = scores;
+        this.log = journal.sessions();
+        this.clock = clock;
+        this.random = random;
+        this.foreseen = foreseen;
+        this.changed = changed;
+    }
+
+    public Instant now() {
+        return clock.instant();
+    }
+
+    public Optional<RoundState> round(SessionId id) {
+        return RoundState.of(log.of(id));
+    }
+
+    public Optional<LoopState> loop(SessionId id) {
+        return LoopState.of(log.of(id));
+    }
+
+    /// The loop that an interviewer's link points to.
+    public Optional<LoopState> behind(SessionId link) {
+        return log.of(link).stream()
+                .filter(event -> event.kind() == Kind.LINK)
+                .findFirst()
+                .flatMap(event -> SessionId.of(event.body().path("loop").asText()))
+                .flatMap(this::loop);
+    }
+
+    /// A loop's started rounds, in order.
+    public List<RoundState> rounds(LoopState loop) {
+        List<RoundState> rounds = new ArrayList<>();
+        loop.rounds().entrySet().stream()
+                .sorted(java.util.Map.Entry.comparingByKey())
+                .forEach(entry -> round(entry.getValue())
+                        .filter(round -> round.plan().number() == entry.getKey())
+                        .ifPresent(rounds::add));
+        return rounds;
+    }
+
+    /// The earlier attempts at a loop's rounds, oldest first.
+    List<RoundState> replaced(LoopState loop) {
+        return loop.replaced().stream().flatMap(id -> round(id).stream()).toList();
+    }
+
+    /// The most recently started round.
+    public Optional<RoundState> latest(LoopState loop) {
+        return rounds(loop).stream().max(Comparator.comparing(RoundState::startedAt));
+    }
+
+    /// The rounds that belong to no loop, newest first.
+    public List<RoundState> singles(int limit) {
+        return log.rounds().reversed().stream()
+                .filter(events -> !events.getFirst().body().has("loop"))
+                .limit(limit)
+                .flatMap(events -> RoundState.of(events).stream())
+                .toList();
+    }
+
+    public List<LoopState> loops(int limit) {
+        return log.starts(Kind.LOOP, limit).stream()
+                .flatMap(event -> loop(event.session()).stream())
+                .toList();
+    }
+
+    public SessionId begin(RoundPlan plan) {
+        SessionId id = SessionId.next(random);
+        Instant now = clock.instant();
+        log.append(id, Kind.ROUND, plan.foreseeing(foreseen.apply(plan.type())).json(), now);
+        return id;
+    }
+
+    /// @param name of the company
+    public SessionId begin(MockLoop loop, String name) {
+        SessionId id = SessionId.next(random);
+        SessionId link = SessionId.next(random);
+        Instant now = clock.instant();
+        log.append(id, Kind.LOOP, LoopJson.write(loop).put("name", name).put("link", link.text()), now);
+        log.append(link, Kind.LINK, JsonNodeFactory.instance.objectNode().put("loop", id.text()), now);
+        return id;
+    }
+
+    /// Starts a round of a loop, or returns it if it has already started.
+    public SessionId begin(LoopState loop, int number) {
+        SessionId there = loop.rounds().get(number);
+        if (there != null) {
+            return there;
+        }
+        return begin(loop, loop.loop().rounds().get(number - 1), false);
+    }
+
+    private SessionId begin(LoopState loop, MockLoop.LoopRound round, boolean again) {
+        int number = round.number();
+        SessionId id = begin(RoundPlan.of(loop.id(), round));
+        log.append(
+                loop.id(),
+                Kind.BEGUN,
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("number", number)
+                        .put("session", id.text())
+                        .put("again", again),
+                clock.instant());
+        changed.accept(loop.id());
+        // If two were started concurrently, the first one wins.
+        return loop(loop.id()).map(now -> now.rounds().getOrDefault(number, id)).orElse(id);
+    }
+
+    public MockRoundLinker ownRooms() {
+        return new MockRoundLinker(log, clock, this::begin, this::changed);
+    }
+
+    RoundScorer scores() {
+        return scores;
+    }
+
+    /// A round's result; for a running round, as if it ended now.
+    RoundResult result(RoundState round) {
+        return scores.of(round);
+    }
+
+    /// The latest accepted submission.
+    Optional<Attempt> accepted(RoundItem item) {
+        return scores.attempts(item).reversed().stream()
+                .filter(Attempt::accepted)
+                .findFirst();
+    }
+
+    /// Starts a round of a loop again if it ended without a vote.
+    ///
+    /// @param anew the round with other exercises
+    public SessionId repeat(LoopState loop, MockLoop.LoopRound anew) {
+        int number = anew.number();
+        Optional<RoundState> before = Optional.ofNullable(loop.rounds().get(number))
+                .flatMap(this::round)
+                .filter(round -> round.ended() && result(round).vote().isEmpty());
+        return before.isPresent() ? begin(loop, anew, true) : begin(loop, number);
+    }
+
+    public void add(RoundState round, Kind kind, JsonNode body) {
+        log.append(round.id(), kind, body, clock.instant());
+        changed(round);
+    }
+
+    /// Notifies the loop's viewers of a change, such as a new verdict.
+    public void changed(RoundState round) {
+        round.plan().loop().ifPresent(changed);
+    }
+
+    /// The drafts of a round, most recently edited first.
+    public List<Draft> codes(SessionId round) {
+        return journal.drafts().of(round);
+    }
+}

@@ -1,0 +1,215 @@
+package onsite.app.mock;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeState;
+import onsite.app.rounds.RoundPlan;
+import onsite.app.rounds.RoundState;
+import onsite.app.store.EntryKind;
+import onsite.app.store.StoredTarget;
+import onsite.app.web.HttpErrorException;
+import onsite.catalog.interview.InterviewContent;
+import onsite.coach.mock.LoopRequest;
+import onsite.coach.mock.MockLoop;
+import onsite.coach.mock.MockLoopGenerator;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.RoundType;
+
+/// Randomly picks the exercises of a loop or a single round for one candidate.
+record RoundExercisePicker(InterviewContent content, UserContext user, RandomGenerator random) {
+    static final int SEEDS = 1_000_000;
+    private static final int THREADS_MINUTES = 30;
+    private static final int DEBUGGING_MINUTES = 45;
+    private static final int INCIDENT_MINUTES = 20;
+    private static final int LAB_MINUTES_MAX = 75;
+    private static final Slug USUAL = new Slug("google");
+
+    Optional<Company> company() {
+        return target().flatMap(StoredTarget::company)
+                .or(() -> Optional.of(USUAL))
+                .flatMap(content::company)
+                .or(() -> content.companies().values().stream().findFirst());
+    }
+
+    Level level() {
+        return target().map(StoredTarget::level).orElse(Level.SENIOR);
+    }
+
+    private Optional<StoredTarget> target() {
+        return user.journal().entries(EntryKind.TARGET).only();
+    }
+
+    MockLoop loop(LoopRequest request) {
+        return MockLoopGenerator.draw(
+                request,
+                askable().toList(),
+                content.questions().themes(),
+                user.practice().now()::isDone);
+    }
+
+    /// Redraws a round with other exercises, because its debrief gave the answers away. Keeps the originals only if
+    /// there aren't enough others.
+    ///
+    /// @param begun every attempt at every round so far
+    MockLoop.LoopRound again(MockLoop loop, int number, List<RoundState> begun) {
+        Set<ExerciseId> seen = new HashSet<>();
+        loop.rounds().forEach(round -> round.exercises().forEach(each -> seen.add(each.exercise())));
+        begun.forEach(round -> round.plan().items().forEach(each -> seen.add(each.exercise())));
+        MockLoop.LoopRound before = loop.rounds().get(number - 1);
+        return content.company(loop.company())
+                .or(this::company)
+                .map(company -> MockLoopGenerator.again(
+                        new LoopRequest(company, loop.level(), true, random.nextInt(SEEDS)),
+                        before,
+                        askable().filter(each -> !seen.contains(each.id())).toList(),
+                        content.questions().themes(),
+                        user.practice().now()::isDone))
+                .filter(round -> round.exercises().size() >= before.exercises().size())
+                .orElse(before);
+    }
+
+    /// The exercises eligible for a round. Design rounds use interviews that Onsite can score, rather than plain
+    /// questions, if there are any.
+    private Stream<Exercise> askable() {
+        ExerciseRegistry all = user.practice().exercises();
+        ExerciseRegistry suitable = all.in(languages(), _ -> false);
+        boolean debuggable = suitable.ours().anyMatch(RoundExercisePicker::isForDebugging);
+        boolean measurable = all.all(ExerciseRegistry.SYSTEM_DESIGN).findAny().isPresent();
+        return suitable.ours()
+                .filter(exercise -> !all.hasHandsOnVersion(exercise.id()))
+                .filter(exercise -> !exercise.isBrief())
+                .filter(it ->
+                        !it.id().is(ExerciseRegistry.REVIEWS) || it.id().equals(ExerciseRegistry.SOLUTION_REVIEWS))
+                .filter(exercise -> !measurable || !isDesignQuestion(exercise))
+                .map(exercise -> debuggable ? withoutDebugging(exercise) : exercise);
+    }
+
+    /// The candidate's languages; empty if unknown.
+    private Set<Language> languages() {
+        Set<Language> known = new HashSet<>();
+        target().ifPresent(target -> known.addAll(target.languages()));
+        if (known.isEmpty()) {
+            user.usualLanguage().ifPresent(known::add);
+        }
+        return known;
+    }
+
+    private static boolean isForDebugging(Exercise exercise) {
+        return exercise.rounds().equals(List.of(RoundType.DEBUGGING))
+                && !exercise.languages().isEmpty();
+    }
+
+    /// Removes a coding problem from debugging rounds: its wrong solution is only a fallback for when there's no
+    /// real program to debug.
+    private static Exercise withoutDebugging(Exercise it) {
+        if (!it.id().is(ExerciseId.PROBLEM)) {
+            return it;
+        }
+        return new Exercise(
+                it.id(),
+                it.name(),
+                it.aliases(),
+                it.difficulty(),
+                it.group(),
+                it.topics(),
+                List.of(RoundType.CODING),
+                it.expected(),
+                it.link(),
+                it.text(),
+                it.teaser(),
+                it.languages());
+    }
+
+    private static boolean isDesignQuestion(Exercise exercise) {
+        return exercise.id().is(ExerciseId.QUESTION) && exercise.rounds().contains(RoundType.DESIGN);
+    }
+
+    /// A round with one exercise, drawn as for a whole loop.
+    RoundPlan single(RoundType type) {
+        ExerciseId exercise = Stream.concat(company().stream(), content.companies().values().stream())
+                .map(each -> new LoopRequest(each, level(), true, random.nextInt(SEEDS)))
+                .flatMap(request -> loop(request).rounds().stream())
+                .flatMap(round -> round.exercises().stream())
+                .filter(drawn -> drawn.type() == type)
+                .map(MockLoop.RoundExercise::exercise)
+                .findFirst()
+                .orElseGet(() -> fresh(user.practice()
+                        .exercises()
+                        .in(languages(), _ -> false)
+                        .ours()
+                        .filter(each -> !each.isBrief())
+                        .filter(each -> each.rounds().contains(type))));
+        int minutes = type == RoundType.BEHAVIORAL ? 10 : type == RoundType.OBJECT_DESIGN ? 60 : 45;
+        return RoundPlan.single(type, exercise, minutes);
+    }
+
+    /// A round that a friend can conduct: a coding problem, or a system design question with a script.
+    RoundPlan withFriend(boolean design) {
+        RoundPlan drawn = single(design ? RoundType.DESIGN : RoundType.CODING);
+        String kind = design ? ExerciseRegistry.SYSTEM_DESIGN : ExerciseId.PROBLEM;
+        return drawn.items().getFirst().exercise().is(kind)
+                ? drawn
+                : RoundPlan.single(
+                        drawn.type(), fresh(user.practice().exercises().all(kind)), drawn.minutes());
+    }
+
+    /// A concurrency round with a kata.
+    RoundPlan threads() {
+        ExerciseId kata = fresh(user.practice().exercises().all(ExerciseRegistry.KATA));
+        return RoundPlan.single(RoundType.DOMAIN, kata, THREADS_MINUTES);
+    }
+
+    /// A round about distributed systems, which lasts as long as its lab.
+    RoundPlan lab() {
+        ExerciseRegistry all = user.practice().exercises();
+        ExerciseId lab = fresh(all.all(ExerciseRegistry.LAB).filter(each -> each.minutes() <= LAB_MINUTES_MAX));
+        return RoundPlan.single(
+                RoundType.DOMAIN, lab, all.find(lab).orElseThrow().minutes());
+    }
+
+    RoundPlan debugging() {
+        Stream<Exercise> all = askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING));
+        return RoundPlan.single(RoundType.DEBUGGING, fresh(all), DEBUGGING_MINUTES);
+    }
+
+    /// An AI-assisted round.
+    RoundPlan assisted() {
+        ExerciseId id =
+                fresh(user.practice().exercises().in(languages(), _ -> false).all(ExerciseRegistry.ASSISTED));
+        return RoundPlan.single(
+                RoundType.ASSISTED,
+                id,
+                user.practice().exercises().find(id).orElseThrow().minutes());
+    }
+
+    /// A production round, in which the candidate talks through an incident.
+    RoundPlan incident() {
+        ExerciseId drill = fresh(user.practice().exercises().all(ExerciseRegistry.DRILL));
+        return RoundPlan.single(RoundType.DOMAIN, drill, INCIDENT_MINUTES);
+    }
+
+    /// Picks one at random, preferably one that isn't done.
+    private ExerciseId fresh(Stream<Exercise> exercises) {
+        List<ExerciseId> all = new ArrayList<>(exercises.map(Exercise::id).toList());
+        Collections.shuffle(all, random);
+        PracticeState remembered = user.practice().now();
+        return all.stream()
+                .min(Comparator.comparing(remembered::isDone))
+                .orElseThrow(() -> new HttpErrorException(
+                        409, "Nothing to ask", "The content folder has nothing for this kind of round."));
+    }
+}

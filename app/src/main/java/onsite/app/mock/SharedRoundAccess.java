@@ -1,0 +1,143 @@
+package onsite.app.mock;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.javalin.http.Context;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
+import onsite.app.store.Journal;
+import onsite.app.store.RoundLink;
+import onsite.app.store.RoundLinkStore;
+import onsite.app.store.SessionId;
+import onsite.app.store.SessionLog.Event;
+import onsite.app.store.SessionLog.Kind;
+import onsite.app.store.SharedText;
+import onsite.app.web.HttpErrorException;
+
+/// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
+/// can handle any request.
+record SharedRoundAccess(MockContext mocks) {
+    static final String COOKIE = "onsite-seat";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    AppContext house() {
+        return mocks.app();
+    }
+
+    RoundLinkStore links() {
+        return new RoundLinkStore(house().store());
+    }
+
+    SharedText text(SessionId round, String name) {
+        return new SharedText(house().store(), round, name);
+    }
+
+    /// The candidate's sessions.
+    MockSessionService sessions(SharedRound shared) {
+        return mocks.sessions().of(shared.link().candidate());
+    }
+
+    /// Authorizes the host, who sent the link.
+    SharedRound ofHost(Context context) {
+        return find(context)
+                .filter(link -> link.host().equals(house().people().apply(context)))
+                .map(link -> read(link, true))
+                .orElseThrow(SharedRoundAccess::unknown);
+    }
+
+    /// Authorizes the friend who accepted the invitation.
+    SharedRound ofGuest(Context context) {
+        RoundLink link = open(context);
+        if (!link.seats(secret(context))) {
+            throw link.isTaken()
+                    ? taken(link)
+                    : new HttpErrorException(403, "You haven't joined yet", "Open the link, and press Start first.");
+        }
+        return read(link, false);
+    }
+
+    static String secret(Context context) {
+        return Objects.requireNonNullElse(context.cookie(COOKIE), "");
+    }
+
+    /// The link in the URL, unless it was withdrawn or has expired.
+    RoundLink open(Context context) {
+        return open(find(context).orElseThrow(SharedRoundAccess::unknown));
+    }
+
+    private RoundLink open(RoundLink link) {
+        if (link.withdrawn()) {
+            throw new HttpErrorException(410, "This link was withdrawn", askAgain(link));
+        }
+        if (house().now().isAfter(link.isTaken() ? link.keptUntil() : link.invitesUntil())) {
+            throw expired(link);
+        }
+        return link;
+    }
+
+    /// Reloads the round for the same participant.
+    ///
+    /// @throws HttpErrorException if a friend may no longer see it
+    SharedRound again(SharedRound before) {
+        RoundLink link = links().find(before.id()).orElseThrow(SharedRoundAccess::unknown);
+        return read(before.host() ? link : open(link), before.host());
+    }
+
+    SharedRound read(RoundLink link, boolean host) {
+        Journal journal = house().store().journal(link.candidate());
+        List<Event> events = journal.sessions().of(link.id());
+        RoundState round = RoundState.of(events.isEmpty() ? unbegun(link) : events)
+                .filter(each -> each.items().size() == 1)
+                .orElseThrow(SharedRoundAccess::unknown);
+        RoundItem item = round.items().getFirst();
+        return new SharedRound(
+                link,
+                host,
+                round,
+                events.size(),
+                Stream.concat(item.runs().stream(), item.submissions().stream())
+                        .max(Comparator.comparingInt(RoundItem.Sent::seq))
+                        .flatMap(sent -> journal.history().find(sent.id())));
+    }
+
+    private static List<Event> unbegun(RoundLink link) {
+        try {
+            JsonNode plan = JSON.readTree(link.plan());
+            return List.of(
+                    new Event(link.id(), 0, Kind.ROUND, plan, link.at()),
+                    new Event(link.id(), 1, Kind.PAUSED, JSON.createObjectNode(), link.at()));
+        } catch (JsonProcessingException e) {
+            return List.of();
+        }
+    }
+
+    private Optional<RoundLink> find(Context context) {
+        return SessionId.of(context.pathParam("id")).flatMap(links()::find);
+    }
+
+    static HttpErrorException taken(RoundLink link) {
+        return new HttpErrorException(
+                403,
+                "This seat is taken",
+                "Somebody has already used this link. If that was you, open it in the same browser. " + askAgain(link));
+    }
+
+    static HttpErrorException expired(RoundLink link) {
+        return new HttpErrorException(410, "This link has expired", askAgain(link));
+    }
+
+    private static String askAgain(RoundLink link) {
+        return "Ask " + link.hostName() + " for a new link.";
+    }
+
+    static HttpErrorException unknown() {
+        return new HttpErrorException(404, "No such round", "There's no interview at this address. Check the link.");
+    }
+}

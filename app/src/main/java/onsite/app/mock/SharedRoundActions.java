@@ -1,0 +1,286 @@
+package onsite.app.mock;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import io.javalin.security.RouteRole;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import onsite.app.context.AppContext;
+import onsite.app.mock.SharedRound.Phase;
+import onsite.app.store.Draft;
+import onsite.app.store.DraftKey;
+import onsite.app.store.SessionLog.Kind;
+import onsite.app.store.SubmissionId;
+import onsite.app.submissions.SubmissionEvent;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.SandboxStatus;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.interview.Rubric;
+import onsite.workshop.language.StarterCode;
+
+/// Routes for both participants' actions in a round with a friend, other than typing. Each is a form, and stores the
+/// same event as in any other round.
+///
+/// @param seat authorizes a request, and rejects non-participants
+record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Function<Context, SharedRound> seat) {
+    private static final int INPUTS_MAX = 10;
+    private static final int EVENTS_MAX = 1000;
+
+    void addTo(RoutesConfig routes, String path, RouteRole... access) {
+        Map<String, BiConsumer<Context, SharedRound>> actions = new LinkedHashMap<>();
+        actions.put("/begin", interviewer((_, shared) -> begin(shared)));
+        actions.put("/pause", interviewer(running((_, shared) -> add(shared, Kind.PAUSED))));
+        actions.put("/resume", interviewer(running((_, shared) -> add(shared, Kind.RESUMED))));
+        actions.put("/stage", interviewer(running(this::stage)));
+        actions.put("/show", interviewer(running(this::show)));
+        actions.put("/grade", interviewer(this::grade));
+        actions.put("/language", running(this::speak));
+        actions.put("/run", running(this::run));
+        actions.put("/end", (_, shared) -> end(shared));
+        actions.forEach((name, action) -> routes.post(path + name, context -> act(context, action), access));
+    }
+
+    private void act(Context context, BiConsumer<Context, SharedRound> action) {
+        SharedRound shared = seat.apply(context);
+        action.accept(context, shared);
+        rounds.mocks().live().changed(shared.id());
+        context.redirect(shared.address(), HttpStatus.SEE_OTHER);
+    }
+
+    private static BiConsumer<Context, SharedRound> interviewer(BiConsumer<Context, SharedRound> action) {
+        return (context, shared) -> {
+            if (!shared.interviews()) {
+                throw new HttpErrorException(403, "Interviewer only", "Only the interviewer can do that.");
+            }
+            action.accept(context, shared);
+        };
+    }
+
+    private BiConsumer<Context, SharedRound> running(BiConsumer<Context, SharedRound> action) {
+        return (context, shared) -> {
+            Instant now = house().now();
+            if (shared.phase(now) != Phase.RUNNING) {
+                throw new HttpErrorException(
+                        409,
+                        "Not now",
+                        shared.round().ended() ? "The round is over." : "The round hasn't started yet.");
+            }
+            requireRecent(shared, now);
+            requireRoom(shared);
+            action.accept(context, shared);
+        };
+    }
+
+    static void requireRecent(SharedRound shared, Instant now) {
+        if (now.isAfter(shared.link().worksUntil())) {
+            throw new HttpErrorException(409, "Too late", "This link is over two days old. Make a new one to go on.");
+        }
+    }
+
+    private static void requireRoom(SharedRound shared) {
+        if (shared.events() >= EVENTS_MAX) {
+            throw new HttpErrorException(409, "Too much", "This round is full. End it, and start another.");
+        }
+    }
+
+    private AppContext house() {
+        return rounds.house();
+    }
+
+    private static ObjectNode body(SharedRound shared) {
+        return SessionActions.body(shared.item());
+    }
+
+    private void add(SharedRound shared, Kind kind) {
+        add(shared, kind, body(shared));
+    }
+
+    private void add(SharedRound shared, Kind kind, ObjectNode body) {
+        rounds.sessions(shared).add(shared.round(), kind, body);
+    }
+
+    /// Starts the round. Idempotent, even across servers.
+    private void begin(SharedRound before) {
+        Optional<Problem> problem = briefs.of(before).problem();
+        house().store().inTransaction(() -> {
+            SharedRound shared = rounds.again(before);
+            if (shared.events() > 0) {
+                return;
+            }
+            if (shared.phase(house().now()) != Phase.READY) {
+                throw new HttpErrorException(409, "Not now", "There's nobody to interview.");
+            }
+            if (problem.isEmpty()) {
+                rounds.text(shared.id(), SharedRound.DRAWING).startWith(SharedDiagramRoutes.FIRST);
+            }
+            for (Language language : Language.values()) {
+                problem.map(each -> StarterCode.of(each.signature(), language))
+                        .ifPresent(rounds.text(shared.id(), language.id())::startWith);
+            }
+            add(shared, Kind.ROUND, shared.round().plan().json());
+        });
+    }
+
+    private void stage(Context context, SharedRound shared) {
+        int stage = SessionForms.number(context, "stage");
+        int stages = Optional.ofNullable(
+                        house().interview().frames().get(shared.item().plan().type()))
+                .map(frame -> frame.stages().size())
+                .orElse(0);
+        if (stage >= stages) {
+            throw new HttpErrorException(404, "No such stage", "This round has " + stages + " stages.");
+        }
+        add(shared, Kind.STAGE, body(shared).put("stage", stage));
+    }
+
+    /// Shows the candidate a hint, answer or follow-up. Only prepared texts are allowed, so that nobody sends a
+    /// private note by mistake.
+    private void show(Context context, SharedRound shared) {
+        InterviewerNotes secrets = briefs.of(shared).secrets();
+        int index = SessionForms.number(context, "index");
+        String what = SessionForms.text(context, "what");
+        List<String> texts = switch (what) {
+            case "hint" -> secrets.hints();
+            case "answer" ->
+                secrets.clarifications().stream()
+                        .map(SharedRoundActions::answer)
+                        .toList();
+            case "follow-up" ->
+                secrets.followUps().stream()
+                        .map(InterviewerNotes.Question::question)
+                        .toList();
+            default -> List.of();
+        };
+        if (index >= texts.size()) {
+            throw new HttpErrorException(404, "Not found", "There's no such hint, answer or follow-up.");
+        }
+        if (what.equals("hint")) {
+            add(shared, Kind.HINT, body(shared).put("hint", index).put("given", true));
+        } else if (!isShown(shared, texts.get(index))) {
+            add(shared, Kind.SAID, body(shared).put("text", texts.get(index)));
+        }
+    }
+
+    /// Includes the question, because an answer such as "No" makes no sense alone.
+    static String answer(InterviewerNotes.Question question) {
+        return "*" + question.question() + "*\n\n" + question.answer();
+    }
+
+    static boolean isShown(SharedRound shared, String text) {
+        return shared.item().said().stream().anyMatch(said -> said.text().equals(text));
+    }
+
+    private void speak(Context context, SharedRound shared) {
+        rounds.links().setLanguage(shared.id(), language(context, shared).id());
+    }
+
+    private static Language language(Context context, SharedRound shared) {
+        return Language.of(FormParams.field(context, "language"))
+                .filter(_ -> shared.isCoding())
+                .orElseThrow(() ->
+                        new HttpErrorException(422, "Unknown language", "Use java, python or go, in a coding round."));
+    }
+
+    /// Runs all tests if asked to. Otherwise it runs the typed `input`, or the examples.
+    private void run(Context context, SharedRound shared) {
+        Language language = language(context, shared);
+        if (!shared.host() && house().templates().protection() == SandboxStatus.WAIVED) {
+            throw new HttpErrorException(
+                    403, "No sandbox", "This computer has no sandbox, so only " + shared.other() + " can run code.");
+        }
+        if (shared.run()
+                .filter(run -> run.judged().isEmpty() && house().submissions().awaited(run.id()))
+                .isPresent()) {
+            throw new HttpErrorException(409, "Still running", "Wait for the result of the last run.");
+        }
+        Problem problem = briefs.of(shared).problem().orElseThrow();
+        String input = SessionForms.text(context, "input");
+        boolean all = FormParams.field(context, "scope").equals("all");
+        TestScope scope = all
+                ? new TestScope.All()
+                : input.isEmpty()
+                        ? new TestScope.Samples()
+                        : new TestScope.Custom(house().inputCheck().inputs(problem, input, INPUTS_MAX));
+        SubmissionId id =
+                house().submissions().submit(shared.link().candidate(), submission(shared, problem, language), scope);
+        add(shared, all ? Kind.SUBMITTED : Kind.RUN, body(shared).put("submission", id.text()));
+        house().submissions().listen(id, event -> {
+            if (event.last() || event instanceof SubmissionEvent.Explaining) {
+                rounds.mocks().live().changed(shared.id());
+            }
+        });
+    }
+
+    private Submission submission(SharedRound shared, Problem problem, Language language) {
+        try {
+            return Submission.of(problem.slug(), language, text(shared, language.id()));
+        } catch (IllegalArgumentException e) {
+            throw new HttpErrorException(
+                    422, "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
+        }
+    }
+
+    /// A shared text, with the characters that databases can't store replaced: NUL and unpaired surrogates.
+    private String text(SharedRound shared, String name) {
+        String text = rounds.text(shared.id(), name).now().replace('\0', ' ');
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    /// Ends the round, and copies the code or the diagram into the candidate's journal, which outlives the link.
+    void end(SharedRound before) {
+        house().store().inTransaction(() -> {
+            SharedRound shared = rounds.again(before);
+            if (shared.phase(house().now()) != Phase.RUNNING) {
+                return;
+            }
+            String text = text(shared, shared.link().language());
+            Language.of(shared.link().language())
+                    .ifPresentOrElse(
+                            language -> keep(shared, language, text),
+                            () -> add(shared, Kind.NOTES, body(shared).put("text", text)));
+            add(shared, Kind.ENDED);
+        });
+    }
+
+    private void keep(SharedRound shared, Language language, String code) {
+        house().store()
+                .journal(shared.link().candidate())
+                .drafts()
+                .save(
+                        new DraftKey.OfRound(shared.id(), 0, language),
+                        new Draft.Text(code, Optional.empty()),
+                        Draft.Origin.UNKNOWN,
+                        0,
+                        List.of(),
+                        house().now());
+    }
+
+    private void grade(Context context, SharedRound shared) {
+        if (!shared.round().ended()) {
+            throw new HttpErrorException(409, "Not now", "You can grade a round when it's over.");
+        }
+        requireRoom(shared);
+        Rubric rubric = Optional.ofNullable(
+                        house().interview().rubrics().get(shared.round().plan().type()))
+                .orElseThrow(() -> SessionActions.noRubric(shared.round()));
+        ObjectNode grades = InterviewerPages.grades(context, rubric);
+        house().store().inTransaction(() -> {
+            add(shared, Kind.GRADED, grades);
+            rounds.links().shareNotes(shared.id(), context.formParam("share") != null);
+        });
+    }
+}

@@ -1,0 +1,233 @@
+package onsite.app.mock;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.drawing.DesignCanvas;
+import onsite.app.mock.InterviewerBriefs.Brief;
+import onsite.app.mock.SharedRoundView.Prompt;
+import onsite.app.mock.SharedRoundView.Shown;
+import onsite.app.rounds.DebriefView.Row;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundResult;
+import onsite.app.rounds.RoundState;
+import onsite.app.submissions.ProblemStatement;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.Html;
+import onsite.app.web.Markdown;
+import onsite.catalog.InputNotation;
+import onsite.coach.mock.RoundVote;
+import onsite.design.DiagramShapes;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.Grade;
+import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.interview.Rubric;
+
+/// Builds each participant's view of a round with a friend.
+record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs) {
+    private AppContext house() {
+        return rounds.house();
+    }
+
+    SharedRoundView.Seat seat(SharedRound shared) {
+        return new SharedRoundView.Seat(
+                shared.address(),
+                shared.title(),
+                shared.side().id(),
+                shared.host(),
+                shared.other(),
+                rounds.mocks().live().has(shared.id(), shared.side().other()),
+                shared.phase(house().now()).id(),
+                shared.stamp());
+    }
+
+    /// Such as `Coding round, 45 minutes`. It doesn't name the question.
+    static String subject(SharedRound shared) {
+        return (shared.isCoding() ? "Coding" : "System design")
+                + " round, "
+                + shared.round().plan().minutes()
+                + " minutes";
+    }
+
+    SharedRoundView room(SharedRound shared, SharedRoundView.Access access) {
+        Brief brief = briefs.of(shared);
+        return new SharedRoundView(
+                seat(shared),
+                shared.round().paused(),
+                Optional.of(brief)
+                        .filter(_ -> shared.interviews() || shared.events() > 0)
+                        .map(SharedRoundViewBuilder::task),
+                Stream.of(Language.values()).filter(_ -> shared.isCoding()).toList(),
+                shared.link().language(),
+                shown(shared.item(), brief.secrets()),
+                shared.run().map(run -> house().results().view(run, brief.problem())),
+                Optional.of(brief).filter(_ -> shared.interviews()).map(it -> guide(shared, it)),
+                access);
+    }
+
+    private static SharedRoundView.Task task(Brief brief) {
+        Optional<Problem> problem = brief.problem();
+        return new SharedRoundView.Task(
+                brief.name(),
+                problem.map(it -> ProblemStatement.of(it, brief.asks())),
+                problem.isPresent() ? Html.NONE : Markdown.render(brief.asks()),
+                problem.filter(it -> !it.examples().isEmpty())
+                        .map(it -> InputNotation.showInput(
+                                it.signature(), it.examples().getFirst().input()))
+                        .orElse(""));
+    }
+
+    private static List<Shown> shown(RoundItem item, InterviewerNotes secrets) {
+        SortedMap<Integer, Shown> shown = new TreeMap<>();
+        item.said().forEach(it -> shown.put(it.seq(), new Shown(false, Markdown.render(it.text()))));
+        for (RoundItem.Hint hint : item.hints()) {
+            if (hint.index() < secrets.hints().size()) {
+                String text = secrets.hints().get(hint.index());
+                shown.put(hint.seq(), new Shown(true, Markdown.render(text)));
+            }
+        }
+        return List.copyOf(shown.values());
+    }
+
+    private SharedRoundView.Guide guide(SharedRound shared, Brief brief) {
+        RoundState round = shared.round();
+        RoundItem item = shared.item();
+        Instant now = house().now();
+        InterviewerNotes secrets = brief.secrets();
+        Duration used = round.used(now);
+        return new SharedRoundView.Guide(
+                used.toSeconds(),
+                round.plan().minutes(),
+                HumanFormat.clock(
+                        Duration.ofMinutes(round.plan().minutes()).minus(used).abs()),
+                SessionViewBuilder.stages(house().interview(), round, item, now),
+                item.stage(),
+                Optional.ofNullable(house().interview().frames().get(item.plan().type()))
+                        .map(RoundOutline::stages)
+                        .filter(stages -> item.stage() < stages.size())
+                        .map(stages -> stages.get(item.stage()).lookedFor())
+                        .orElse(List.of()),
+                prompts(shared, secrets.clarifications(), SharedRoundActions::answer),
+                IntStream.range(0, secrets.hints().size())
+                        .mapToObj(i -> new Prompt(
+                                i, Html.NONE, Markdown.render(secrets.hints().get(i)), item.hasHint(i)))
+                        .toList(),
+                prompts(shared, secrets.followUps(), Question::question),
+                secrets.signals(),
+                picture(brief.reference()),
+                rubric(round));
+    }
+
+    /// @param written the text that the candidate sees for a question
+    private static List<Prompt> prompts(
+            SharedRound shared, List<Question> questions, Function<Question, String> written) {
+        List<Prompt> prompts = new ArrayList<>();
+        for (Question question : questions) {
+            prompts.add(new Prompt(
+                    prompts.size(),
+                    Markdown.render(question.question()),
+                    Markdown.render(question.answer()),
+                    SharedRoundActions.isShown(shared, written.apply(question))));
+        }
+        return prompts;
+    }
+
+    /// Empty if the text has no parts, or isn't YAML.
+    static Optional<DesignCanvas> picture(String text) {
+        return Optional.of(text)
+                .filter(_ -> {
+                    int parts = DiagramShapes.names(text).size();
+                    return parts > 0 && parts <= SharedDiagramRoutes.PARTS_MAX && !DesignCanvas.isTooLarge(text);
+                })
+                .map(_ -> DesignCanvas.of(text, "", Map.of()));
+    }
+
+    private Optional<Rubric> rubric(RoundState round) {
+        return Optional.ofNullable(
+                house().interview().rubrics().get(round.plan().type()));
+    }
+
+    SharedRoundView.Debrief debrief(SharedRound shared, SharedRoundView.Access access) {
+        Brief brief = briefs.of(shared);
+        RoundState round = shared.round();
+        RoundResult result = rounds.sessions(shared).result(round);
+        boolean graded = !round.interviewer().isEmpty();
+        String work = rounds.text(shared.id(), shared.link().language()).now();
+        return new SharedRoundView.Debrief(
+                seat(shared),
+                brief.name() + ", with " + shared.other(),
+                headline(shared, result),
+                graded ? result.why() : "",
+                round.remark(),
+                rows(shared),
+                !shared.isCoding(),
+                work,
+                shared.isCoding() ? Optional.empty() : picture(work),
+                brief.secrets().signals(),
+                prompts(shared, brief.secrets().followUps(), Question::question),
+                shared.interviews() || shared.link().notesShared()
+                        ? rounds.text(shared.id(), SharedRound.NOTES).now()
+                        : "",
+                shared.link().notesShared(),
+                rubric(round).filter(_ -> shared.interviews()),
+                round.interviewer(),
+                access);
+    }
+
+    private static String headline(SharedRound shared, RoundResult result) {
+        if (shared.round().interviewer().isEmpty()) {
+            return shared.interviews()
+                    ? "How did " + shared.other() + " do?"
+                    : shared.other() + " hasn't graded the round yet.";
+        }
+        Grade vote = RoundVote.of(shared.round().interviewer().values());
+        return (shared.interviews() ? "You" : shared.other())
+                + " voted "
+                + vote.label().toLowerCase(Locale.ROOT)
+                + (result.vote().isPresent() ? "." : ", but it doesn't count.");
+    }
+
+    /// The interviewer's grades, then the tests, hints and time that Onsite recorded.
+    private List<Row> rows(SharedRound shared) {
+        RoundState round = shared.round();
+        RoundItem item = shared.item();
+        List<Row> rows = new ArrayList<>();
+        rubric(round).stream()
+                .flatMap(rubric -> rubric.criteria().stream())
+                .forEach(criterion ->
+                        RoundDebriefBuilder.graded(round, criterion).ifPresent(rows::add));
+        if (shared.isCoding()) {
+            List<String> runs = new ArrayList<>();
+            for (RoundItem.Sent sent : item.submissions()) {
+                runs.add(rounds.sessions(shared)
+                                .scores()
+                                .judgement(sent.id())
+                                .map(Judgement::label)
+                                .orElse("No verdict yet")
+                        + " at "
+                        + HumanFormat.clock(item.at(sent.seq())));
+            }
+            String tests = runs.isEmpty() ? "Nobody ran all tests." : String.join("\n", runs);
+            rows.add(new Row("Tests", 0, 0, "", tests));
+            int hints = item.hints().size();
+            rows.add(new Row("Hints", 0, 0, "", hints == 0 ? "None" : hints + " in writing"));
+        }
+        String time = HumanFormat.clock(round.used(house().now()));
+        rows.add(new Row("Time", 0, 0, "", time + " of " + round.plan().minutes() + " minutes"));
+        return rows;
+    }
+}

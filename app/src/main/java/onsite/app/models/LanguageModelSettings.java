@@ -1,0 +1,93 @@
+package onsite.app.models;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import onsite.app.store.StoreException;
+
+/// The candidate's language model settings. Thread-safe.
+///
+/// They're in a separate file that only its owner can read. It's not in the database, so no export can contain the key,
+/// and no import can turn a model on.
+public final class LanguageModelSettings {
+    private static final int SECONDS = 45;
+    private static final int SECONDS_MAX = 600;
+
+    private final Path file;
+
+    /// Pending and failed requests, by turn. Each future completes with its error message.
+    final Map<String, CompletableFuture<String>> asked = new ConcurrentHashMap<>();
+
+    /// @param home the data folder
+    public LanguageModelSettings(Path home) {
+        file = home.resolve("language-model.properties");
+    }
+
+    /// Empty if no model is configured (the default), or if the file is damaged.
+    public Optional<LanguageModelClient> get() {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        var saved = new Properties();
+        try (Reader in = Files.newBufferedReader(file)) {
+            saved.load(in);
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+        String model = saved.getProperty("model", "");
+        String key = saved.getProperty("key", "");
+        String seconds = saved.getProperty("seconds", "");
+        Duration patience = Duration.ofSeconds(
+                seconds.matches("\\d{1,9}") ? Math.clamp(Integer.parseInt(seconds), 1, SECONDS_MAX) : SECONDS);
+        return ModelServer.address(saved.getProperty("address", ""))
+                .filter(_ -> !model.isBlank() && ModelServer.isKey(key))
+                .map(address -> new LanguageModelClient(new ModelServer(address, model, key), patience));
+    }
+
+    /// The model's name, for pages; empty while it's off.
+    public Optional<String> name() {
+        return get().map(model -> model.server().model());
+    }
+
+    public synchronized void use(ModelServer server) {
+        var saved = new Properties();
+        saved.setProperty("address", server.address().toString());
+        saved.setProperty("model", server.model());
+        saved.setProperty("key", server.key());
+        long seconds = get().map(old -> old.patience().toSeconds()).orElse((long) SECONDS);
+        saved.setProperty("seconds", String.valueOf(seconds));
+        try {
+            // Temporary files are readable only by their owner.
+            Path part = Files.createTempFile(file.getParent(), "language-model", ".part");
+            try {
+                try (Writer out = Files.newBufferedWriter(part)) {
+                    saved.store(out, "Onsite waits this many seconds for a reply.");
+                }
+                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(part);
+            }
+        } catch (IOException e) {
+            throw new StoreException("Onsite can't write " + file + ".", e);
+        }
+        asked.clear();
+    }
+
+    /// Also deletes the key.
+    public synchronized void turnOff() {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw new StoreException("Onsite can't delete " + file + ".", e);
+        }
+    }
+}

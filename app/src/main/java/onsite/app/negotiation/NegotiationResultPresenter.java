@@ -1,0 +1,217 @@
+package onsite.app.negotiation;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.rounds.DebriefView;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.FormParams;
+import onsite.career.negotiation.Negotiation;
+import onsite.career.negotiation.NegotiationDebrief;
+import onsite.career.negotiation.OfferTerms;
+import onsite.career.negotiation.PayComponent;
+import onsite.career.negotiation.Perk;
+import onsite.career.negotiation.Setup;
+import onsite.career.negotiation.State;
+import onsite.career.offer.Money;
+
+/// Builds the debrief of a finished negotiation.
+final class NegotiationResultPresenter {
+    private static final int BOXES = 4;
+
+    private NegotiationResultPresenter() {}
+
+    /// In a few characters, such as `+$98K`.
+    static String result(Negotiation practice) {
+        State state = practice.state();
+        return switch (state.end()) {
+            case OPEN -> {
+                CallView.Left left = CallPresenter.left(state);
+                yield left.number() + " " + left.unit();
+            }
+            case SIGNED ->
+                gain(
+                        practice.setup(),
+                        state.table().total().minus(practice.setup().opening().total()));
+            case WALKED -> "Walked away";
+            case WITHDRAWN -> "No offer";
+        };
+    }
+
+    private static String gain(Setup setup, Money gained) {
+        return (gained.cents() > 0 ? "+" : "") + setup.words(gained).replace("-", "−");
+    }
+
+    static String subject(Setup setup) {
+        return "Your " + setup.company() + " negotiation, over four years";
+    }
+
+    static NegotiationResultView view(String id, Negotiation practice, Optional<RaiseSelfAssessment> guess) {
+        NegotiationDebrief debrief = NegotiationDebrief.of(practice);
+        Setup setup = practice.setup();
+        String person = setup.recruiter().person();
+        boolean lost = practice.state().end() == State.End.WITHDRAWN;
+        boolean walked = practice.state().end() == State.End.WALKED;
+        long gained = walked ? 0 : debrief.gained().cents();
+        int percent = gained <= 0
+                ? 0
+                : Math.max(1, (int) (100 * gained / (gained + debrief.missed().cents())));
+        String letter = FormParams.address(
+                "/counter-offer", new TreeMap<>(NegotiationOfferForm.of(setup).values()));
+        return new NegotiationResultView(
+                id,
+                person,
+                new DebriefView(
+                        subject(setup),
+                        walked ? walked(practice) : headline(setup, debrief, lost),
+                        walked ? Optional.empty() : weakest(setup, debrief),
+                        lost || walked ? "What happened" : share(percent),
+                        guess.map(RaiseSelfAssessment::sentence).orElse(""),
+                        lost || walked ? List.of() : rows(practice),
+                        List.of(
+                                new DebriefView.Link("Write a counteroffer", letter, ""),
+                                new DebriefView.Link("All negotiations", "/negotiation", ""))),
+                percent,
+                debrief.next(),
+                debrief.rows().stream().map(row -> said(setup, row)).toList(),
+                CallPresenter.talks(practice));
+    }
+
+    /// Walking away is right only if the candidate has something better than the company's limit.
+    private static List<String> walked(Negotiation practice) {
+        Setup setup = practice.setup();
+        Money most = practice.most().average();
+        return List.of(
+                "You walked away.",
+                setup.alternative()
+                        .map(other -> other.compareTo(most) >= 0
+                                ? "They couldn’t have beaten your " + setup.words(other) + " a year."
+                                : "They could have beaten your "
+                                        + setup.words(other)
+                                        + " with "
+                                        + setup.words(most)
+                                        + " a year.")
+                        .orElse("They could have paid " + setup.words(most) + " a year."));
+    }
+
+    private static String share(int percent) {
+        return "You got " + (percent == 0 ? "none" : percent == 100 ? "all" : percent + "%") + " of the possible raise";
+    }
+
+    /// The move that cost the most.
+    private static Optional<DebriefView.Weakest> weakest(Setup setup, NegotiationDebrief debrief) {
+        return debrief.rows().stream()
+                .filter(row -> row.missed().cents() > 0)
+                .max(Comparator.comparing(NegotiationDebrief.Row::missed))
+                .map(row -> new DebriefView.Weakest(
+                        State.dayName(row.day()),
+                        "You said, “" + row.said() + "”",
+                        row.gained().cents() < 0 ? row.note() : "That cost you " + setup.words(row.missed()) + "."));
+    }
+
+    private static List<String> headline(Setup setup, NegotiationDebrief debrief, boolean lost) {
+        if (lost) {
+            return List.of("You lost the offer.");
+        }
+        return List.of(
+                debrief.gained().cents() == 0
+                        ? "You took the first offer."
+                        : "You got " + setup.words(debrief.gained()) + " more.",
+                debrief.missed().cents() == 0
+                        ? "There was nothing more to get."
+                        : "You left " + setup.words(debrief.missed()) + " on the table.");
+    }
+
+    /// One row per pay component that the company would have raised, and one for the whole offer.
+    private static List<DebriefView.Row> rows(Negotiation practice) {
+        return Stream.concat(
+                        Stream.of(PayComponent.values())
+                                .filter(part -> room(practice.setup().opening(), practice.most(), part) > 0)
+                                .map(part -> row(practice, part)),
+                        Stream.concat(Stream.of(average(practice)), perks(practice).stream()))
+                .toList();
+    }
+
+    private static Optional<DebriefView.Row> perks(Negotiation practice) {
+        String perks = practice.perks().stream().map(Perk::words).collect(Collectors.joining(", "));
+        return perks.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DebriefView.Row("Perks", 0, 0, "", HumanFormat.capitalize(perks) + "."));
+    }
+
+    private static DebriefView.Row row(Negotiation practice, PayComponent part) {
+        Setup setup = practice.setup();
+        OfferTerms opening = setup.opening();
+        OfferTerms most = practice.most();
+        OfferTerms reached = practice.state().table();
+        long gained = room(opening, reached, part);
+        long room = room(opening, most, part);
+        String from = opening.get(part).cents() == 0
+                ? "The first offer had none. "
+                : "Up from " + setup.words(opening.get(part)) + ". ";
+        return new DebriefView.Row(
+                name(part),
+                gained >= room
+                        ? BOXES
+                        : gained <= 0 ? 0 : Math.clamp(Math.round((double) BOXES * gained / room), 1, BOXES - 1),
+                BOXES,
+                reached.get(part).cents() == 0 ? "None" : setup.words(reached.get(part)),
+                (gained > 0 ? from : "")
+                        + (gained >= room
+                                ? "That was their limit."
+                                : "Their limit was " + setup.words(most.get(part)) + "."));
+    }
+
+    private static long room(OfferTerms from, OfferTerms to, PayComponent part) {
+        return to.total(part).minus(from.total(part)).cents();
+    }
+
+    private static String name(PayComponent part) {
+        return switch (part) {
+            case BASE -> "Base";
+            case STOCK -> "Stock";
+            case SIGN_ON -> "Sign-on";
+        };
+    }
+
+    private static NegotiationResultView.Said said(Setup setup, NegotiationDebrief.Row row) {
+        long gained = row.gained().cents();
+        return new NegotiationResultView.Said(
+                State.dayName(row.day()).substring(0, 3),
+                row.said(),
+                row.note(),
+                (gained < 0 ? "Lost " : "Gained ") + setup.words(new Money(Math.abs(gained))) + ".",
+                Long.signum(gained),
+                // Missed gains don't matter once the offer is lost.
+                gained < 0 || row.missed().cents() <= 0 ? "" : "Missed " + setup.words(row.missed()) + ".");
+    }
+
+    private static DebriefView.Row average(Negotiation practice) {
+        Setup setup = practice.setup();
+        Money average = practice.state().table().average();
+        Money first = setup.opening().average();
+        return new DebriefView.Row(
+                "Yearly average",
+                0,
+                0,
+                setup.words(average),
+                (average.equals(first) ? "" : "Up from " + setup.words(first) + ". ")
+                        + setup.rival()
+                                .map(rival -> beside(setup, rival, average))
+                                .orElse(""));
+    }
+
+    private static String beside(Setup setup, Setup.Rival rival, Money average) {
+        long gap = rival.average().minus(average).cents();
+        return gap == 0
+                ? "That matches " + rival.company() + "."
+                : "That’s "
+                        + setup.words(new Money(Math.abs(gap)))
+                        + (gap > 0 ? " less than " : " more than ")
+                        + rival.company()
+                        + ".";
+    }
+}

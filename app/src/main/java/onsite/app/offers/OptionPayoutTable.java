@@ -1,0 +1,109 @@
+package onsite.app.offers;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.offers.OffersView.Exits;
+import onsite.app.text.HumanFormat;
+import onsite.career.offer.ExitWaterfall;
+import onsite.career.offer.Money;
+import onsite.career.offer.MoneyFormat;
+import onsite.career.offer.Offer;
+import onsite.career.offer.OptionsValuation;
+import onsite.career.offer.StockOptions;
+
+/// Builds the table of startup option payouts, by exit price and years vested. For the page and the terminal.
+final class OptionPayoutTable {
+    private final Offer offer;
+    private final StockOptions options;
+
+    private OptionPayoutTable(Offer offer, StockOptions options) {
+        this.offer = offer;
+        this.options = options;
+    }
+
+    static Exits of(String id, String name, Offer offer, StockOptions options) {
+        return new OptionPayoutTable(offer, options).exits(id, name);
+    }
+
+    private Exits exits(String id, String name) {
+        OptionsValuation outlook = OptionsValuation.of(options);
+        int all = options.vestingYears();
+        List<Integer> years =
+                Stream.of(1, 2, all).filter(each -> each <= all).distinct().toList();
+        return new Exits(
+                id,
+                name,
+                years.stream()
+                        .map(each -> "After " + HumanFormat.count(each, "year", "years"))
+                        .toList(),
+                outlook.sales().stream()
+                        .map(sale -> new OffersView.Payout(
+                                words(sale.price()),
+                                years.stream().map(each -> payout(sale, each)).toList()))
+                        .toList(),
+                outlook.nothingPercent()
+                        .map(nothing ->
+                                "By your estimate, there’s a %s%% chance that your options pay nothing. Fully vested, they pay %s on average%s."
+                                        .formatted(
+                                                MoneyFormat.plain(nothing),
+                                                words(outlook.expected()),
+                                                options.lacksInvestors() ? ", going by the lower amounts" : ""))
+                        .orElse(""),
+                vesting() + " " + assumes() + investors());
+    }
+
+    private String payout(ExitWaterfall sale, int years) {
+        String least = words(ExitWaterfall.vested(sale.payout(), options, years));
+        String most = words(ExitWaterfall.vested(sale.payoutMax(options), options, years));
+        return least.equals(most) ? least : least + "–" + most;
+    }
+
+    private String vesting() {
+        return "Only vested options count. Yours vest over "
+                + HumanFormat.count(options.vestingYears(), "year", "years")
+                + (options.cliffMonths() == 0
+                        ? "."
+                        : ", with nothing vesting before month " + options.cliffMonths() + ".");
+    }
+
+    private String assumes() {
+        String rounds = options.dilution().stream()
+                .map(each -> MoneyFormat.plain(each) + "%")
+                .collect(Collectors.joining(", then "));
+        return "Amounts are after the strike price and before taxes, assuming "
+                + MoneyFormat.count(options.fullyDilutedShares())
+                + " shares and "
+                + (rounds.isEmpty()
+                        ? "no new rounds."
+                        : "new rounds that sell "
+                                + rounds
+                                + (options.preferredPrice().signum() == 0
+                                        ? " without preferences of their own."
+                                        : " at the latest price and on the same terms."));
+    }
+
+    private String investors() {
+        if (options.preferences().cents() == 0) {
+            return "";
+        }
+        String back = words(options.preferences());
+        if (options.lacksInvestors()) {
+            return " Investors can take "
+                    + back
+                    + " first. What's left for you depends on how much they own, so ask for their"
+                    + " price per share.";
+        }
+        long percent = Math.round(100.0 * options.preferredShares() / options.fullyDilutedShares());
+        return " Investors own "
+                + (percent == 0 ? "under 1" : String.valueOf(percent))
+                + "% and"
+                + (options.participating()
+                        ? " get their " + back + " back first, plus their share of the rest."
+                        : " can take their " + back + " back instead of their share.");
+    }
+
+    private String words(Money money) {
+        return MoneyFormat.words(money, offer.currency());
+    }
+}

@@ -1,0 +1,183 @@
+package onsite.app.people;
+
+import java.time.Clock;
+import java.util.Optional;
+import onsite.app.store.AuthToken;
+import onsite.app.store.LoginRateLimiter;
+import onsite.app.store.Member;
+import onsite.app.store.Person;
+import onsite.app.store.Store;
+import onsite.app.web.Form;
+import onsite.app.web.HttpErrorException;
+
+/// Authenticates members and manages their passwords. Each sign-in method returns the secret for the session cookie.
+///
+/// Passwords are hashed outside of transactions, because those block every other writer.
+final class AuthService {
+    private final Store store;
+    private final Clock clock;
+    private final Invitations invitations;
+    private final PasswordHasher passwords = new PasswordHasher();
+
+    AuthService(Store store, Clock clock) {
+        this.store = store;
+        this.clock = clock;
+        this.invitations = new Invitations(store, clock);
+    }
+
+    /// Empty if another account has this email; the invitation then stays valid.
+    Optional<String> join(String invitation, String name, String email, String password) {
+        String hash = passwords.hash(password);
+        return store.callInTransaction(() -> {
+            var _ = invitations.open(invitation);
+            if (store.members().withEmail(email).isPresent()) {
+                return Optional.empty();
+            }
+            Person person = invitations.accept(invitation, name).person();
+            store.members().setPassword(person, email, hash);
+            store.loginRateLimiter().forget(email);
+            return Optional.of(admit(person));
+        });
+    }
+
+    /// Empty if the email or the password is wrong.
+    ///
+    /// @throws HttpErrorException after too many attempts, even if this one is right
+    Optional<String> signIn(String email, String password) {
+        Optional<Person> person = store.members().withEmail(email).map(Member::person);
+        Optional<String> hash = person.flatMap(store.members()::password);
+        boolean right = passwords.matches(password, hash);
+        return store.callInTransaction(() -> {
+            if (!store.loginRateLimiter().allow(email, clock.instant())) {
+                throw new HttpErrorException(
+                        429,
+                        "Too many attempts",
+                        "Somebody has tried too many passwords for this email. Wait %d minutes, or ask an administrator for a link to reset it."
+                                .formatted(LoginRateLimiter.WINDOW.toMinutes()));
+            }
+            // The password may have been changed while it was checked.
+            if (!right || !person.flatMap(store.members()::password).equals(hash)) {
+                return Optional.empty();
+            }
+            store.loginRateLimiter().forget(email);
+            return person.map(this::admit);
+        });
+    }
+
+    /// Signs in an existing member, leaving any invitation unused, or else accepts the invitation.
+    ///
+    /// @throws HttpErrorException if there's neither an account nor an invitation
+    String signIn(OidcProvider.Identity identity, Optional<String> invitation) {
+        return store.callInTransaction(() -> admit(store.members()
+                .withOidcSubject(identity.issuer(), identity.subject())
+                .orElseGet(() -> join(identity, invitation))
+                .person()));
+    }
+
+    private Member join(OidcProvider.Identity identity, Optional<String> invitation) {
+        if (invitation.isEmpty()) {
+            throw new HttpErrorException(
+                    403,
+                    "You aren't a member yet",
+                    "Ask your teacher or administrator for an invitation, and open its link.");
+        }
+        Member member = invitations.accept(invitation.get(), identity.name());
+        store.members().setSubject(member.person(), identity.issuer(), identity.subject());
+        return member;
+    }
+
+    /// Empty if the current password is wrong.
+    Optional<String> change(Member member, String current, String password) {
+        return signIn(email(member), current).map(proof -> replace(AuthToken.Kind.BROWSER, proof, password));
+    }
+
+    boolean isPassword(Member member, String password) {
+        Optional<String> cookie = signIn(email(member), password);
+        cookie.ifPresent(this::signOut);
+        return cookie.isPresent();
+    }
+
+    /// Reads the field `email`; adds a form error if another account has it.
+    void changeEmail(Member member, Form form) {
+        var _ = email(member);
+        String email = form.value("email");
+        store.inTransaction(() -> {
+            if (store.members()
+                    .withEmail(email)
+                    .filter(other -> !other.person().equals(member.person()))
+                    .isPresent()) {
+                form.complain("email", "Another account has this email.");
+            } else {
+                store.members().setEmail(member.person(), email);
+            }
+        });
+    }
+
+    /// Issues a password reset link, and revokes older ones.
+    ///
+    /// @return its secret
+    String offerReset(Member member) {
+        var _ = email(member);
+        return store.callInTransaction(() -> {
+            store.authTokens().withdrawAll(member.person(), AuthToken.Kind.RESET);
+            return store.authTokens().issue(AuthToken.Kind.RESET, member.person(), "", clock.instant());
+        });
+    }
+
+    /// @throws HttpErrorException if the link doesn't work
+    Member resetting(String link) {
+        return holder(AuthToken.Kind.RESET, AccountFields.whole(link));
+    }
+
+    String reset(String link, String password) {
+        return replace(AuthToken.Kind.RESET, link, password);
+    }
+
+    private String replace(AuthToken.Kind kind, String proof, String password) {
+        String hash = passwords.hash(password);
+        return store.callInTransaction(() -> {
+            Member member = holder(kind, proof);
+            store.members().setPassword(member.person(), email(member), hash);
+            store.loginRateLimiter().forget(email(member));
+            signOutEverywhere(member.person());
+            return admit(member.person());
+        });
+    }
+
+    private Member holder(AuthToken.Kind kind, String secret) {
+        return store.members()
+                .holding(kind, secret, clock.instant())
+                .orElseThrow(() -> new HttpErrorException(
+                        404,
+                        "This link no longer works",
+                        "It was used or replaced by a newer one, or it's more than %d days old. Ask an administrator for a new one."
+                                .formatted(AuthToken.Kind.RESET.life().toDays())));
+    }
+
+    private static String email(Member member) {
+        return member.email()
+                .orElseThrow(() -> new HttpErrorException(
+                        409,
+                        "No password",
+                        "This account signs in through your group's provider, so it has no" + " password here."));
+    }
+
+    private String admit(Person person) {
+        return store.authTokens().issue(AuthToken.Kind.BROWSER, person, "", clock.instant());
+    }
+
+    void signOut(String cookie) {
+        store.authTokens()
+                .find(AuthToken.Kind.BROWSER, cookie, clock.instant())
+                .ifPresent(store.authTokens()::withdraw);
+    }
+
+    /// Also revokes API tokens: an intruder may have created one.
+    void signOutEverywhere(Person person) {
+        store.inTransaction(() -> {
+            store.authTokens().withdrawAll(person, AuthToken.Kind.BROWSER);
+            store.authTokens().withdrawAll(person, AuthToken.Kind.TOKEN);
+            store.authTokens().withdrawAll(person, AuthToken.Kind.RESET);
+        });
+    }
+}

@@ -1,0 +1,54 @@
+package onsite.app.people;
+
+import java.text.Collator;
+import java.util.Locale;
+import onsite.app.store.AuthToken;
+import onsite.app.store.Member;
+import onsite.app.store.Role;
+import onsite.app.store.Store;
+import onsite.app.web.HttpErrorException;
+
+/// Changes roles and removes members, ensuring that at least one administrator remains.
+record MemberAdministration(Store store) {
+    void setRole(Member member, Role role) {
+        store.inTransaction(() -> {
+            store.members().setRole(member.person(), role);
+            if (!role.includes(member.role())) {
+                // Otherwise they could regain their old role through one of their invitations.
+                store.authTokens().withdrawAll(member.person(), AuthToken.Kind.INVITATION);
+                withdrawResetLinks(member);
+            }
+            requireAdministrator(member);
+        });
+    }
+
+    /// @param confirmation the member's name, typed to confirm
+    void remove(Member member, String confirmation) {
+        Collator letters = Collator.getInstance(Locale.US);
+        letters.setStrength(Collator.PRIMARY); // not every keyboard has an í
+        if (confirmation.isBlank() || !letters.equals(confirmation, member.name())) {
+            throw new HttpErrorException(
+                    422, "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
+        }
+        store.inTransaction(() -> {
+            store.members().remove(member.person());
+            withdrawResetLinks(member);
+            requireAdministrator(member);
+        });
+    }
+
+    /// A former administrator may have kept a reset link to someone else's account. Links don't record who issued
+    /// them, so this revokes all of them.
+    private void withdrawResetLinks(Member former) {
+        if (former.role() == Role.ADMINISTRATOR) {
+            store.authTokens().withdrawAll(AuthToken.Kind.RESET);
+        }
+    }
+
+    private void requireAdministrator(Member changed) {
+        if (changed.role() == Role.ADMINISTRATOR
+                && store.members().all().stream().noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
+            throw new HttpErrorException(409, "The last administrator", "Make somebody else an administrator first.");
+        }
+    }
+}

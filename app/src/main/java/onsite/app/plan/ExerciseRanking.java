@@ -1,0 +1,101 @@
+package onsite.app.plan;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.plan.UpcomingInterviews.Interview;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.PracticeState;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Journal;
+import onsite.app.store.StoredTarget;
+import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewLoop;
+import onsite.coach.plan.Plan;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+
+/// Ranks the unfinished exercises, with or without a plan.
+final class ExerciseRanking {
+    private final Journal journal;
+    private final PracticeHistory practice;
+    private final StudyPlanService planning;
+
+    ExerciseRanking(Journal journal, PracticeHistory practice, StudyPlanService planning) {
+        this.journal = journal;
+        this.practice = practice;
+        this.planning = planning;
+    }
+
+    /// The company of the next interview, from the applications or the plan. Empty if the content
+    /// folder doesn't have it.
+    Optional<Company> company() {
+        Optional<Slug> slug = sooner().flatMap(Interview::slug);
+        return slug.or(() -> target().flatMap(StoredTarget::company)).flatMap(planning::company);
+    }
+
+    private Optional<StoredTarget> target() {
+        return journal.entries(EntryKind.TARGET)
+                .only()
+                .filter(target -> !target.date().isBefore(planning.today()));
+    }
+
+    /// An interview that comes before the one that the plan is for.
+    Optional<Interview> sooner() {
+        LocalDate planned = target().map(StoredTarget::date).orElse(LocalDate.MAX);
+        return new UpcomingInterviews(journal, practice.zone(), planning)
+                .all().stream().filter(each -> each.date().isBefore(planned)).findFirst();
+    }
+
+    static boolean asks(Company company, ExerciseId id) {
+        return (id.is(ExerciseId.PROBLEM)
+                        ? company.typical().problems()
+                        : company.typical().questions())
+                .contains(id.slug());
+    }
+
+    /// The unfinished exercises, best first: those typical of an interview before the planned one; then the plan's
+    /// order; then those for the company's rounds, coding first, in learning order.
+    List<Exercise> open(PracticeState remembered) {
+        Optional<Company> company = company();
+        boolean urgent = sooner().flatMap(Interview::slug).isPresent();
+        InterviewLoop loop = company.map(InterviewLoop::of).orElse(InterviewLoop.TYPICAL);
+        Map<ExerciseId, Integer> planned = new HashMap<>();
+        planned().forEach(id -> planned.putIfAbsent(id, planned.size()));
+        record Ranked(Exercise exercise, boolean typical, boolean aside, int place) {}
+        return practice.exercises()
+                .all()
+                .filter(each -> !each.id().is(ExerciseId.CARD) && !remembered.isDone(each.id()))
+                .filter(each -> !practice.exercises().hasHandsOnVersion(each.id()))
+                .map(each -> new Ranked(
+                        each,
+                        company.filter(there -> asks(there, each.id())).isPresent(),
+                        planning.isAside(each) || !loop.rounds().containsKey(Discipline.of(each)),
+                        planning.place(each)))
+                .sorted(Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
+                        .thenComparing(
+                                each -> planned.getOrDefault(each.exercise().id(), planned.size()))
+                        .thenComparing(each -> !each.typical())
+                        .thenComparing(Ranked::aside)
+                        .thenComparing(each -> !each.exercise().id().is(ExerciseId.PROBLEM))
+                        .thenComparing(each -> each.exercise().difficulty())
+                        .thenComparingInt(Ranked::place)
+                        .thenComparingInt(each -> StudyPlanService.age(each.exercise())))
+                .map(Ranked::exercise)
+                .toList();
+    }
+
+    private Stream<ExerciseId> planned() {
+        return target().map(planning::plan).stream()
+                .flatMap(outcome -> outcome instanceof Plan plan ? Stream.of(plan) : Stream.empty())
+                .flatMap(plan -> plan.days().stream())
+                .flatMap(day -> day.sessions().stream())
+                .flatMap(session -> session.items().stream());
+    }
+}

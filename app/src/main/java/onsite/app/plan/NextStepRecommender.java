@@ -1,0 +1,208 @@
+package onsite.app.plan;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.plan.TodaysList.Line;
+import onsite.app.practice.AssignedExercise;
+import onsite.app.practice.CardQueue;
+import onsite.app.practice.LearnedExercise;
+import onsite.app.practice.NextStep;
+import onsite.app.practice.NextSteps;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.PracticeState;
+import onsite.app.store.DailyTodoList.Step;
+import onsite.app.store.Memo;
+import onsite.app.web.ExerciseThumbnail;
+import onsite.app.web.FormattedTime;
+import onsite.career.application.Appointment;
+import onsite.career.application.FollowUp;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.RoundType;
+
+/// Recommends the next step for every page: a group's homework, the rest of today's list, then follow-ups, then
+/// [PracticeSuggestions].
+public final class NextStepRecommender {
+    private static final NextStep GOOD_LUCK = new NextStep(
+            Optional.empty(),
+            "Good luck!",
+            "Your interview is today. Take a breath, and go through your checklist.",
+            ExerciseThumbnail.named("mock"),
+            10,
+            "",
+            "Open the checklist",
+            "/day",
+            Optional.empty(),
+            true);
+
+    private final TodaysList list;
+    private final PracticeHistory practice;
+    private final StudyPlanService planning;
+    private final Memo<NextSteps> latest = new Memo<>();
+
+    public NextStepRecommender(TodaysList list, PracticeHistory practice, StudyPlanService planning) {
+        this.list = list;
+        this.practice = practice;
+        this.planning = planning;
+    }
+
+    /// Most pages call this, so the result is cached until the journal changes, a card becomes due, or the minute
+    /// ends.
+    public NextSteps steps(List<AssignedExercise> homework) {
+        long newest = practice.newest();
+        PracticeState remembered = practice.now();
+        Instant now = planning.now();
+        long due = remembered.exercises().values().stream()
+                .filter(known -> !known.dueAt(practice.zone()).isAfter(now))
+                .count();
+        return latest.get(
+                List.of(newest, practice.newest(), due, now.truncatedTo(ChronoUnit.MINUTES), homework),
+                () -> steps(remembered, homework));
+    }
+
+    private NextSteps steps(PracticeState remembered, List<AssignedExercise> homework) {
+        List<Step> listed = Stream.concat(list.open(), list.followUps().stream().map(Line::step))
+                .toList();
+        List<NextStep> first = new ArrayList<>();
+        UpcomingDates dates = list.fixed();
+        dates.next(LocalDateTime.ofInstant(planning.now(), practice.zone()))
+                .map(each -> fixed(each, dates.today()))
+                .or(() -> Optional.of(GOOD_LUCK).filter(_ -> list.isInterviewDay()))
+                .ifPresent(first::add);
+        first.addAll(assigned(homework, remembered));
+        first.addAll(described(listed.stream(), remembered, true));
+        var more = new Memo<List<NextStep>>();
+        return new NextSteps(first, () -> more.of(listed, _ -> more(listed, remembered)));
+    }
+
+    private List<NextStep> assigned(List<AssignedExercise> homework, PracticeState remembered) {
+        Function<ExerciseId, Optional<Exercise>> exercises =
+                practice.exercises().finder();
+        List<NextStep> steps = new ArrayList<>();
+        for (AssignedExercise assigned : homework) {
+            Optional<Exercise> found = exercises.apply(assigned.exercise());
+            if (found.isPresent()) {
+                Step step = PracticeSuggestions.step(StudySession.Kind.NEW, found.get());
+                steps.add(exercise(step, found.get(), remembered, assigned.note(), true));
+            }
+        }
+        return steps;
+    }
+
+    private List<NextStep> more(List<Step> listed, PracticeState remembered) {
+        Set<String> addresses = listed.stream().map(Step::address).collect(Collectors.toSet());
+        return described(
+                list.suggestions().more(remembered).filter(step -> !addresses.contains(step.address())),
+                remembered,
+                false);
+    }
+
+    private List<NextStep> described(Stream<Step> steps, PracticeState remembered, boolean listed) {
+        Optional<Company> company = list.suggestions().company();
+        Function<ExerciseId, Optional<Exercise>> exercises =
+                practice.exercises().finder();
+        return steps.map(step -> step.ids().stream()
+                        .findFirst()
+                        .filter(_ -> !step.kind().equals(PracticeSuggestions.CARDS))
+                        .flatMap(exercises)
+                        .map(each -> exercise(step, each, remembered, typical(company, each), listed))
+                        .orElseGet(() -> other(step, remembered, listed)))
+                .toList();
+    }
+
+    private static NextStep fixed(FollowUp date, LocalDate today) {
+        boolean interview = date.is(Appointment.Kind.INTERVIEW);
+        return new NextStep(
+                Optional.empty(),
+                date.title(),
+                date.when(today)
+                        + (interview
+                                ? ". Good luck! Take a breath, and go through your checklist."
+                                : ". They're waiting to hear from you."),
+                GOOD_LUCK.sketch(),
+                GOOD_LUCK.minutes(),
+                "",
+                interview ? GOOD_LUCK.button() : "Open",
+                interview
+                        ? GOOD_LUCK.address()
+                        : "/applications/" + date.application().id(),
+                Optional.empty(),
+                true);
+    }
+
+    private NextStep exercise(Step step, Exercise exercise, PracticeState remembered, String note, boolean listed) {
+        return new NextStep(
+                Optional.of(exercise.id()),
+                TodaysList.round(step).isPresent() ? step.title() : exercise.name(),
+                remembered
+                        .of(exercise.id())
+                        .filter(_ -> step.kind().equals(StudySession.Kind.REVIEW.id()))
+                        .map(this::again)
+                        .orElseGet(() -> about(exercise)),
+                ExerciseThumbnail.of(exercise),
+                step.minutes(),
+                note,
+                remembered.unsolved().containsKey(exercise.id()) ? "Continue" : "Start",
+                step.address(),
+                Optional.empty(),
+                listed);
+    }
+
+    private static String typical(Optional<Company> company, Exercise exercise) {
+        return company.filter(there -> ExerciseRanking.asks(there, exercise.id()))
+                .map(there -> "Typical at " + there.name())
+                .orElse("");
+    }
+
+    private String again(LearnedExercise known) {
+        return "You last did this "
+                + FormattedTime.of(known.at(), planning.now(), practice.zone()).words()
+                + ". Can you still do it?";
+    }
+
+    private static String about(Exercise exercise) {
+        return exercise.question().isEmpty() ? TextPreview.of(exercise.text()) : exercise.question();
+    }
+
+    private static String aboutFollowUp(String urgency) {
+        return (urgency.isEmpty() ? "Each" : urgency + ". It") + " only takes a few minutes.";
+    }
+
+    private static String aboutCards(Step step, CardQueue queue) {
+        boolean isAll = !queue.due().isEmpty() && step.exercises().size() == queue.left();
+        return (isAll ? queue.words() : "Short questions") + ". The ones you know come back less and less often.";
+    }
+
+    private NextStep other(Step step, PracticeState remembered, boolean listed) {
+        record Look(String text, String sketch, String button) {}
+        Optional<RoundType> round = TodaysList.round(step);
+        Look look = switch (step.kind()) {
+            case PracticeSuggestions.CARDS ->
+                new Look(aboutCards(step, list.suggestions().queue(remembered)), "card", "Start");
+            case TodaysList.FOLLOW_UP -> new Look(aboutFollowUp(list.urgency(step)), "letter", "Open");
+            default -> new Look(round.isPresent() ? "The clock starts when you do." : "", "mock", "Start");
+        };
+        return new NextStep(
+                step.ids().stream().findFirst(),
+                step.title(),
+                look.text(),
+                ExerciseThumbnail.named(look.sketch()),
+                step.minutes(),
+                "",
+                look.button(),
+                step.address(),
+                round,
+                listed);
+    }
+}

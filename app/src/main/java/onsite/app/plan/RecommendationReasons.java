@@ -1,0 +1,98 @@
+package onsite.app.plan;
+
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.practice.WellKnownList;
+import onsite.app.store.DailyTodoList;
+import onsite.app.store.StoredTarget;
+import onsite.catalog.guide.Roadmap;
+import onsite.coach.plan.StudySession;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Frequency;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.Theme;
+
+/// Explains why an exercise is recommended: who asks it, how often, and at which level.
+public final class RecommendationReasons {
+    private final StudyPlanService planning;
+    private final Collection<Theme> themes;
+    private final Optional<Company> company;
+    private final Optional<WellKnownList> list;
+    private final Level level;
+
+    RecommendationReasons(StudyPlanService planning, Collection<Theme> themes, Optional<StoredTarget> target) {
+        this.planning = planning;
+        this.themes = themes;
+        this.company = target.flatMap(StoredTarget::company).flatMap(planning::company);
+        this.list = target.flatMap(planning::list);
+        this.level = target.map(StoredTarget::level).orElse(Level.SENIOR);
+    }
+
+    /// Such as `On NeetCode 150. Trees: asked often, a must at every level.`; empty unless the step
+    /// is a new exercise.
+    public String of(DailyTodoList.Step step) {
+        return step.ids().stream()
+                .findFirst()
+                .filter(_ -> step.kind().equals(StudySession.Kind.NEW.id()))
+                .flatMap(planning.exercises()::find)
+                .map(this::of)
+                .orElse("");
+    }
+
+    private String of(Exercise exercise) {
+        return Stream.of(
+                        list.filter(each -> each.has(exercise)).map(each -> "On " + each.name() + "."),
+                        company.filter(each -> ExerciseRanking.asks(each, exercise.id()))
+                                .map(each -> "Typical at " + each.name() + "."),
+                        exercise.id().is(ExerciseId.PROBLEM)
+                                ? planning.topic(exercise).flatMap(RecommendationReasons::topic)
+                                : theme(exercise))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Optional<String> topic(Roadmap.Topic topic) {
+        String priority = topic.priority()
+                .map(each -> switch (each) {
+                    case MUST -> ", a must at every level";
+                    case SHOULD -> ", worth knowing";
+                    case NICE -> ", only for some roles";
+                })
+                .orElse("");
+        return topic.asked()
+                .map(asked -> topic.name()
+                        + ": "
+                        + switch (asked) {
+                            case OFTEN -> "asked often";
+                            case SOMETIMES -> "asked sometimes";
+                            case RARELY -> "rarely asked";
+                            case ALMOST_NEVER -> "almost never asked";
+                        }
+                        + priority
+                        + ".");
+    }
+
+    /// Empty unless the content gives the theme's frequency.
+    private Optional<String> theme(Exercise exercise) {
+        return themes.stream()
+                .filter(theme -> exercise.rounds().contains(theme.round())
+                        && exercise.topics().contains(theme.id()))
+                .filter(theme -> theme.frequencies().containsKey(level) && theme.frequency(level) != Frequency.NONE)
+                .findFirst()
+                .map(theme -> theme.label()
+                        + ": "
+                        + switch (theme.frequency(level)) {
+                            case VERY_HIGH -> "asked very often";
+                            case HIGH -> "asked often";
+                            case MEDIUM -> "asked sometimes";
+                            case LOW, NONE -> "rarely asked";
+                        }
+                        + " at the "
+                        + level.id()
+                        + " level.");
+    }
+}

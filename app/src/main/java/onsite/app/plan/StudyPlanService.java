@@ -1,0 +1,341 @@
+package onsite.app.plan;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import onsite.app.command.CommandContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.ProblemList;
+import onsite.app.practice.WellKnownList;
+import onsite.app.store.Store;
+import onsite.app.store.StoredTarget;
+import onsite.catalog.guide.Roadmap;
+import onsite.catalog.interview.InterviewContent;
+import onsite.catalog.snapshot.Content;
+import onsite.coach.loop.InterviewLoop;
+import onsite.coach.memory.StudyDay;
+import onsite.coach.plan.InterviewTarget;
+import onsite.coach.plan.PlanCatalog;
+import onsite.coach.plan.PlanOutcome;
+import onsite.coach.plan.Planner;
+import onsite.coach.plan.TargetCheck;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+import onsite.exercise.interview.Company.Favorites;
+import onsite.exercise.interview.Frequency;
+import onsite.exercise.interview.Theme;
+
+/// Builds one user's study plan from the exercises, roadmap, companies and practice history. Thread-safe.
+public final class StudyPlanService {
+    private static final Set<String> OTHER_WAYS = Set.of("sorting", "bits", "union-find", "design");
+
+    /// LeetCode's first hundred problems are about equally well known, so list membership breaks ties among them.
+    private static final int CLASSICS = 100;
+
+    /// A company that asks about one of these topics also asks its rarer problems.
+    private static final Set<String> SPECIAL = Set.of("bits", "geometry", "shortest-path");
+
+    private static final Favorites NOTHING_TYPICAL = new Favorites(Set.of(), Set.of(), Set.of(), Set.of());
+
+    private final InterviewContent interviews;
+    private final PracticeHistory practice;
+    private final Clock clock;
+    private final List<WellKnownList> lists;
+    private final Map<ExerciseId, Long> listCounts = new ConcurrentHashMap<>();
+    private final Map<Slug, Integer> companiesThatAsk = new HashMap<>();
+    private final List<Roadmap.Topic> roadmap;
+
+    /// Caches the latest plan. It doesn't change during the day, whatever the candidate does.
+    private volatile Optional<Answered> last = Optional.empty();
+
+    private record Asked(StoredTarget target, List<Exercise> exercises, LocalDate today) {}
+
+    private record Answered(Asked asked, PlanOutcome outcome) {}
+
+    public StudyPlanService(Content content, PracticeHistory practice, Clock clock) {
+        this.interviews = content.interview();
+        this.practice = practice;
+        this.clock = clock;
+        this.lists = WellKnownList.of(content);
+        this.roadmap = content.catalog().guide().roadmap().map(Roadmap::topics).orElse(List.of());
+        for (Company company : interviews.companies().values()) {
+            Set<Slug> asked = new HashSet<>(company.typical().problems());
+            asked.addAll(company.typical().questions());
+            asked.forEach(slug -> companiesThatAsk.merge(slug, 1, Integer::sum));
+        }
+    }
+
+    /// Creates one for a command-line command.
+    static StudyPlanService open(CommandContext context, Store store) {
+        Content content = context.loadContent();
+        return new StudyPlanService(content, context.practice(content, store.journal()), context.clock());
+    }
+
+    ExerciseRegistry exercises() {
+        return practice.exercises();
+    }
+
+    ZoneId zone() {
+        return practice.zone();
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    /// The current [StudyDay].
+    public LocalDate today() {
+        return StudyDay.of(clock.instant(), practice.zone());
+    }
+
+    /// The calendar date, for interviews and deadlines. It's ahead of [#today] just after midnight.
+    LocalDate date() {
+        return LocalDate.ofInstant(clock.instant(), practice.zone());
+    }
+
+    public Collection<Company> companies() {
+        return interviews.companies().values();
+    }
+
+    /// Topic names by id, in roadmap order.
+    public Map<String, String> topics() {
+        Map<String, String> topics = new LinkedHashMap<>();
+        roadmap.forEach(topic -> topics.put(topic.id(), topic.name()));
+        return topics;
+    }
+
+    /// @param before the current target
+    /// @throws TargetInput.InvalidTargetException if a value is invalid
+    public StoredTarget read(TargetInput words, Optional<StoredTarget> before) {
+        SortedSet<String> topics = new TreeSet<>(topics().keySet());
+        return words.read(before, companies(), topics, lists, today(), clock.instant());
+    }
+
+    /// @throws TargetInput.InvalidTargetException if no plan is possible for it
+    StoredTarget checked(StoredTarget target) {
+        if (plan(target) instanceof PlanOutcome.Refused(String sentence)) {
+            boolean time = TargetCheck.ofTime(target.minutesADay()).isPresent();
+            throw new TargetInput.InvalidTargetException(time ? "hours" : "date", sentence);
+        }
+        return target;
+    }
+
+    public PlanOutcome plan(StoredTarget target) {
+        Asked asked = asked(target);
+        Optional<Answered> before = last;
+        if (before.isPresent() && before.get().asked().equals(asked)) {
+            return before.get().outcome();
+        }
+        PlanOutcome outcome = Planner.plan(
+                target(target),
+                catalog(asked.exercises(), target),
+                practice.history(target.startedOn(), clock.instant()),
+                asked.today());
+        last = Optional.of(new Answered(asked, outcome));
+        return outcome;
+    }
+
+    private Asked asked(StoredTarget target) {
+        ExerciseRegistry all =
+                practice.exercises().in(target.languages(), id -> practice.now().isDone(id));
+        return new Asked(
+                target,
+                all.all()
+                        .filter(each -> !all.hasHandsOnVersion(each.id())
+                                || practice.now().isDone(each.id()))
+                        .toList(),
+                today());
+    }
+
+    /// The exercises to plan with. Omits topics that the candidate already knows, and questions that only other
+    /// companies ask. Ranks first the classics that are on several lists and asked by several companies.
+    private PlanCatalog catalog(List<Exercise> all, StoredTarget target) {
+        Favorites typical = target.company()
+                .flatMap(interviews::company)
+                .map(Company::typical)
+                .orElse(NOTHING_TYPICAL);
+        Set<String> others = interviews.questions().themes().stream()
+                .filter(theme -> theme.frequency(target.level()) == Frequency.NONE)
+                .map(Theme::id)
+                .filter(theme -> !typical.themes().contains(theme))
+                .collect(Collectors.toSet());
+        boolean hasTimeForAll = target.startedOn().plusWeeks(6).isBefore(target.date());
+        Optional<WellKnownList> list = list(target);
+        Set<ExerciseId> listed = new HashSet<>();
+        Set<ExerciseId> seldom = new HashSet<>();
+
+        Map<ExerciseId, Integer> places = new HashMap<>();
+        List<Exercise> exercises = new ArrayList<>();
+        List<Exercise> cards = new ArrayList<>();
+        for (Exercise exercise : all) {
+            if (exercise.isBrief()) {
+                cards.add(exercise);
+                continue;
+            }
+            int place = place(exercise);
+            boolean known =
+                    place >= 0 && target.known().contains(roadmap.get(place).id());
+            boolean foreign = exercise.id().is(ExerciseId.QUESTION)
+                    && !typical.questions().contains(exercise.id().slug())
+                    && others.containsAll(exercise.topics());
+            boolean named = typical.problems().contains(exercise.id().slug());
+            boolean wanted = list.filter(each -> each.has(exercise)).isPresent();
+            boolean rare = !hasTimeForAll
+                    && (isSeldomAsked(exercise) || isAbout(exercise, "bits"))
+                    && !named
+                    && !wanted
+                    && exercise.topics().stream().filter(SPECIAL::contains).noneMatch(typical.topics()::contains);
+            if (!known && !foreign && !rare && !exercise.rounds().isEmpty()) {
+                exercises.add(exercise);
+                places.put(exercise.id(), place);
+
+                if (wanted) {
+                    listed.add(exercise.id());
+                }
+                if (isAside(exercise)) {
+                    seldom.add(exercise.id());
+                }
+            }
+        }
+        return new PlanCatalog(bestKnownFirst(exercises, seldom), cards, places, listed, seldom);
+    }
+
+    private List<Exercise> bestKnownFirst(List<Exercise> exercises, Set<ExerciseId> seldom) {
+        record Ranked(Exercise exercise, boolean seldom, double obscurity, int companies) {}
+        return exercises.stream()
+                .map(each -> {
+                    int companies = companiesThatAsk.getOrDefault(each.id().slug(), 0);
+                    double obscurity = (CLASSICS + age(each)) / (1.0 + companies) / (1 + listsWith(each));
+                    return new Ranked(each, seldom.contains(each.id()), obscurity, companies);
+                })
+                .sorted(Comparator.comparing(Ranked::seldom)
+                        .thenComparingDouble(Ranked::obscurity)
+                        .thenComparingInt(each -> -each.companies()))
+                .map(Ranked::exercise)
+                .toList();
+    }
+
+    /// Whether it's low priority: seldom asked, and on no well-known list.
+    boolean isAside(Exercise exercise) {
+        return isSeldomAsked(exercise) && listsWith(exercise) == 0;
+    }
+
+    private long listsWith(Exercise exercise) {
+        return listCounts.computeIfAbsent(
+                exercise.id(),
+                _ -> lists.stream().filter(list -> list.has(exercise)).count());
+    }
+
+    List<WellKnownList> lists() {
+        return lists;
+    }
+
+    /// The problem list that the target follows; empty if there's none, or it was removed from the content.
+    Optional<WellKnownList> list(StoredTarget target) {
+        return lists.stream()
+                .filter(each -> target.list().equals(Optional.of(each.id())))
+                .findFirst();
+    }
+
+    /// The candidate's progress on their problem list.
+    Optional<ListProgress> progress(StoredTarget target) {
+        return list(target).map(list -> ListProgress.of(list, exercises(), practice.now()));
+    }
+
+    /// The last roadmap topic that the exercise requires.
+    Optional<Roadmap.Topic> topic(Exercise exercise) {
+        int place = place(exercise);
+        return place < 0 ? Optional.empty() : Optional.of(roadmap.get(place));
+    }
+
+    private boolean isAbout(Exercise exercise, String topic) {
+        return exercise.id().is(ExerciseId.PROBLEM)
+                && topic(exercise).filter(each -> each.id().equals(topic)).isPresent();
+    }
+
+    RecommendationReasons reasons(Optional<StoredTarget> target) {
+        return new RecommendationReasons(this, interviews.questions().themes(), target);
+    }
+
+    private boolean isSeldomAsked(Exercise exercise) {
+        return exercise.id().is(ExerciseId.PROBLEM)
+                && (ProblemList.leetCodeNumber(exercise.aliases()).isEmpty()
+                        || exercise.topics().contains("minimum-spanning-tree")
+                        || topic(exercise)
+                                .flatMap(Roadmap.Topic::asked)
+                                .filter(asked -> asked.compareTo(Roadmap.Frequency.RARELY) >= 0)
+                                .isPresent());
+    }
+
+    /// The LeetCode number, capped, as a measure of obscurity: the oldest problems are the ones that interviewers
+    /// know best.
+    static int age(Exercise exercise) {
+        return ProblemList.leetCodeNumber(exercise.aliases())
+                .map(number -> Math.min(Integer.parseInt(number), 450))
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    /// The index of the last roadmap topic that an exercise requires, or -1. Topics that are only an alternative
+    /// technique don't count if it has others.
+    int place(Exercise exercise) {
+        int last = -1;
+        for (int i = 0; i < roadmap.size(); i++) {
+            Roadmap.Topic topic = roadmap.get(i);
+            boolean belongs = exercise.id().is(ExerciseId.PROBLEM)
+                    ? topic.problems().contains(exercise.id().slug())
+                    : exercise.topics().contains(topic.id());
+            // A graph problem never comes before the graphs topic, whatever technique solves it.
+            belongs |= topic.id().equals("graphs") && exercise.topics().contains("graphs");
+            if (belongs && (last <= 0 || !OTHER_WAYS.contains(topic.id()))) {
+                last = i;
+            }
+        }
+        return last;
+    }
+
+    Optional<Company> company(Slug slug) {
+        return interviews.company(slug);
+    }
+
+    /// The name of the company; empty if the candidate has no particular one in mind.
+    Optional<String> company(StoredTarget target) {
+        return target.company().flatMap(interviews::company).map(Company::name);
+    }
+
+    /// A target's interview loop. Falls back to a typical one if the company isn't in the content.
+    public static InterviewLoop loop(StoredTarget target, InterviewContent interviews) {
+        return target.company()
+                .flatMap(interviews::company)
+                .map(InterviewLoop::of)
+                .orElse(InterviewLoop.TYPICAL);
+    }
+
+    private InterviewTarget target(StoredTarget stored) {
+        return new InterviewTarget(
+                stored.company().flatMap(interviews::company),
+                stored.level(),
+                stored.date(),
+                stored.minutesADay(),
+                stored.daysOff(),
+                stored.datesOff(),
+                stored.languages());
+    }
+}

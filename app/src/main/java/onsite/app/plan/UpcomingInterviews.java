@@ -1,0 +1,112 @@
+package onsite.app.plan;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import onsite.app.store.ApplicationStore;
+import onsite.app.store.Journal;
+import onsite.app.store.StoredTarget;
+import onsite.career.application.Appointment;
+import onsite.career.application.DateLabels;
+import onsite.career.application.Stage;
+import onsite.career.application.TrackedApplication;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Company;
+
+/// The upcoming interviews in the candidate's applications.
+final class UpcomingInterviews {
+    private final ApplicationStore applications;
+    private final StudyPlanService planning;
+    private final ZoneId zone;
+
+    UpcomingInterviews(Journal journal, ZoneId zone, StudyPlanService planning) {
+        this.applications = journal.applications();
+        this.planning = planning;
+        this.zone = zone;
+    }
+
+    /// @param application its id
+    /// @param slug of the company; empty if the content folder doesn't have it
+    record Interview(String application, String company, Optional<Slug> slug, Stage stage, LocalDate date) {
+
+        /// A study target for this interview.
+        ///
+        /// @param before the previous target, whose settings are kept
+        StoredTarget target(StoredTarget before, LocalDate today, Instant now) {
+            return new StoredTarget(
+                    slug,
+                    before.level(),
+                    date,
+                    before.minutesADay(),
+                    before.daysOff(),
+                    before.datesOff(),
+                    before.languages(),
+                    before.known(),
+                    before.date().equals(date) ? before.startedOn() : today,
+                    now,
+                    before.list(),
+                    before.firstDateOf(slug, date, today));
+        }
+
+        /// Such as `Google onsite`.
+        String name() {
+            return company + " " + stage.label().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// A notice about an interview on the Plan page.
+    ///
+    /// @param application its id, to plan for it; empty if the plan already does
+    public record Notice(String text, String application) {}
+
+    /// The interviews after today, earliest first.
+    List<Interview> all() {
+        return applications.board(zone, planning.date()).scheduled().stream()
+                .flatMap(each -> interview(each).stream())
+                .sorted(Comparator.comparing(Interview::date))
+                .toList();
+    }
+
+    private Optional<Interview> interview(TrackedApplication application) {
+        return application
+                .now()
+                .dates(Appointment.Kind.INTERVIEW)
+                .map(Appointment::date)
+                .filter(date -> date.isAfter(planning.today()))
+                .findFirst()
+                .map(date -> new Interview(
+                        application.id(),
+                        application.company(),
+                        slug(application.company()),
+                        application.now().stage(),
+                        date));
+    }
+
+    private Optional<Slug> slug(String company) {
+        return planning.companies().stream()
+                .filter(each -> each.name().equalsIgnoreCase(company.strip()))
+                .map(Company::slug)
+                .findFirst();
+    }
+
+    /// Names the interview that the plan is for, or suggests the next onsite.
+    Optional<Notice> notice(Optional<StoredTarget> target) {
+        List<Interview> all = all();
+        Optional<Notice> planned = all.stream()
+                .filter(each -> target.filter(there -> there.date().equals(each.date())
+                                && there.company().equals(each.slug()))
+                        .isPresent())
+                .findFirst()
+                .map(each -> new Notice("This plan prepares you for your " + each.name() + ".", ""));
+        return planned.or(() -> all.stream()
+                .filter(each -> each.stage() == Stage.ONSITE)
+                .findFirst()
+                .map(each -> new Notice(
+                        "Your " + each.name() + " is " + DateLabels.in(each.date(), planning.date()) + ".",
+                        each.application())));
+    }
+}

@@ -1,0 +1,88 @@
+package onsite.app.practice;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import onsite.app.web.Tab;
+import onsite.exercise.Category;
+import onsite.exercise.Exercise;
+
+/// Places a [ExerciseCollection] under Practice.
+///
+/// @param area the name of its tile and tab. Types with the same name share one list, and the first of them decides
+///     everything but the chapters
+/// @param place the tile's sort key, lowest first
+/// @param address the list's URL
+/// @param summary the tile's description
+/// @param chapter maps an exercise to its chapter's name
+/// @param chapters in learning order; unlisted ones come last
+/// @param order of the exercises in a chapter
+/// @param links to related pages
+public record PracticeListing(
+        String area,
+        int place,
+        String address,
+        String summary,
+        Function<Exercise, String> chapter,
+        List<String> chapters,
+        Comparator<Exercise> order,
+        List<Tab> links) {
+    public static final PracticeListing CODING =
+            of("Coding", 10, ProblemQuery.PATH, "Solve algorithm problems in Java, Python or Go.");
+    public static final PracticeListing REVIEWS = of(
+            "Reviews and AI",
+            15,
+            ExerciseRegistry.list(ExerciseRegistry.REVIEWS),
+            "Review code from a colleague or an AI assistant.");
+    public static final PracticeListing SYSTEMS =
+            of("System design", 50, "/systems", "Design a system, then watch it handle load and failures.");
+    public static final PracticeListing INCIDENTS =
+            of("Incidents", 55, "/incidents", "Fix a live outage, or find the bug in someone's program.");
+    public static final PracticeListing QUESTIONS =
+            of("Questions", 70, "/questions", "Rehearse behavioral and technical questions out loud.");
+
+    /// The chapters of coding problems, in learning order.
+    public static final List<Category> CATEGORIES = List.of(
+            Category.ARRAYS_AND_STRINGS,
+            Category.HASH_TABLES,
+            Category.LINKED_LISTS,
+            Category.STACKS_AND_QUEUES,
+            Category.SORTING_AND_SEARCHING,
+            Category.RECURSION_AND_BACKTRACKING,
+            Category.TREES_AND_GRAPHS,
+            Category.DYNAMIC_PROGRAMMING);
+
+    public PracticeListing {
+        chapters = List.copyOf(chapters);
+        links = List.copyOf(links);
+    }
+
+    /// A list with a chapter for each group of exercises, the easiest first.
+    public static PracticeListing of(String area, int place, String address, String summary) {
+        return new PracticeListing(
+                area,
+                place,
+                address,
+                summary,
+                Exercise::group,
+                List.of(),
+                Comparator.comparing(Exercise::difficulty),
+                List.of());
+    }
+
+    public PracticeListing inChapters(Function<Exercise, String> name, List<String> names) {
+        return new PracticeListing(area, place, address, summary, name, names, order, links);
+    }
+
+    public PracticeListing sorted(Comparator<Exercise> other) {
+        return new PracticeListing(area, place, address, summary, chapter, chapters, other, links);
+    }
+
+    public PracticeListing inChapter(String name) {
+        return inChapters(_ -> name, List.of());
+    }
+
+    public PracticeListing linking(Tab... pages) {
+        return new PracticeListing(area, place, address, summary, chapter, chapters, order, List.of(pages));
+    }
+}

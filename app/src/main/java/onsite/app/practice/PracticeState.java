@@ -1,0 +1,115 @@
+package onsite.app.practice;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import onsite.coach.loop.Discipline;
+import onsite.exercise.ExerciseId;
+
+/// A snapshot of the candidate's practice history and spaced-repetition state.
+///
+/// @param exercises that they finished
+/// @param asked questions that came up in mock rounds that nobody graded
+/// @param days on which they practiced
+/// @param verdicts submission counts by verdict code and exercise
+/// @param unsolved how often they tried each exercise since they last solved it
+/// @param failed when they last tried each exercise that they haven't solved since
+/// @param minutes spent on exercises of each discipline, without cards
+/// @param recall of cards by the time since they were last seen, shortest first
+public record PracticeState(
+        Map<ExerciseId, LearnedExercise> exercises,
+        Set<ExerciseId> asked,
+        SortedMap<LocalDate, DayOfPractice> days,
+        Map<String, Map<ExerciseId, Integer>> verdicts,
+        Map<ExerciseId, Integer> unsolved,
+        Map<ExerciseId, LocalDate> failed,
+        Map<Discipline, Integer> minutes,
+        List<RecallBucket> recall) {
+    static final PracticeState NOTHING = new PracticeState(
+            Map.of(), Set.of(), Collections.emptySortedMap(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+
+    static PracticeState of(Collection<ExerciseHistory> practiced, Function<ExerciseId, Discipline> disciplines) {
+        Map<ExerciseId, LearnedExercise> exercises = new HashMap<>();
+        Set<ExerciseId> asked = new HashSet<>();
+        Map<LocalDate, DayOfPractice> days = new HashMap<>();
+        Map<String, Map<ExerciseId, Integer>> verdicts = new HashMap<>();
+        Map<ExerciseId, Integer> unsolved = new HashMap<>();
+        Map<ExerciseId, LocalDate> failed = new HashMap<>();
+        Map<Discipline, Integer> minutes = new EnumMap<>(Discipline.class);
+        List<RecallTally> recall = new ArrayList<>();
+        for (ExerciseHistory each : practiced) {
+            ExerciseId id = each.exercise();
+            each.known().ifPresent(known -> exercises.put(id, known));
+            each.days().forEach((day, done) -> days.merge(day, done, DayOfPractice::and));
+            if (id.is(ExerciseId.CARD)) {
+                recall.add(each.recall());
+                continue;
+            }
+            int spent = each.days().values().stream()
+                    .mapToInt(DayOfPractice::minutes)
+                    .sum();
+            if (spent > 0) {
+                minutes.merge(disciplines.apply(id), spent, Integer::sum);
+            }
+            each.verdicts()
+                    .forEach((verdict, count) -> verdicts.computeIfAbsent(verdict, code -> new HashMap<>())
+                            .put(id, count));
+            if (each.tries() > 0) {
+                unsolved.put(id, each.tries());
+                failed.put(id, Collections.max(each.days().keySet()));
+            }
+            if (each.asked()) {
+                asked.add(id);
+            }
+        }
+        return new PracticeState(
+                Collections.unmodifiableMap(exercises),
+                Collections.unmodifiableSet(asked),
+                Collections.unmodifiableSortedMap(new TreeMap<>(days)),
+                Collections.unmodifiableMap(verdicts),
+                Collections.unmodifiableMap(unsolved),
+                Collections.unmodifiableMap(failed),
+                Collections.unmodifiableMap(minutes),
+                RecallTally.sum(recall));
+    }
+
+    /// Whether the candidate finished the exercise, or was asked it in a mock round.
+    public boolean isDone(ExerciseId exercise) {
+        return exercises.containsKey(exercise) || asked.contains(exercise);
+    }
+
+    public Optional<LearnedExercise> of(ExerciseId exercise) {
+        return Optional.ofNullable(exercises.get(exercise));
+    }
+
+    /// The finished exercises of one type.
+    public List<LearnedExercise> all(String kind) {
+        return exercises.values().stream()
+                .filter(known -> known.exercise().is(kind))
+                .toList();
+    }
+
+    public DayOfPractice on(LocalDate day) {
+        return days.getOrDefault(day, DayOfPractice.NOTHING);
+    }
+
+    /// The number of submissions with a verdict.
+    ///
+    /// @param code such as `WA`
+    public int count(String code) {
+        return verdicts.getOrDefault(code, Map.of()).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+    }
+}

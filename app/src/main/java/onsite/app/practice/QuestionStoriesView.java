@@ -1,0 +1,35 @@
+package onsite.app.practice;
+
+import java.util.List;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Journal;
+import onsite.app.store.JournalEntry;
+import onsite.career.story.Story;
+import onsite.exercise.interview.Question;
+
+/// The candidate's stories beside a question, as `at-hand.jte` shows them.
+///
+/// @param question its slug
+/// @param fitting stories that were written for the question or its theme
+public record QuestionStoriesView(String question, List<StoryFeedbackView> fitting, List<StoryFeedbackView> others) {
+    public static QuestionStoriesView of(Question question, Journal journal) {
+        List<Story> all = journal.entries(EntryKind.STORY).current().stream()
+                .map(JournalEntry::body)
+                .toList();
+        return new QuestionStoriesView(
+                question.slug().text(),
+                all.stream()
+                        .filter(story -> fits(story, question))
+                        .map(StoryFeedbackView::of)
+                        .toList(),
+                all.stream()
+                        .filter(story -> !fits(story, question))
+                        .map(StoryFeedbackView::of)
+                        .toList());
+    }
+
+    private static boolean fits(Story story, Question question) {
+        return story.answers().contains(question.slug().text())
+                || story.answers().contains(question.theme());
+    }
+}

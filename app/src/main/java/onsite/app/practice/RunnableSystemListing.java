@@ -1,0 +1,45 @@
+package onsite.app.practice;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.web.ExerciseThumbnail;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.Teaser;
+import onsite.systems.run.SystemGuide;
+
+/// Lists the runnable systems, for lists and search only: they're never planned or rated.
+public final class RunnableSystemListing {
+    public static final String KIND = "systems";
+    static final ExerciseCollection ALL = new ExerciseCollection(
+            KIND,
+            "Systems you can run",
+            () -> SystemGuide.all().stream()
+                    .map(RunnableSystemListing::exercise)
+                    .toList(),
+            PracticeListing.SYSTEMS);
+
+    private RunnableSystemListing() {}
+
+    private static Exercise exercise(SystemGuide system) {
+        return new Exercise(
+                        new ExerciseId(KIND, new Slug(system.slug())),
+                        system.name(),
+                        List.of(),
+                        Difficulty.MEDIUM,
+                        "Run it and break it",
+                        List.of(),
+                        List.of(),
+                        Duration.ofMinutes(10),
+                        Optional.empty(),
+                        system.summary())
+                .with(new Teaser(
+                        system.summary(),
+                        ExerciseThumbnail.named(KIND + "-" + system.slug())
+                                .shapes()
+                                .text()));
+    }
+}

@@ -1,0 +1,37 @@
+package onsite.app.practice;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.store.StoredSubmission;
+import onsite.app.text.DurationFormat;
+import onsite.app.text.HumanFormat;
+import onsite.coach.memory.Rating;
+
+/// A solved problem's spaced-repetition rating, with the options to override it.
+///
+/// @param submission that solved it
+/// @param reason a sentence
+/// @param again the interval until it's due, such as `8 days`
+public record SubmissionRatingView(String submission, String reason, List<Choice> choices, String again) {
+
+    /// @param current whether it's the current rating
+    public record Choice(int number, String label, boolean current) {}
+
+    /// Empty unless this submission determines the exercise's rating.
+    public static Optional<SubmissionRatingView> of(StoredSubmission stored, PracticeHistory practice) {
+        return practice.now()
+                .of(stored.submission().exercise())
+                .filter(solved -> solved.last().cause().equals(stored.id().text()))
+                .map(solved -> new SubmissionRatingView(
+                        stored.id().text(),
+                        solved.last().reason(),
+                        Stream.of(Rating.values())
+                                .map(rating -> new Choice(
+                                        rating.number(),
+                                        HumanFormat.capitalize(rating.id()),
+                                        rating == solved.rating()))
+                                .toList(),
+                        DurationFormat.words(solved.memory().interval())));
+    }
+}

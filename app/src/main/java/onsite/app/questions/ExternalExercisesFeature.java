@@ -1,0 +1,54 @@
+package onsite.app.questions;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Journal;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
+import onsite.app.store.Memo;
+import onsite.app.store.OwnExercise;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.RoundType;
+
+/// Registers the exercises that users add from other sites as an exercise type.
+public final class ExternalExercisesFeature implements Feature {
+    /// The plan would batch anything shorter with the cards.
+    private static final int MINUTES_MIN = 5;
+
+    @Override
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        JournalEntries<OwnExercise> own = journal.entries(EntryKind.OWN_EXERCISE);
+        var exercises = new Memo<List<Exercise>>();
+        return new ExerciseCollection(
+                ExerciseId.OWN,
+                "Exercises on other sites",
+                () -> exercises.of(own.current(), ExternalExercisesFeature::exercises),
+                PracticeListing.CODING);
+    }
+
+    private static List<Exercise> exercises(List<JournalEntry<OwnExercise>> own) {
+        return own.stream().map(entry -> exercise(entry.body())).toList();
+    }
+
+    private static Exercise exercise(OwnExercise own) {
+        return new Exercise(
+                ExerciseId.own(own.id()),
+                own.name(),
+                List.of(),
+                own.difficulty(),
+                "From another site",
+                Stream.of(own.topic()).filter(topic -> !topic.isEmpty()).toList(),
+                List.of(RoundType.CODING),
+                Duration.ofMinutes(Math.max(own.minutes(), MINUTES_MIN)),
+                Optional.of(own.link()).filter(link -> !link.isEmpty()),
+                "");
+    }
+}

@@ -1,0 +1,82 @@
+package onsite.app.questions;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.Journal;
+import onsite.app.web.Routes;
+import onsite.app.web.Tab;
+import onsite.catalog.interview.QuestionBank;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Teaser;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
+
+/// Registers interview questions, which are answered without running code, as an exercise type.
+public final class InterviewQuestionsFeature implements Feature {
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+
+    /// Behavioral questions come first, because every company asks them.
+    private static final PracticeListing LISTING = PracticeListing.QUESTIONS
+            .inChapters(
+                    question -> question.rounds().getFirst().label(),
+                    Stream.concat(Stream.of(RoundType.BEHAVIORAL), Stream.of(RoundType.values()))
+                            .map(RoundType::label)
+                            .toList())
+            .linking(new Tab("Your stories", "/stories"));
+
+    @Override
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        QuestionBank all = content.interview().questions();
+        List<Exercise> questions = all.questions().values().stream()
+                .map(question -> exercise(question, all.theme(question)))
+                .toList();
+        return new ExerciseCollection(ExerciseId.QUESTION, "Interview questions", () -> questions, LISTING);
+    }
+
+    @Override
+    public Routes pages(AppContext app) {
+        return new SelfRatedExercisePages(app);
+    }
+
+    private static Exercise exercise(Question question, String theme) {
+        return new Exercise(
+                        ExerciseId.question(question.slug()),
+                        question.name(),
+                        List.of(),
+                        question.difficulty(),
+                        theme,
+                        List.of(question.theme()),
+                        List.of(question.round()),
+                        expected(question.round()),
+                        Optional.empty(),
+                        question.asks())
+                .with(new Teaser(opening(question), ""));
+    }
+
+    /// The question's opening: up to the first question mark, or the first period after 60 characters.
+    private static String opening(Question question) {
+        String text = SPACES.matcher(question.asks()).replaceAll(" ").replace("`", "");
+        for (int i = text.indexOf(' ', 1); i > 0; i = text.indexOf(' ', i + 1)) {
+            if (text.charAt(i - 1) == '?' || (text.charAt(i - 1) == '.' && i > 60)) {
+                return text.substring(0, i);
+            }
+        }
+        return text;
+    }
+
+    private static Duration expected(RoundType round) {
+        return switch (round) {
+            case DESIGN, OBJECT_DESIGN -> Duration.ofMinutes(45);
+            default -> Duration.ofMinutes(20);
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package onsite.app.questions;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.QuestionStoriesView;
+import onsite.app.web.Markdown;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestGuard;
+import onsite.app.web.Routes;
+import onsite.catalog.interview.QuestionBank;
+import onsite.coach.loop.Discipline;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
+
+/// Routes for self-rated exercises: interview questions, and exercises that the candidate added from other sites.
+public final class SelfRatedExercisePages implements Routes {
+    private static final Set<RoundType> SHORT_ANSWERS =
+            Set.of(RoundType.BEHAVIORAL, RoundType.CROSS_FUNCTIONAL, RoundType.DOMAIN);
+    private static final int ANSWER_MINUTES = 2;
+
+    private final QuestionBank questions;
+    private final AppContext app;
+
+    SelfRatedExercisePages(AppContext app) {
+        this.app = app;
+        this.questions = app.interview().questions();
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        addTo(routes, "/questions/{slug}", ExerciseId.QUESTION);
+        addTo(routes, "/own/{slug}", ExerciseId.OWN);
+    }
+
+    private void addTo(RoutesConfig routes, String path, String kind) {
+        BiFunction<UserContext, Context, Exercise> exercise =
+                (user, context) -> user.practice().exercises().named(kind, context.pathParam("slug"));
+        routes.get(path, context -> {
+            UserContext user = app.user(context);
+            show(user, context, exercise.apply(user, context));
+        });
+        app.addRating(routes, path, exercise);
+    }
+
+    private void show(UserContext user, Context context, Exercise exercise) {
+        Optional<Question> question = Optional.ofNullable(
+                        questions.questions().get(exercise.id().slug()))
+                .filter(_ -> exercise.id().is(ExerciseId.QUESTION));
+        String about = question.map(asked -> asked.round().label() + " · " + exercise.group())
+                .orElse("");
+        var view = new SelfRatedExerciseView(
+                exercise.id().text(),
+                exercise.name(),
+                about,
+                question.filter(asked -> SHORT_ANSWERS.contains(asked.round())).isPresent()
+                        ? ANSWER_MINUTES
+                        : exercise.minutes(),
+                exercise.link().orElse(""),
+                question.map(asked -> Markdown.render(asked.asks())),
+                question.flatMap(Question::code).map(code -> Markdown.render("~~~~java\n" + code + "\n~~~~")),
+                question.map(Question::followUps).orElse(List.of()),
+                question.map(Question::touches).orElse(List.of()),
+                question.filter(asked -> Discipline.of(asked.round()) == Discipline.BEHAVIORAL)
+                        .map(asked -> QuestionStoriesView.of(asked, user.journal())),
+                user.rating().view(exercise, user::next));
+        RequestGuard.allowRecording(context);
+        app.show(context, "questions/exercise", exercise.name(), PageLayout.Section.PRACTICE, view);
+    }
+}

@@ -1,0 +1,108 @@
+package onsite.app.rounds;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import onsite.app.store.SessionId;
+import onsite.app.store.SessionLog;
+import onsite.app.store.SessionLog.Kind;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Grade;
+
+/// Links an interview that runs on its own page, such as a system design interview, to a mock round. Its result becomes
+/// the round's evidence.
+public final class MockRoundLinker {
+    private final SessionLog log;
+    private final Clock clock;
+    private final Function<RoundPlan, SessionId> begin;
+    private final Consumer<RoundState> changed;
+
+    /// @param begin starts a round
+    /// @param changed notifies a round's viewers
+    public MockRoundLinker(
+            SessionLog log, Clock clock, Function<RoundPlan, SessionId> begin, Consumer<RoundState> changed) {
+        this.log = log;
+        this.clock = clock;
+        this.begin = begin;
+        this.changed = changed;
+    }
+
+    /// Call when the interview starts, and keep the returned round id.
+    ///
+    /// @param round the id of the round that sent the candidate. If no such round is waiting for this exercise, the
+    ///     interview becomes a standalone round
+    /// @param address the URL of the interview, and later of its debrief
+    public SessionId enter(String round, RoundPlan.Item exercise, String address) {
+        Optional<RoundState> sender =
+                find(round).filter(state -> waiting(state, exercise.exercise()).isPresent());
+        RoundPlan alone = RoundPlan.single(exercise.type(), exercise.exercise(), exercise.minutes());
+        SessionId id = sender.map(RoundState::id).orElseGet(() -> begin.apply(alone));
+        int item = sender.flatMap(state -> waiting(state, exercise.exercise())).orElse(0);
+        log.append(id, Kind.OPENED, body(item).put("address", address), clock.instant());
+        sender.ifPresent(changed);
+        return id;
+    }
+
+    private static Optional<Integer> waiting(RoundState round, ExerciseId exercise) {
+        return round.items().stream()
+                .filter(item -> !round.ended() && item.room().isEmpty())
+                .filter(item -> item.plan().exercise().equals(exercise))
+                .map(RoundItem::index)
+                .findFirst();
+    }
+
+    /// Call when the interview is over. The round moves on to its next question, or ends. Does nothing if the round
+    /// doesn't exist or already has this result.
+    public void leave(String round, String address, RoundItem.Result result) {
+        find(round)
+                .ifPresent(state -> state.items().stream()
+                        .filter(item -> item.room().equals(address))
+                        .filter(item -> item.result().isEmpty())
+                        .findFirst()
+                        .ifPresent(item -> leave(state, item.index(), result)));
+    }
+
+    private void leave(RoundState round, int item, RoundItem.Result result) {
+        ObjectNode body = body(item).put("points", result.points()).put("headline", result.headline());
+        result.vote().ifPresent(vote -> body.put("vote", vote.id()));
+        log.append(round.id(), Kind.SCORED, body, clock.instant());
+        boolean last = item + 1 == round.items().size();
+        log.append(round.id(), last ? Kind.ENDED : Kind.ITEM, body(last ? item : item + 1), clock.instant());
+        changed.accept(round);
+    }
+
+    /// Records the interview's guess for a round that consists of this interview alone, which reveals its result. A
+    /// longer round asks for its own guess. Does nothing if the round already has one.
+    public void guessed(String round, Grade guess) {
+        find(round)
+                .filter(state -> state.ended() && state.items().size() == 1 && !state.isRevealed())
+                .ifPresent(state -> {
+                    log.append(state.id(), Kind.PREDICTED, body(0).put("guess", guess.id()), clock.instant());
+                    changed.accept(state);
+                });
+    }
+
+    /// The URL of the debrief's button while the candidate is in the middle of a round or a loop.
+    public Optional<String> onward(String round) {
+        return find(round)
+                .flatMap(state -> state.ended()
+                        ? state.plan().loop().map(loop -> "/mocks/" + loop)
+                        : Optional.of(state.address()));
+    }
+
+    /// Whether the round has another question after this interview.
+    public boolean hasAnotherQuestion(String round) {
+        return find(round).flatMap(RoundState::following).isPresent();
+    }
+
+    private Optional<RoundState> find(String round) {
+        return SessionId.of(round).flatMap(id -> RoundState.of(log.of(id)));
+    }
+
+    private static ObjectNode body(int item) {
+        return JsonNodeFactory.instance.objectNode().put("item", item);
+    }
+}

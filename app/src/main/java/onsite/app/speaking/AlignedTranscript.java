@@ -1,0 +1,134 @@
+package onsite.app.speaking;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import onsite.app.speaking.RecordedSession.Part;
+import onsite.app.store.Transcript;
+import onsite.listening.hearing.TimeRange;
+import onsite.listening.hearing.Utterance;
+import onsite.listening.models.Embedder;
+
+/// A session's transcripts, aligned with its timeline.
+///
+/// @param recorded with short gaps from page loads filled in
+record AlignedTranscript(
+        RecordedSession occasion,
+        List<TimeRange> recorded,
+        List<TimeRange> voice,
+        List<Utterance> sentences,
+        List<TimeRange> typed,
+        List<Long> firstCode) {
+    private static final long PAGE_LOAD = 3_000;
+
+    /// Tolerated unrecorded milliseconds: it takes a moment to find the button and allow the microphone.
+    private static final long UNRECORDED_MAX = 20_000;
+
+    static AlignedTranscript of(RecordedSession session, List<Transcript> transcripts) {
+        List<Utterance> sentences = transcripts.stream()
+                .flatMap(each -> each.speech().sentences().stream()
+                        .flatMap(said -> session.onClock(each.began(), said.time()).stream()
+                                .reduce((first, last) -> new TimeRange(first.from(), Math.max(first.to(), last.to())))
+                                .map(time -> new Utterance(time, said.text()))
+                                .stream()))
+                .sorted(Comparator.comparingLong(said -> said.time().from()))
+                .toList();
+        List<TimeRange> code = spans(
+                session,
+                transcripts,
+                each -> each.firstCode().stream()
+                        .map(at -> new TimeRange(at, at))
+                        .toList(),
+                0);
+        return new AlignedTranscript(
+                session,
+                spans(session, transcripts, Transcript::recorded, PAGE_LOAD),
+                spans(session, transcripts, each -> each.speech().voice(), 0),
+                sentences,
+                spans(session, transcripts, Transcript::typed, 0),
+                code.stream().map(TimeRange::from).toList());
+    }
+
+    private static List<TimeRange> spans(
+            RecordedSession session,
+            List<Transcript> transcripts,
+            Function<Transcript, List<TimeRange>> which,
+            long gap) {
+        return TimeRange.joined(
+                transcripts.stream()
+                        .flatMap(each -> which.apply(each).stream()
+                                .flatMap(time -> session.onClock(each.began(), time).stream()))
+                        .toList(),
+                gap);
+    }
+
+    /// In time order, with untimed ones last. Empty if no word was recognized, which usually means a microphone
+    /// problem.
+    List<SpeechFinding> findings(Optional<Embedder> embedder) {
+        if (sentences.isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        occasion.parts().stream()
+                                .filter(part ->
+                                        TimeRange.total(part.times()) > TimeRange.total(unrecorded(part.times())))
+                                .flatMap(part -> findings(part, embedder).stream()
+                                        .map(each -> occasion.parts().size() > 1 ? each.about(part.name()) : each)),
+                        new SilenceDetector(this).findings().stream())
+                .sorted(Comparator.comparing(finding -> finding.at().orElse(Long.MAX_VALUE)))
+                .toList();
+    }
+
+    private List<SpeechFinding> findings(Part part, Optional<Embedder> embedder) {
+        return switch (part.type()) {
+            case CODING -> new CodingSpeechAnalyzer(this, part).findings();
+            case DESIGN -> new DesignSpeechAnalyzer(this, part).findings();
+            case STORY, ANSWER -> new StorySpeechAnalyzer(this, part, embedder).findings();
+            case WORK, ELSEWHERE -> List.of();
+        };
+    }
+
+    /// When each coding problem got its first line of code.
+    List<Long> firstLines() {
+        return occasion.parts().stream()
+                .filter(part -> part.type() == RecordedSession.Type.CODING)
+                .flatMap(part -> new CodingSpeechAnalyzer(this, part).code().stream())
+                .toList();
+    }
+
+    List<Utterance> sentences(Part part) {
+        return sentences.stream()
+                .filter(said -> part.contains(said.time().from()))
+                .toList();
+    }
+
+    /// @param test receives a sentence's transcribed text
+    Optional<Utterance> first(Part part, Predicate<String> test) {
+        return sentences(part).stream().filter(said -> test.test(said.text())).findFirst();
+    }
+
+    List<TimeRange> unrecorded(List<TimeRange> times) {
+        return times.stream().flatMap(time -> time.without(recorded).stream()).toList();
+    }
+
+    /// Whether enough was recorded to tell that somebody did *not* say something then.
+    boolean covers(List<TimeRange> times) {
+        long total = TimeRange.total(times);
+        return TimeRange.total(unrecorded(times)) <= Math.min(total / 2, Math.max(UNRECORDED_MAX, total / 20));
+    }
+
+    /// A finding for something that the candidate didn't say, hedged if the recording has gaps.
+    SpeechFinding missing(Part part, String title, String advice) {
+        return covers(part.times())
+                ? new SpeechFinding(Optional.empty(), title, advice, "missing", SpeechFinding.Tone.BAD)
+                : new SpeechFinding(
+                        Optional.empty(),
+                        title,
+                        "Part of the time wasn't recorded, so you may have said it then.",
+                        "unknown",
+                        SpeechFinding.Tone.PLAIN);
+    }
+}

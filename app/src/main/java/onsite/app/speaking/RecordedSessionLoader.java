@@ -1,0 +1,215 @@
+package onsite.app.speaking;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
+import onsite.app.speaking.RecordedSession.Event;
+import onsite.app.speaking.RecordedSession.Leg;
+import onsite.app.speaking.RecordedSession.Part;
+import onsite.app.store.ConversationLog;
+import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntry;
+import onsite.app.store.SessionId;
+import onsite.app.store.SessionLog;
+import onsite.app.store.StoredSubmission;
+import onsite.app.store.SubmissionId;
+import onsite.app.store.Transcript;
+import onsite.career.story.Story;
+import onsite.design.CandidateAction;
+import onsite.design.DesignPhase;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Identified;
+import onsite.exercise.Judgement;
+import onsite.exercise.Verdict;
+import onsite.exercise.interview.RoundType;
+import onsite.listening.hearing.TimeRange;
+
+/// Reads an [RecordedSession] from a person's journal. A subject is the id of a round, or of a story or a
+/// question, such as `question:led-a-project`.
+record RecordedSessionLoader(AppContext app, UserContext user) {
+    private static final Set<SessionLog.Kind> CLOCK = Set.of(
+            SessionLog.Kind.ROUND,
+            SessionLog.Kind.PAUSED,
+            SessionLog.Kind.RESUMED,
+            SessionLog.Kind.ITEM,
+            SessionLog.Kind.ENDED);
+
+    Optional<RoundState> round(String subject) {
+        return SessionId.of(subject)
+                .flatMap(id -> RoundState.of(user.journal().sessions().of(id)));
+    }
+
+    static Optional<ExerciseId> exercise(String subject) {
+        return Optional.of(subject)
+                .filter(text -> text.matches("(story|question):[a-z0-9]+(-[a-z0-9]+)*"))
+                .map(ExerciseId::of);
+    }
+
+    String name(String subject) {
+        return round(subject)
+                .map(this::name)
+                .or(() -> exercise(subject).map(this::name))
+                .orElse(subject);
+    }
+
+    private String name(RoundState round) {
+        return round.items().stream()
+                .map(item -> name(item.plan().exercise()))
+                .collect(Collectors.joining(", ", round.plan().name() + ": ", ""));
+    }
+
+    private String name(ExerciseId id) {
+        return story(id)
+                .map(Story::title)
+                .orElseGet(() -> user.practice().exercises().name(id));
+    }
+
+    private Optional<Story> story(ExerciseId id) {
+        return id.is(ExerciseRegistry.STORY)
+                ? user.journal().entries(EntryKind.STORY).find(id.slug().text()).map(JournalEntry::body)
+                : Optional.empty();
+    }
+
+    /// One rehearsal of a story or a question.
+    RecordedSession of(ExerciseId id, Transcript told) {
+        var time = new TimeRange(
+                0, told.recorded().isEmpty() ? 0 : told.recorded().getLast().to());
+        return new RecordedSession(
+                name(id),
+                ExerciseRegistry.address(id),
+                true,
+                List.of(new Leg(told.began(), time)),
+                List.of(new Part(answer(id), name(id), List.of(time), story(id))),
+                List.of());
+    }
+
+    RecordedSession of(RoundState round) {
+        List<SessionLog.Event> log = user.journal().sessions().of(round.id());
+        List<SessionLog.Event> turns =
+                log.stream().filter(event -> CLOCK.contains(event.kind())).toList();
+        List<Leg> legs = new ArrayList<>();
+        Map<Integer, List<TimeRange>> times = new HashMap<>();
+        for (int i = 0; i < turns.size(); i++) {
+            RoundState then =
+                    RoundState.of(log.subList(0, turns.get(i).seq() + 1)).orElseThrow();
+            Instant from = turns.get(i).at();
+            Instant to = i + 1 < turns.size() ? turns.get(i + 1).at() : app.now();
+            if (then.runningSince().isPresent() && to.isAfter(from)) {
+                var time = new TimeRange(0, Duration.between(from, to).toMillis())
+                        .plus(then.used(from).toMillis());
+                legs.add(new Leg(from, time));
+                times.computeIfAbsent(then.item(), _ -> new ArrayList<>()).add(time);
+            }
+        }
+        List<Part> parts = round.items().stream()
+                .map(item -> new Part(
+                        type(item),
+                        name(item.plan().exercise()),
+                        TimeRange.joined(times.getOrDefault(item.index(), List.of()), 0),
+                        Optional.empty()))
+                .toList();
+        List<Event> events = Stream.concat(
+                        log.stream().flatMap(event -> event(event, legs, parts).stream()),
+                        round.items().stream().flatMap(item -> inOwnRoom(item, legs)))
+                .sorted(Comparator.comparingLong(Event::at))
+                .toList();
+        return new RecordedSession(name(round), round.address(), false, legs, parts, events);
+    }
+
+    private RecordedSession.Type type(RoundItem item) {
+        ExerciseId id = item.plan().exercise();
+        if (id.is(ExerciseId.PROBLEM)) {
+            return item.plan().type() == RoundType.CODING ? RecordedSession.Type.CODING : RecordedSession.Type.WORK;
+        }
+        if (id.is(ExerciseId.QUESTION)) {
+            return answer(id);
+        }
+        return id.is(ExerciseRegistry.SYSTEM_DESIGN) ? RecordedSession.Type.DESIGN : RecordedSession.Type.ELSEWHERE;
+    }
+
+    private RecordedSession.Type answer(ExerciseId id) {
+        boolean story = id.is(ExerciseRegistry.STORY)
+                || Optional.ofNullable(app.interview().questions().questions().get(id.slug()))
+                        .filter(Story::isAskedFor)
+                        .isPresent();
+        return story ? RecordedSession.Type.STORY : RecordedSession.Type.ANSWER;
+    }
+
+    private Optional<Event> event(SessionLog.Event event, List<Leg> legs, List<Part> parts) {
+        long at = onClock(event.at(), legs);
+        int item = event.body().path("item").asInt(-1);
+        return switch (event.kind()) {
+            case APPROACH -> Optional.of(new Event(at, "You typed your approach.", ""));
+            case HINT -> Optional.of(new Event(at, "You got a hint.", ""));
+            case PAUSED -> Optional.of(new Event(at, "You paused the round.", ""));
+            case ITEM ->
+                item < 0 || item >= parts.size()
+                        ? Optional.empty()
+                        : Optional.of(new Event(
+                                at, "You turned to “" + parts.get(item).name() + "”.", ""));
+            case RUN -> Optional.of(judged(event, at, "You ran your tests", "A test run"));
+            case SUBMITTED -> Optional.of(judged(event, at, "You submitted your code", "A submission"));
+            default -> Optional.empty();
+        };
+    }
+
+    private Event judged(SessionLog.Event event, long at, String did, String what) {
+        Optional<Verdict> verdict = SubmissionId.of(
+                        event.body().path("submission").asText())
+                .flatMap(user.journal().history()::find)
+                .flatMap(StoredSubmission::judgement)
+                .map(Judgement::verdict);
+        return new Event(
+                at,
+                did
+                        + verdict.map(it -> ": " + it.label().toLowerCase(Locale.ROOT))
+                                .orElse("")
+                        + ".",
+                verdict.filter(it -> it != Verdict.ACCEPTED)
+                        .map(_ -> what + " had just failed.")
+                        .orElse(""));
+    }
+
+    /// The steps of a system design interview, whose address ends with its id.
+    private Stream<Event> inOwnRoom(RoundItem item, List<Leg> legs) {
+        return SubmissionId.of(item.room().substring(item.room().lastIndexOf('/') + 1))
+                .flatMap(user.journal().conversations(EntryKind.DESIGN_INTERVIEW)::find)
+                .stream()
+                .flatMap(talk -> talk.said().stream())
+                .flatMap(act -> words(act).map(text -> new Event(onClock(act.at(), legs), text, "")).stream());
+    }
+
+    private static Optional<String> words(ConversationLog.SessionEvent act) {
+        String kind = act.fields().getOrDefault(CandidateAction.KIND, "");
+        if (kind.equals(CandidateAction.Kind.RUN.id())) {
+            return Optional.of("You ran your design.");
+        }
+        return Identified.of(DesignPhase.class, act.fields().getOrDefault("step", ""))
+                .filter(_ -> kind.equals(CandidateAction.Kind.GO.id()))
+                .map(step -> "You moved on to “" + step.label() + "”.");
+    }
+
+    private static long onClock(Instant at, List<Leg> legs) {
+        return legs.reversed().stream()
+                .filter(leg -> !leg.began().isAfter(at))
+                .findFirst()
+                .map(leg -> Math.min(
+                        leg.time().to(),
+                        leg.time().from() + Duration.between(leg.began(), at).toMillis()))
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,71 @@
+package onsite.app.speaking;
+
+import java.time.Duration;
+import java.util.Optional;
+import onsite.app.text.HumanFormat;
+import onsite.exercise.Identified;
+import onsite.listening.hearing.Utterance;
+
+/// One piece of feedback on a transcript.
+///
+/// @param at milliseconds on the session's timeline; empty for something that didn't happen
+/// @param title works as a headline, too
+/// @param result a word or two beside it
+/// @param mark its label in the chart; empty if it has none
+public record SpeechFinding(Optional<Long> at, String title, String detail, String result, Tone tone, String mark) {
+    private static final long SECONDS_MAX = 119;
+    private static final int QUOTE_MAX = 220;
+
+    /// In order of priority for the headline.
+    public enum Tone implements Identified {
+        BAD,
+        LATE,
+        GOOD,
+        PLAIN
+    }
+
+    SpeechFinding(Optional<Long> at, String title, String detail, String result, Tone tone) {
+        this(at, title, detail, result, tone, "");
+    }
+
+    /// A finding whose detail starts by quoting a sentence.
+    static SpeechFinding quoting(Utterance said, String title, String detail, String result, Tone tone) {
+        return new SpeechFinding(
+                Optional.of(said.time().from()), title, (quote(said.text()) + " " + detail).strip(), result, tone);
+    }
+
+    SpeechFinding marked(String name) {
+        return new SpeechFinding(at, title, detail, result, tone, name);
+    }
+
+    SpeechFinding about(String question) {
+        return new SpeechFinding(at, title, question + ": " + detail, result, tone, mark);
+    }
+
+    public String time() {
+        return at.map(SpeechFinding::clock).orElse("");
+    }
+
+    static String quote(String text) {
+        return "“"
+                + (text.length() > QUOTE_MAX ? text.substring(0, QUOTE_MAX).replaceFirst("\\s+\\S*$", "") + " …" : text)
+                + "”";
+    }
+
+    static String clock(long millis) {
+        return HumanFormat.clock(Duration.ofMillis(millis));
+    }
+
+    /// Such as `80 seconds` or `4 minutes`, rounded down.
+    static String length(long millis) {
+        long seconds = Math.max(1, millis / 1000);
+        return seconds > SECONDS_MAX
+                ? seconds / 60 + " minutes"
+                : HumanFormat.count((int) seconds, "second", "seconds");
+    }
+
+    /// Such as `80 s` or `4 min`.
+    static String brief(long millis) {
+        return length(millis).replaceFirst("seconds?", "s").replace("minutes", "min");
+    }
+}

@@ -1,0 +1,78 @@
+package onsite.app.speaking;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import onsite.listening.hearing.TimeRange;
+
+/// A timeline of speaking and typing. Positions are percentages of the width, so it fits every screen.
+///
+/// @param top where the bars begin, in pixels: the labels are above
+public record SpeechTimeline(
+        List<Bar> voice,
+        List<Bar> typed,
+        List<Bar> silent,
+        List<Bar> unrecorded,
+        List<Mark> marks,
+        int top,
+        String end) {
+    private static final int ROW = 18;
+
+    /// A label's width, as a fraction of a phone screen.
+    private static final double NAME = 0.24;
+
+    public record Bar(String x, String width) {}
+
+    /// @param leftward whether its name ends at the line, so that it stays inside
+    public record Mark(String name, String x, int y, boolean leftward) {}
+
+    static SpeechTimeline of(AlignedTranscript heard, List<SpeechFinding> findings, List<TimeRange> silent) {
+        long length = Math.max(1, heard.occasion().length());
+        List<Map.Entry<Long, String>> named = Stream.concat(
+                        findings.stream()
+                                .filter(each -> !each.mark().isEmpty())
+                                .map(each -> Map.entry(each.at().orElseThrow(), each.mark())),
+                        heard.firstLines().stream().map(at -> Map.entry(at, "Code")))
+                .sorted(Comparator.comparing(Map.Entry::getKey))
+                .toList();
+        List<Double> taken = new ArrayList<>(); // how far each row is filled
+        List<Mark> marks = new ArrayList<>();
+        for (Map.Entry<Long, String> each : named) {
+            double x = (double) each.getKey() / length;
+            boolean leftward = x > 1 - NAME;
+            double left = leftward ? x - NAME : x;
+            int row = 0;
+            while (row < taken.size() && taken.get(row) > left) {
+                row++;
+            }
+            if (row == taken.size()) {
+                taken.add(0.0);
+            }
+            taken.set(row, left + NAME);
+            marks.add(new Mark(each.getValue(), percent(x), ROW * row, leftward));
+        }
+        return new SpeechTimeline(
+                bars(heard.voice(), length),
+                bars(heard.typed(), length),
+                bars(silent, length),
+                bars(TranscriptView.gaps(heard), length),
+                marks,
+                ROW * taken.size() + ROW / 2,
+                SpeechFinding.clock(length));
+    }
+
+    private static List<Bar> bars(List<TimeRange> times, long length) {
+        return TimeRange.joined(times, length / 400).stream()
+                .map(time -> new Bar(
+                        percent((double) time.from() / length),
+                        percent(Math.max(0.002, (double) time.length() / length))))
+                .toList();
+    }
+
+    private static String percent(double share) {
+        return String.format(Locale.ROOT, "%.2f%%", 100 * share);
+    }
+}

@@ -1,0 +1,220 @@
+package onsite.app.store;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import onsite.app.text.JudgementJson;
+import onsite.app.text.RecordJson;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Verdict;
+import org.jdbi.v3.core.statement.Query;
+
+/// Read-only queries on members' progress, for teachers' pages: the only access besides a person's own [Journal]. Never
+/// reads code. Each method is one query, however many people there are.
+public final class AssignmentProgressQueries {
+    private static final String JUDGED = " from submissions s join judgements j on j.submission = s.id where ";
+
+    private final Store store;
+    private final String whose;
+
+    /// @param whose a SQL predicate on the column `person`, such as `= 7`
+    AssignmentProgressQueries(Store store, String whose) {
+        this.store = store;
+        this.whose = whose;
+    }
+
+    /// Key for one person and one exercise or stage.
+    public record Work(Person person, ExerciseId exercise) {}
+
+    /// A submission, or a run on the samples or on custom input.
+    ///
+    /// @param verdict empty while it's queued, and for custom input
+    /// @param submitted whether it ran on all tests
+    public record Run(SubmissionId id, Work work, Optional<Verdict> verdict, boolean submitted, Instant at) {}
+
+    /// A built-in test that a run failed, without the program's output.
+    public record FailedTest(String name, Optional<String> input, Optional<String> expected) {}
+
+    public List<Person> people() {
+        return list("select n from people where n " + whose, query -> query, row -> new Person(row.getLong(1)));
+    }
+
+    /// The time of the first accepted submission, per person and exercise.
+    public Map<Work, Instant> accepted(Set<ExerciseId> exercises) {
+        if (exercises.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, ExerciseId> ids = byText(exercises);
+        return list(
+                        "select s.person, s.exercise, min(s.at)"
+                                + JUDGED
+                                + "s.person "
+                                + whose
+                                + " and s.exercise in (<exercises>) and s.scope = 'all'"
+                                + " and j.verdict = 'AC' group by s.person, s.exercise",
+                        query -> query.bindList("exercises", ids.keySet()),
+                        row -> Map.entry(work(row.getLong(1), row.getString(2), ids), RecordJson.time(row.getLong(3))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// The runs on exercises that the person hasn't solved yet, oldest first.
+    public List<Run> unsolved(Set<ExerciseId> exercises, Instant since) {
+        if (exercises.isEmpty()) {
+            return List.of();
+        }
+        Map<String, ExerciseId> ids = byText(exercises);
+        return list(
+                "select r.id, r.person, r.exercise, r.scope, r.at,"
+                        + " (select verdict from judgements where submission = r.id)"
+                        + " from submissions r where r.person "
+                        + whose
+                        + " and r.exercise in (<exercises>) and r.at >= :since"
+                        + " and not exists (select 1"
+                        + JUDGED
+                        + "s.person = r.person and s.exercise = r.exercise and s.scope = 'all'"
+                        + " and j.verdict = 'AC') order by r.at, r.n",
+                query -> query.bindList("exercises", ids.keySet()).bind("since", since),
+                row -> {
+                    String scope = row.getString(4);
+                    return new Run(
+                            new SubmissionId(row.getString(1)),
+                            work(row.getLong(2), row.getString(3), ids),
+                            Optional.ofNullable(row.getString(6))
+                                    .filter(_ -> !scope.equals("custom"))
+                                    .flatMap(Verdict::ofCode),
+                            scope.equals("all"),
+                            RecordJson.time(row.getLong(5)));
+                });
+    }
+
+    /// The first test that each of these runs failed. Only for coding problems, because in other
+    /// exercises people write tests of their own.
+    public Map<SubmissionId, FailedTest> failedTests(Collection<SubmissionId> runs) {
+        Map<SubmissionId, FailedTest> tests = new HashMap<>();
+        if (!runs.isEmpty()) {
+            list(
+                            "select s.id, j.judgement"
+                                    + JUDGED
+                                    + "s.person "
+                                    + whose
+                                    + " and s.id in (<runs>) and s.scope <> 'custom'"
+                                    + " and s.exercise like 'problem:%'",
+                            query -> query.bindList("runs", runs),
+                            row -> Map.entry(new SubmissionId(row.getString(1)), failedTest(row.getString(2))))
+                    .forEach(row -> row.getValue().ifPresent(test -> tests.put(row.getKey(), test)));
+        }
+        return tests;
+    }
+
+    private static Optional<FailedTest> failedTest(String judgement) {
+        return JudgementJson.read(ColumnCodecs.json(judgement))
+                .failure()
+                .filter(failure -> !failure.test().isEmpty())
+                .map(failure -> new FailedTest(failure.test(), failure.input(), failure.expected()));
+    }
+
+    /// Finds finished exercises that have no submissions, such as drills, with any grade.
+    public Set<Work> finished(Set<ExerciseId> exercises) {
+        if (exercises.isEmpty()) {
+            return Set.of();
+        }
+        record Cause(Person person, String id) {}
+        Map<Cause, Optional<PracticeEntry>> latest = new HashMap<>();
+        // Entry ids begin with the exercise's id. A kind is only letters, so it's safe in SQL.
+        String kinds = exercises.stream()
+                .map(id -> "id like '" + id.kind() + ":%'")
+                .distinct()
+                .collect(Collectors.joining(" or ", "(", ")"));
+        entries(EntryKind.DONE, kinds, (person, row) -> latest.put(new Cause(person, row.id()), row.body()));
+        return latest.entrySet().stream()
+                .flatMap(each -> each
+                        .getValue()
+                        .filter(done -> done.rating().isPresent())
+                        .filter(done -> exercises.contains(done.exercise()))
+                        .map(done -> new Work(each.getKey().person(), done.exercise()))
+                        .stream())
+                .collect(Collectors.toSet());
+    }
+
+    /// Each person's current interview target.
+    public Map<Person, StoredTarget> targets() {
+        Map<Person, StoredTarget> targets = new HashMap<>();
+        entries(
+                EntryKind.TARGET,
+                "id = ''",
+                (person, row) -> row.body().ifPresent(target -> targets.put(person, target)));
+        return targets;
+    }
+
+    /// Mock loop progress events by person and session: a loop was generated, or a round began, ended or was
+    /// resumed.
+    public Map<Person, Map<SessionId, List<SessionLog.Event>>> loopEvents(Instant since) {
+        Set<SessionLog.Kind> wanted =
+                Set.of(SessionLog.Kind.LOOP, SessionLog.Kind.BEGUN, SessionLog.Kind.ENDED, SessionLog.Kind.RESUMED);
+        String mayBeWanted = wanted.stream()
+                .map(kind -> "body like '%" + RecordJson.write(kind) + "%'")
+                .collect(Collectors.joining(" or ", "(", ")"));
+        Map<Person, Map<SessionId, List<SessionLog.Event>>> events = new HashMap<>();
+        entries(EntryKind.SESSION, "at >= " + since.toEpochMilli() + " and " + mayBeWanted, (person, row) -> {
+            Optional<SessionLog.Happened> happened = row.body().filter(each -> wanted.contains(each.kind()));
+            Optional<SessionId> id = SessionId.of(row.id());
+            if (happened.isPresent() && id.isPresent()) {
+                List<SessionLog.Event> session = events.computeIfAbsent(person, _ -> new LinkedHashMap<>())
+                        .computeIfAbsent(id.get(), _ -> new ArrayList<>());
+                session.add(new SessionLog.Event(
+                        id.get(),
+                        session.size(),
+                        happened.get().kind(),
+                        happened.get().body(),
+                        row.at()));
+            }
+        });
+        return events;
+    }
+
+    /// Streams matching entries, oldest first.
+    private <T> void entries(EntryKind<T> kind, String condition, BiConsumer<Person, JournalEntries.Row<T>> taker) {
+        list(
+                        "select person, id, body, at from entries where person "
+                                + whose
+                                + " and kind = :kind and "
+                                + condition
+                                + " order by at, n",
+                        query -> query.bind("kind", kind.word()),
+                        row -> Map.entry(
+                                new Person(row.getLong(1)),
+                                new JournalEntries.Row<>(
+                                        row.getString(2),
+                                        Optional.ofNullable(row.getString(3)).map(kind::read),
+                                        RecordJson.time(row.getLong(4)))))
+                .forEach(row -> taker.accept(row.getKey(), row.getValue()));
+    }
+
+    private <T> List<T> list(String sql, UnaryOperator<Query> bind, LenientRowReader.Reader<T> reader) {
+        return store.read(handle -> {
+            List<T> rows = new ArrayList<>();
+            LenientRowReader.each(bind.apply(handle.createQuery(sql)), reader, rows::add);
+            return rows;
+        });
+    }
+
+    private static Map<String, ExerciseId> byText(Set<ExerciseId> exercises) {
+        return exercises.stream().collect(Collectors.toMap(ExerciseId::text, id -> id));
+    }
+
+    /// Looks the id up, because parsing it for every row takes longer than the query.
+    private static Work work(long person, String exercise, Map<String, ExerciseId> ids) {
+        return new Work(
+                new Person(person), Optional.ofNullable(ids.get(exercise)).orElseThrow());
+    }
+}

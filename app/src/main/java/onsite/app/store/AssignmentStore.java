@@ -1,0 +1,107 @@
+package onsite.app.store;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.store.Assignment.Task;
+import onsite.app.text.RecordJson;
+import org.jdbi.v3.core.result.RowView;
+
+/// Stores a group's assignments, and members' consent to share their progress with teachers. Uncached, so a change
+/// applies on every server at once.
+public final class AssignmentStore {
+    private static final Map<String, Class<? extends Task>> KINDS = Map.of(
+            "list", Assignment.ExerciseList.class,
+            "plan", Assignment.Plan.class,
+            "loop", Assignment.Loop.class);
+
+    private final Store store;
+
+    public AssignmentStore(Store store) {
+        this.store = store;
+    }
+
+    /// Idempotent, so a form that is sent twice adds one assignment.
+    public void add(String title, Task task, LocalDate due, Instant at) {
+        store.write(handle -> handle.createUpdate("insert into assignments (title, kind, body, due, at)"
+                        + " select :title, :kind, :body, :due, :at where not exists"
+                        + " (select 1 from assignments where withdrawn = 0"
+                        + " and title = :title and body = :body and due = :due)")
+                .bind("title", title)
+                .bind("kind", kind(task))
+                .bind("body", RecordJson.write(task))
+                .bind("due", due.toString())
+                .bind("at", at)
+                .execute());
+    }
+
+    private static String kind(Task task) {
+        return switch (task) {
+            case Assignment.ExerciseList _ -> "list";
+            case Assignment.Plan _ -> "plan";
+            case Assignment.Loop _ -> "loop";
+        };
+    }
+
+    /// The active assignments due on or after this day, earliest first.
+    public List<Assignment> dueSince(LocalDate day) {
+        return store.read(handle -> LenientRowReader.list(
+                handle.createQuery("select n, title, kind, body, due, at from assignments"
+                                + " where withdrawn = 0 and due >= :day order by due, n")
+                        .bind("day", day.toString()),
+                AssignmentStore::assignment));
+    }
+
+    private static Assignment assignment(RowView row) {
+        Class<? extends Task> type = Optional.ofNullable(KINDS.get(row.getColumn("kind", String.class)))
+                .orElseThrow();
+        return new Assignment(
+                row.getColumn("n", Long.class),
+                row.getColumn("title", String.class),
+                RecordJson.read(row.getColumn("body", String.class), type),
+                LocalDate.parse(row.getColumn("due", String.class)),
+                row.getColumn("at", Instant.class));
+    }
+
+    /// @param withdrawn false restores it
+    /// @return whether there is such an assignment
+    public boolean setWithdrawn(long n, boolean withdrawn) {
+        return store.write(handle ->
+                handle.execute("update assignments set withdrawn = ? where n = ?", withdrawn ? 1 : 0, n) == 1);
+    }
+
+    public void setDue(long n, LocalDate due) {
+        store.write(handle -> handle.execute("update assignments set due = ? where n = ?", due.toString(), n));
+    }
+
+    /// Whether a person agreed to share their progress; empty if they haven't answered.
+    public Optional<Boolean> consent(Person person) {
+        return store.read(handle -> handle.select("select shares from consents where person = ?", person.n())
+                .mapTo(Integer.class)
+                .findOne()
+                .map(shares -> shares == 1));
+    }
+
+    public void setConsent(Person person, boolean shares, Instant at) {
+        store.write(
+                handle -> handle.createUpdate("insert into consents (person, shares, at) values (:person, :shares, :at)"
+                                + " on conflict (person) do update"
+                                + " set shares = excluded.shares, at = excluded.at")
+                        .bind("person", person.n())
+                        .bind("shares", shares ? 1 : 0)
+                        .bind("at", at)
+                        .execute());
+    }
+
+    /// The teachers' view. Each query includes only the people who consent at that moment.
+    public AssignmentProgressQueries shared() {
+        return new AssignmentProgressQueries(store, "in (select person from consents where shares = 1)");
+    }
+
+    /// One person's view of what [#shared] would show about them.
+    public AssignmentProgressQueries own(Person person) {
+        return new AssignmentProgressQueries(store, "= " + person.n());
+    }
+}

@@ -1,0 +1,39 @@
+package onsite.app.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/// The metadata of an invitation, reset link, session cookie or API token. The secret itself isn't stored.
+///
+/// @param n its id in lists
+/// @param person its owner; for an invitation, the sender, or empty if it came from the command line
+/// @param role the role that an invitation grants
+/// @param note its creator's description
+public record AuthToken(long n, Optional<Person> person, Role role, String note, Instant at, Instant expires) {
+
+    public enum Kind {
+        INVITATION(14),
+        /// Lets a member choose a new password.
+        RESET(2),
+        /// A session cookie.
+        BROWSER(30),
+        /// An API token, for scripts.
+        TOKEN(365);
+
+        private final int days;
+
+        Kind(int days) {
+            this.days = days;
+        }
+
+        public Duration life() {
+            return Duration.ofDays(days);
+        }
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package onsite.app.store;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.statement.StatementContext;
+
+/// Stores invitations, reset links, session cookies and API tokens. The database has only their hashes, so a leaked
+/// copy grants no access.
+public final class AuthTokenStore {
+    private static final int SECRET_BYTES = 20;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final Store store;
+
+    AuthTokenStore(Store store) {
+        this.store = store;
+    }
+
+    /// @return the secret, which nobody can look up later
+    public String issue(AuthToken.Kind kind, Person person, String note, Instant now) {
+        return issue(kind, Optional.of(person), Role.MEMBER, note, now);
+    }
+
+    /// @return the secret of an invitation
+    public String invite(Optional<Person> sender, Role role, String note, Instant now) {
+        return issue(AuthToken.Kind.INVITATION, sender, role, note, now);
+    }
+
+    private String issue(AuthToken.Kind kind, Optional<Person> person, Role role, String note, Instant now) {
+        byte[] bytes = new byte[SECRET_BYTES];
+        RANDOM.nextBytes(bytes);
+        String secret = HexFormat.of().formatHex(bytes);
+        store.write(handle -> {
+            handle.execute("delete from tickets where expires <= ?", now.toEpochMilli());
+            return handle.createUpdate("insert into tickets (hash, kind, person, role, note, at, expires)"
+                            + " values (:hash, :kind, :person, :role, :note, :at, :expires)")
+                    .bind("hash", hash(secret))
+                    .bind("kind", kind.word())
+                    .bind("person", person.map(Person::n).orElse(null))
+                    .bind("role", role.word())
+                    .bind("note", note)
+                    .bind("at", now)
+                    .bind("expires", now.plus(kind.life()))
+                    .execute();
+        });
+        return secret;
+    }
+
+    /// Whether it has the shape of a secret. Mail programs cut links off, or add a period to them.
+    public static boolean isWellFormed(String secret) {
+        return secret.matches("[0-9a-f]{" + 2 * SECRET_BYTES + "}");
+    }
+
+    /// Empty if it has expired, was used or withdrawn, or never existed.
+    public Optional<AuthToken> find(AuthToken.Kind kind, String secret, Instant now) {
+        return valid(kind, now, "hash = ?", hash(secret)).stream().findFirst();
+    }
+
+    /// Newest first.
+    public List<AuthToken> of(Person person, AuthToken.Kind kind, Instant now) {
+        return valid(kind, now, "person = ?", person.n());
+    }
+
+    /// The unused invitations, newest first.
+    public List<AuthToken> invitations(Instant now) {
+        return valid(AuthToken.Kind.INVITATION, now, "n > ?", 0);
+    }
+
+    private List<AuthToken> valid(AuthToken.Kind kind, Instant now, String condition, Object value) {
+        return store.read(handle -> handle.select(
+                        "select * from tickets where kind = ? and expires > ? and " + condition + " order by n desc",
+                        kind.word(),
+                        now.toEpochMilli(),
+                        value)
+                .map(AuthTokenStore::ticket)
+                .list());
+    }
+
+    private static AuthToken ticket(ResultSet row, StatementContext unused) throws SQLException {
+        return new AuthToken(
+                row.getLong("n"),
+                Optional.of(row.getLong("person")).filter(n -> n != 0).map(Person::new),
+                Role.of(row.getString("role")).orElseThrow(),
+                row.getString("note"),
+                Instant.ofEpochMilli(row.getLong("at")),
+                Instant.ofEpochMilli(row.getLong("expires")));
+    }
+
+    /// @return false if it was already gone
+    public boolean withdraw(AuthToken ticket) {
+        return store.write(handle -> handle.execute("delete from tickets where n = ?", ticket.n())) > 0;
+    }
+
+    public void withdrawAll(Person person, AuthToken.Kind kind) {
+        store.write(
+                handle -> handle.execute("delete from tickets where person = ? and kind = ?", person.n(), kind.word()));
+    }
+
+    /// Revokes everyone's tokens of this kind.
+    public void withdrawAll(AuthToken.Kind kind) {
+        store.write(handle -> handle.execute("delete from tickets where kind = ?", kind.word()));
+    }
+
+    static String hash(String secret) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

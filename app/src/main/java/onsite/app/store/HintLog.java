@@ -1,0 +1,92 @@
+package onsite.app.store;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Identified;
+import onsite.exercise.Slug;
+
+/// Records the clarifying questions, hints and editorials that a person used for an exercise. Repeats count once.
+public final class HintLog {
+    private final Store store;
+    private final JournalEntries<Step> steps;
+
+    HintLog(Store store, Journal journal) {
+        this.store = store;
+        this.steps = journal.entries(EntryKind.HELP);
+    }
+
+    /// The name of an exercise in this log: a problem's slug, or one such as `object-parking-lot`.
+    public static Slug name(ExerciseId exercise) {
+        return exercise.is(ExerciseId.PROBLEM) ? exercise.slug() : new Slug(exercise.kind() + "-" + exercise.slug());
+    }
+
+    /// The kind of help.
+    public enum Help implements Identified {
+        /// A clarifying question; the item is its zero-based index.
+        ASKED,
+        /// A hint; the item is its zero-based index.
+        HINT,
+        /// The editorial was opened; the item is 0.
+        EDITORIAL
+    }
+
+    /// @param item see [Help]
+    public record Step(Help kind, int item) {
+        public Step {
+            if (item < 0) {
+                throw new IllegalArgumentException("an item is counted from 0, not " + item);
+            }
+        }
+    }
+
+    /// @param asked indexes of the clarifying questions that were asked
+    /// @param hints indexes of the hints that were revealed
+    public record Revealed(SortedSet<Integer> asked, SortedSet<Integer> hints, boolean editorial) {}
+
+    /// @param exercise as [#name] calls it
+    public void record(Slug exercise, Help kind, int item, Instant at) {
+        store.write(handle -> {
+            var step = new Step(kind, item);
+            if (steps(exercise).stream().noneMatch(each -> each.body().equals(step))) {
+                steps.append(exercise.text(), step, at);
+            }
+            return true;
+        });
+    }
+
+    public Revealed of(Slug exercise) {
+        List<JournalEntry<Step>> all = steps(exercise);
+        return new Revealed(
+                items(all, Help.ASKED),
+                items(all, Help.HINT),
+                !items(all, Help.EDITORIAL).isEmpty());
+    }
+
+    /// The problems whose editorial was opened before they were solved.
+    public Set<Slug> openedEditorials() {
+        return steps.rows("order by n", Map.of()).stream()
+                .filter(row ->
+                        row.body().filter(s -> s.kind() == Help.EDITORIAL).isPresent())
+                .filter(row -> Slug.isSlug(row.id()))
+                .map(row -> new Slug(row.id()))
+                .collect(Collectors.toSet());
+    }
+
+    public List<JournalEntry<Step>> steps(Slug exercise) {
+        return steps.all(exercise.text());
+    }
+
+    private static SortedSet<Integer> items(List<JournalEntry<Step>> all, Help kind) {
+        return all.stream()
+                .map(JournalEntry::body)
+                .filter(step -> step.kind() == kind)
+                .map(Step::item)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,41 @@
+package onsite.app.store;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Gatherers;
+
+/// Rejects an import whose ids belong to another person. The ids of submissions and interviews are unique in a
+/// database, because workers and interviewers look them up without a person.
+final class IdOwnershipCheck {
+    private static final int AT_ONCE = 500;
+
+    private IdOwnershipCheck() {}
+
+    /// @param from the export
+    /// @throws StoreException if another person in `store` has one of its ids
+    static void refuse(Store from, Store store, Person person) {
+        if (person.equals(Person.LOCAL)) {
+            return; // who is alone
+        }
+        for (String rows :
+                List.of("submissions where 1 = 1", "entries where kind = '" + EntryKind.SESSION.word() + "'")) {
+            List<String> ids = from.read(handle -> handle.select("select distinct id from " + rows)
+                    .mapTo(String.class)
+                    .list());
+            if (ids.stream()
+                    .gather(Gatherers.windowFixed(AT_ONCE))
+                    .anyMatch(some -> isTaken(store, person, rows, some))) {
+                throw new StoreException("This file has submissions or interviews that belong to another account on"
+                        + " this server. Nothing was imported.");
+            }
+        }
+    }
+
+    private static boolean isTaken(Store store, Person person, String rows, List<String> ids) {
+        String query = "select count(*) from %s and person in (select n from people where n <> %d) and id in (%s)"
+                .formatted(rows, person.n(), String.join(", ", Collections.nCopies(ids.size(), "?")));
+        return store.read(handle ->
+                        handle.select(query, ids.toArray()).mapTo(Long.class).one())
+                > 0;
+    }
+}

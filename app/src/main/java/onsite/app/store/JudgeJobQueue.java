@@ -1,0 +1,170 @@
+package onsite.app.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import onsite.app.store.SubmissionLog.Written;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import org.jdbi.v3.core.Handle;
+
+/// A group's queue of submissions to judge. Only for PostgreSQL.
+///
+/// db-scheduler hands the rows to workers, and reclaims them from dead ones. This class adds and removes them, because
+/// that has to happen in the transaction of the submission or its judgement.
+///
+/// Scheduling is round-robin by person: a person's first job has priority 0, the second -1, and so on. When one is
+/// done, the others move up, each to the back of its new priority level.
+public final class JudgeJobQueue {
+    public static final String TABLE = "jobs";
+    public static final String TASK = "judge";
+
+    /// The topic of the signal that a job is waiting.
+    public static final String ADDED = "job";
+
+    /// The topic of the signal that a submission has its verdict or explanation. The text is its
+    /// id.
+    public static final String JUDGED = "judged";
+
+    /// A minute early, so that a job is due for a worker whose clock is a little behind.
+    private static final String DUE = "clock_timestamp() - interval '1 minute'";
+
+    private static final String STRANDED = "not exists (select 1 from machines m where m.edition = jobs.edition"
+            + " and jobs.language = any (string_to_array(m.languages, ' ')) and "
+            + MachineRegistry.ALIVE
+            + ")";
+
+    private final Store store;
+
+    JudgeJobQueue(Store store) {
+        this.store = store;
+    }
+
+    /// @param ahead how many jobs go first
+    /// @param stranded whether no live worker has its edition and its language
+    public record Job(SubmissionId id, boolean taken, int ahead, Duration age, boolean stranded) {}
+
+    /// For db-scheduler.
+    public DataSource source() {
+        return store.source();
+    }
+
+    /// Whether the verdict depends on how fast the code runs.
+    public static boolean isTimed(Submission submission) {
+        return submission.exercise().is(ExerciseId.PROBLEM);
+    }
+
+    /// The end of a `where` clause that selects what a worker may take.
+    ///
+    /// @param edition letters and digits
+    public static String condition(String edition, Set<Language> languages, boolean timed) {
+        return " and edition = '%s' and timed = %d and language in (%s)"
+                .formatted(
+                        edition,
+                        timed ? 1 : 0,
+                        languages.stream()
+                                .map(language -> "'" + language.id() + "'")
+                                .collect(Collectors.joining(", ")));
+    }
+
+    /// Adds the job for a stored submission, unless it has one, and wakes the workers.
+    ///
+    /// @return how many jobs its owner has now
+    public int add(SubmissionId id, Submission submission, String edition) {
+        return store.write(handle -> {
+            handle.createUpdate("insert into jobs (task_name, task_instance, execution_time, priority,"
+                            + " picked, version, person, edition, language, timed, added)"
+                            + " select :task, s.id, "
+                            + DUE
+                            + ", -(select count(*) from jobs where person = s.person),"
+                            + " false, 1, s.person, :edition, s.language, :timed, now()"
+                            + " from submissions s where s.id = :id on conflict do nothing")
+                    .bind("task", TASK)
+                    .bind("id", id)
+                    .bind("edition", edition)
+                    .bind("timed", isTimed(submission) ? 1 : 0)
+                    .execute();
+            store.signals().send(ADDED, String.valueOf(isTimed(submission)));
+            return handle.createQuery("select count(*) from jobs where person ="
+                            + " (select person from submissions where id = :id)")
+                    .bind("id", id)
+                    .mapTo(Integer.class)
+                    .one();
+        });
+    }
+
+    /// Stores a verdict whose explanation follows, unless the submission has one.
+    public void announce(SubmissionId id, Judgement verdict, Instant at) {
+        Written written = Written.of(verdict, at, false);
+        store.inTransaction(() -> {
+            store.submissions().add(id, written);
+            store.signals().send(JUDGED, id.text());
+        });
+    }
+
+    /// Stores the judgement and removes the job. A verdict that is stored already stays as it is.
+    ///
+    /// @param judgement empty if there is nothing to add to what is stored
+    public void finish(SubmissionId id, Optional<Judgement> judgement, Instant at) {
+        Optional<Written> written = judgement.map(each -> Written.of(each, at, true));
+        store.write(handle -> {
+            written.ifPresent(each -> store.submissions().add(id, each));
+            store.submissions().endExplanation(id);
+            remove(handle, id);
+            store.signals().send(JUDGED, id.text());
+            return true;
+        });
+    }
+
+    private static void remove(Handle handle, SubmissionId id) {
+        handle.createUpdate("with done as (delete from jobs where task_instance = :id"
+                        + " returning person, priority)"
+                        + " update jobs set priority = jobs.priority + 1,"
+                        + " execution_time = greatest(execution_time, "
+                        + DUE
+                        + ") from done"
+                        + " where jobs.person = done.person and jobs.priority < done.priority")
+                .bind("id", id)
+                .execute();
+    }
+
+    public boolean has(SubmissionId id) {
+        return store.read(handle -> handle.select("select 1 from jobs where task_instance = ?", id)
+                .mapTo(Integer.class)
+                .findFirst()
+                .isPresent());
+    }
+
+    /// Every job, in the order in which workers take them.
+    public List<Job> all() {
+        return store.read(handle -> handle.createQuery("select task_instance, picked, row_number() over (partition by"
+                        + " picked, timed order by priority desc, execution_time) - 1,"
+                        + " extract(epoch from now() - added) * 1000, "
+                        + STRANDED
+                        + " from jobs order by priority desc, execution_time")
+                .map((row, _) -> new Job(
+                        new SubmissionId(row.getString(1)),
+                        row.getBoolean(2),
+                        row.getInt(3),
+                        Duration.ofMillis((long) row.getDouble(4)),
+                        row.getBoolean(5)))
+                .list());
+    }
+
+    /// Moves jobs to this edition if no server or worker has theirs anymore, as after an upgrade.
+    public void adopt(String edition) {
+        store.write(
+                handle -> handle.createUpdate("update jobs set edition = :edition where not picked and edition not in"
+                                + " (select edition from machines m where "
+                                + MachineRegistry.ALIVE
+                                + ")")
+                        .bind("edition", edition)
+                        .execute());
+    }
+}

@@ -1,0 +1,121 @@
+package onsite.app.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jdbi.v3.core.statement.StatementContext;
+
+/// Stores the accounts of a group. Uncached, so a change applies on every server at once.
+public final class MemberStore {
+    private final Store store;
+
+    MemberStore(Store store) {
+        this.store = store;
+    }
+
+    /// Sorted by name.
+    public List<Member> all() {
+        return where("1 = 1 order by lower(name), person");
+    }
+
+    public Optional<Member> find(Person person) {
+        return where("person = ?", person.n()).stream().findFirst();
+    }
+
+    public Optional<Member> withEmail(String email) {
+        return where("email = ?", email).stream().findFirst();
+    }
+
+    /// Finds the member with this OpenID Connect identity.
+    public Optional<Member> withOidcSubject(String issuer, String subject) {
+        return where("issuer = ? and subject = ?", issuer, subject).stream().findFirst();
+    }
+
+    /// Finds the owner of an unexpired token.
+    public Optional<Member> holding(AuthToken.Kind kind, String secret, Instant now) {
+        return where(
+                        "person = (select person from tickets where hash = ? and kind = ?" + " and expires > ?)",
+                        AuthTokenStore.hash(secret),
+                        kind.word(),
+                        now.toEpochMilli())
+                .stream()
+                .findFirst();
+    }
+
+    private List<Member> where(String condition, Object... values) {
+        return store.read(handle -> handle.select("select * from members where " + condition, values)
+                .map(MemberStore::member)
+                .list());
+    }
+
+    private static Member member(ResultSet row, StatementContext unused) throws SQLException {
+        return new Member(
+                new Person(row.getLong("person")),
+                row.getString("name"),
+                Role.of(row.getString("role")).orElseThrow(),
+                Optional.ofNullable(row.getString("email")),
+                Instant.ofEpochMilli(row.getLong("at")));
+    }
+
+    /// Adds a person with an empty journal, who has no way to sign in yet.
+    public Member add(String name, Role role, Instant now) {
+        return store.write(handle -> {
+            Person person = store.person(UUID.randomUUID().toString(), now);
+            handle.execute(
+                    "insert into members (person, name, role, at) values (?, ?, ?, ?)",
+                    person.n(),
+                    name,
+                    role.word(),
+                    now.toEpochMilli());
+            return find(person).orElseThrow();
+        });
+    }
+
+    /// The hash of a member's password.
+    public Optional<String> password(Person person) {
+        return store.read(handle -> handle.select("select password from members where person = ?", person.n())
+                .mapTo(String.class)
+                .findOne());
+    }
+
+    public void setPassword(Person person, String email, String hash) {
+        change("update members set email = ?, password = ? where person = ?", email, hash, person.n());
+    }
+
+    public void setSubject(Person person, String issuer, String subject) {
+        change("update members set issuer = ?, subject = ? where person = ?", issuer, subject, person.n());
+    }
+
+    public void setEmail(Person person, String email) {
+        change("update members set email = ? where person = ?", email, person.n());
+    }
+
+    public void setName(Person person, String name) {
+        change("update members set name = ? where person = ?", name, person.n());
+    }
+
+    public void setRole(Person person, Role role) {
+        change("update members set role = ? where person = ?", role.word(), person.n());
+    }
+
+    /// Erases the account, the journal, and dependent rows. The person's id is never reused.
+    public void remove(Person person) {
+        store.inTransaction(() -> {
+            new RoundLinkStore(store).deleteAll(person);
+            change(
+                    "delete from judgements where submission in" + " (select id from submissions where person = ?)",
+                    person.n());
+            for (String table : List.of("submissions", "drafts", "entries", "tickets", "members")) {
+                change("delete from " + table + " where person = ?", person.n());
+            }
+            change("delete from people where n = ?", person.n());
+        });
+    }
+
+    private void change(String sql, Object... values) {
+        store.write(handle -> handle.execute(sql, values));
+    }
+}

@@ -1,0 +1,53 @@
+package onsite.app.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import onsite.coach.memory.Rating;
+import onsite.exercise.ExerciseId;
+
+/// One practice attempt at an exercise.
+///
+/// @param cause identifies the attempt: a submission, a question of a round, or a self-rated exercise
+/// @param rating empty if they spent time on the exercise, but didn't finish it
+/// @param reason for the rating; empty if the candidate chose it. For a submission that has no rating, the code of its
+///     verdict
+/// @param spent at most a day
+/// @param at when they submitted it
+public record PracticeEntry(
+        String cause, ExerciseId exercise, Optional<Rating> rating, String reason, Duration spent, Instant at) {
+    private static final Duration SPENT_MAX = Duration.ofDays(1);
+    private static final String CHANGED = " You changed this rating.";
+
+    public PracticeEntry {
+        if (spent.isNegative() || spent.compareTo(SPENT_MAX) > 0) {
+            throw new IllegalArgumentException("an exercise takes at most a day, not " + spent);
+        }
+    }
+
+    /// A self-rated attempt, identified by its exercise and timestamp.
+    public static PracticeEntry rated(ExerciseId exercise, Rating rating, Duration spent, Instant at) {
+        return new PracticeEntry(ownCauses(exercise) + at.toEpochMilli(), exercise, Optional.of(rating), "", spent, at);
+    }
+
+    /// The `cause` prefix of an exercise's self-rated attempts.
+    static String ownCauses(ExerciseId exercise) {
+        return exercise.text() + "@";
+    }
+
+    /// Whether Onsite judged it.
+    public boolean isSubmission() {
+        return SubmissionId.isId(cause);
+    }
+
+    boolean isChanged() {
+        return reason.endsWith(CHANGED);
+    }
+
+    /// A copy with the candidate's own rating.
+    PracticeEntry changed(Rating other) {
+        return rating.isEmpty() || rating.get() == other
+                ? this
+                : new PracticeEntry(cause, exercise, Optional.of(other), reason + CHANGED, spent, at);
+    }
+}

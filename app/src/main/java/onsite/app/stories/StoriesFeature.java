@@ -1,0 +1,82 @@
+package onsite.app.stories;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import onsite.app.context.AppContext;
+import onsite.app.context.Feature;
+import onsite.app.practice.ExerciseCollection;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeListing;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Journal;
+import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntry;
+import onsite.app.store.Memo;
+import onsite.app.web.Routes;
+import onsite.career.story.Story;
+import onsite.catalog.snapshot.Content;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Question;
+import onsite.exercise.interview.RoundType;
+
+/// Registers the candidate's own behavioral stories as an exercise type.
+public final class StoriesFeature implements Feature {
+    private static final Duration REHEARSAL = Duration.ofMinutes(5);
+
+    @Override
+    public ExerciseCollection shelf(Content content, Journal journal) {
+        Map<Slug, Question> questions = content.interview().questions().questions();
+        JournalEntries<Story> stories = journal.entries(EntryKind.STORY);
+        var exercises = new Memo<List<Exercise>>();
+        return new ExerciseCollection(
+                ExerciseRegistry.STORY,
+                "Your stories",
+                () -> exercises.of(stories.current(), all -> exercises(all, questions)),
+                PracticeListing.QUESTIONS);
+    }
+
+    @Override
+    public Routes pages(AppContext app) {
+        return routes -> {
+            new RehearsalPages(app).addTo(routes); // first, because of /stories/ask
+            new StoryPages(app).addTo(routes);
+        };
+    }
+
+    static ExerciseId id(JournalEntry<Story> saved) {
+        return new ExerciseId(ExerciseRegistry.STORY, new Slug(saved.id()));
+    }
+
+    private static List<Exercise> exercises(List<JournalEntry<Story>> stories, Map<Slug, Question> questions) {
+        return stories.stream()
+                .filter(saved -> Slug.isSlug(saved.id()))
+                .map(saved -> exercise(saved, questions))
+                .toList();
+    }
+
+    /// A story's topics are the themes of the questions that it answers.
+    private static Exercise exercise(JournalEntry<Story> saved, Map<Slug, Question> questions) {
+        List<String> themes = saved.body().answers().stream()
+                .map(answer -> Optional.ofNullable(questions.get(new Slug(answer)))
+                        .map(Question::theme)
+                        .orElse(answer))
+                .distinct()
+                .toList();
+        return new Exercise(
+                id(saved),
+                saved.body().title(),
+                List.of(),
+                Difficulty.MEDIUM,
+                "Your stories",
+                themes,
+                List.of(RoundType.BEHAVIORAL),
+                REHEARSAL,
+                Optional.empty(),
+                String.join("\n\n", saved.body().parts().values()));
+    }
+}

@@ -1,0 +1,68 @@
+package onsite.app.submissions;
+
+import java.util.Optional;
+import onsite.app.store.StoredSubmission;
+import onsite.app.text.HumanFormat;
+import onsite.app.web.Html;
+import onsite.app.web.Icons;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.ComplexityClaim;
+import onsite.exercise.Judgement.MeasuredComplexity;
+
+/// The view model of the check of a candidate's claimed time complexity: text, an icon and a color.
+///
+/// @param growth the claim, formatted for display
+/// @param words `You said O(n log n): confirmed.`
+/// @param reason for the outcome
+/// @param outcome `confirmed`, `refuted`, `not clear`, or empty if it wasn't compared
+/// @param icon see [Icons]
+/// @param tone its CSS color class
+public record ComplexityClaimView(
+        String growth, String words, String reason, String outcome, String icon, String tone) {
+
+    /// @return empty if nothing was stated
+    public static Optional<ComplexityClaimView> of(StoredSubmission stored) {
+        return stored.submission()
+                .statedTime()
+                .map(stated -> stored.judgement()
+                        .flatMap(Judgement::complexity)
+                        .flatMap(MeasuredComplexity::statement)
+                        .map(ComplexityClaimView::of)
+                        .orElseGet(() -> uncompared(stated)));
+    }
+
+    private static ComplexityClaimView of(ComplexityClaim statement) {
+        String icon = switch (statement.outcome()) {
+            case CONFIRMED -> "check";
+            case REFUTED -> "x";
+            case NOT_CLEAR -> "circle-dashed";
+        };
+        String tone = switch (statement.outcome()) {
+            case CONFIRMED -> "v-ac";
+            case REFUTED -> "v-wa";
+            case NOT_CLEAR -> "v-wait";
+        };
+        return new ComplexityClaimView(
+                HumanFormat.growth(statement.stated()),
+                HumanFormat.COMPLEXITY.statement(statement),
+                HumanFormat.COMPLEXITY.reason(statement),
+                statement.outcome().words(),
+                icon,
+                tone);
+    }
+
+    private static ComplexityClaimView uncompared(Growth stated) {
+        return new ComplexityClaimView(
+                HumanFormat.growth(stated), "", HumanFormat.COMPLEXITY.uncompared(stated), "", "", "v-wait");
+    }
+
+    /// Whether it was compared with a measurement.
+    public boolean compared() {
+        return !outcome.isEmpty();
+    }
+
+    public Html svg() {
+        return Icons.of(icon);
+    }
+}

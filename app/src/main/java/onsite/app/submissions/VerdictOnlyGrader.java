@@ -1,0 +1,33 @@
+package onsite.app.submissions;
+
+import onsite.exercise.Grader;
+import onsite.exercise.Judgement;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+
+/// Stops a grader as soon as it announces its verdict, which skips the explanation.
+public record VerdictOnlyGrader(Grader grader) implements Grader {
+    /// Unwinds the grader, which closes what it holds. It isn't an exception, because graders turn
+    /// those into Judge Error.
+    private static final class Stop extends Error {
+        private final transient Judgement verdict;
+
+        Stop(Judgement verdict) {
+            this.verdict = verdict;
+        }
+    }
+
+    @Override
+    public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
+            throws InterruptedException {
+        var stopping = new FilteredProgress(progress, verdict -> {
+            throw new Stop(verdict);
+        });
+        try {
+            return grader.grade(submission, scope, stopping);
+        } catch (Stop stop) {
+            return stop.verdict;
+        }
+    }
+}

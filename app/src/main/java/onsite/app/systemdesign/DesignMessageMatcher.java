@@ -1,0 +1,134 @@
+package onsite.app.systemdesign;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.design.DeepDive;
+import onsite.design.DesignPhase;
+import onsite.design.DesignSession;
+import onsite.design.HiddenFact;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.listening.questions.KeywordMatcher;
+import onsite.listening.questions.QuestionMatcher;
+import onsite.listening.questions.StatementQuotes;
+
+/// Matches a candidate's free-text message to the interview's facts and scripted replies.
+public final class DesignMessageMatcher {
+    /// Splits a message into clauses.
+    private static final String CLAUSES = "[.;]|,? and |,? or (?=do|is|are|can|should)|, (?=how|what|do|is|are|can)";
+
+    /// Splits only where another question begins, because the model matches a whole question better than its
+    /// clauses.
+    private static final String QUESTIONS =
+            "(?i)[.;] |(?:,? and|,) (?=(?:how|what|what's|where|do|does|is|are|can|should)\\b)";
+
+    private DesignMessageMatcher() {}
+
+    /// @param sure the indices of the confident matches
+    /// @param maybe the possible matches, if there's no confident one
+    private record Meant(Set<Integer> sure, Set<Integer> maybe) {}
+
+    /// The fields of [onsite.design.CandidateAction.Kind#SAY].
+    public static Map<String, String> fields(QuestionMatcher questionMatcher, String text, DesignSession interviewing) {
+        boolean isQuestion = text.contains("?");
+        String reply = isQuestion ? "" : reply(text, interviewing);
+        // From the design step on, a statement is about the design rather than a question.
+        boolean asks = isQuestion || reply.isEmpty() && interviewing.step().compareTo(DesignPhase.DESIGN) < 0;
+        if (!asks) {
+            return Map.of("text", text, "facts", "", "maybe", "", "reply", reply);
+        }
+        boolean meaning = questionMatcher.hasEmbeddings();
+        Map<Integer, Question> questions = questions(interviewing, meaning);
+        Meant meant = meant(text, meaning ? QUESTIONS : CLAUSES, questions, questionMatcher::match);
+        List<HiddenFact> facts = interviewing.interview().facts(interviewing.level());
+        String quote = meant.sure().stream()
+                .filter(StatementQuotes::isQuote)
+                .findFirst()
+                .map(questions::get)
+                .map(Question::answer)
+                .orElse("");
+        return Map.of(
+                "text", text, "facts", ids(meant.sure(), facts), "maybe", ids(meant.maybe(), facts), "reply", quote);
+    }
+
+    /// The facts in order, and the [StatementQuotes] of the problem.
+    ///
+    /// @param answers whether to include them, which only helps the embedding model
+    public static Map<Integer, Question> questions(DesignSession interviewing, boolean answers) {
+        var questions = new TreeMap<Integer, Question>();
+        for (HiddenFact fact : interviewing.interview().facts(interviewing.level())) {
+            String answer = answers ? interviewing.scale().fill(fact.answer()) : "";
+            questions.put(questions.size(), question(fact.asks(), answer));
+        }
+        questions.putAll(StatementQuotes.of(interviewing.interview().problem()));
+        return questions;
+    }
+
+    /// Matches by keywords alone, because the model's weights are tuned for questions.
+    private static String reply(String text, DesignSession interviewing) {
+        List<DeepDive.Reply> replies = interviewing
+                .current()
+                .map(interviewing::fitted)
+                .map(DeepDive::replies)
+                .orElse(List.of());
+        var said = new TreeMap<Integer, Question>();
+        replies.forEach(reply -> said.put(said.size(), question(reply.to(), "")));
+        return meant(text, CLAUSES, said, KeywordMatcher::match).sure().stream()
+                .findFirst()
+                .map(number -> replies.get(number).say())
+                .orElse("");
+    }
+
+    private static Question question(List<String> ways, String answer) {
+        return new Question(ways.getFirst(), answer, ways.subList(1, ways.size()));
+    }
+
+    /// One message can match several questions: "How many people use it, and how often?"
+    private static Meant meant(
+            String text,
+            String between,
+            Map<Integer, Question> questions,
+            BiFunction<String, Map<Integer, Question>, KeywordMatcher.Match> matching) {
+        var exact = new HashMap<String, Integer>();
+        questions.forEach((number, question) -> {
+            exact.putIfAbsent(letters(question.question()), number);
+            question.phrasings().forEach(way -> exact.putIfAbsent(letters(way), number));
+        });
+        var sure = new TreeSet<Integer>();
+        var maybe = new LinkedHashSet<Integer>();
+        List<String> parts = Stream.of((text + "?" + text.replaceAll(between, "?")).split("\\?"))
+                .filter(part -> !part.isBlank())
+                .distinct()
+                .toList();
+        for (String part : parts) {
+            Integer same = exact.get(letters(part));
+            if (same != null) {
+                sure.add(same);
+            } else {
+                KeywordMatcher.Match meant = matching.apply(part, questions);
+                (meant.sure() ? sure : maybe).addAll(meant.questions());
+            }
+        }
+        return new Meant(sure, sure.isEmpty() ? maybe : Set.of());
+    }
+
+    private static String ids(Set<Integer> numbers, List<HiddenFact> facts) {
+        return numbers.stream()
+                .filter(number -> !StatementQuotes.isQuote(number))
+                .sorted()
+                .map(number -> facts.get(number).id())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String letters(String text) {
+        return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+}

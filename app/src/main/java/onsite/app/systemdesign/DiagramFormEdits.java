@@ -1,0 +1,80 @@
+package onsite.app.systemdesign;
+
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.design.DiagramEditor;
+import onsite.design.DiagramShapes;
+import onsite.design.PaletteComponent;
+import onsite.exercise.Identified;
+
+/// Applies the diagram's form submissions to its YAML text.
+final class DiagramFormEdits {
+    private static final int TEXT_MAX = 40_000;
+    private static final int NAME_MAX = 40;
+
+    /// The component settings that a form can change. An interview only uses the first two.
+    private static final List<String> SETTINGS = List.of("machines", "servers", "service", "queue", "hits");
+
+    /// @param at the component to select afterward; may be empty
+    record Edited(String text, String at) {}
+
+    private DiagramFormEdits() {}
+
+    /// Reads an optional form field.
+    static String text(Context context, String name) {
+        String text = Optional.ofNullable(context.formParam(name)).orElse("");
+        if (text.length() > TEXT_MAX) {
+            throw new HttpErrorException(422, "Too long", "Shorten this text to 40,000 characters.");
+        }
+        return text.replace("\r\n", "\n");
+    }
+
+    /// @throws IllegalArgumentException with a sentence if the text can't be edited
+    static Edited add(Context context, String text, boolean isSketch) {
+        PaletteComponent part = Identified.of(PaletteComponent.class, FormParams.text(context, "part", NAME_MAX))
+                .orElseThrow(() -> new HttpErrorException(422, "No such part", "Choose a part from the list."));
+        Optional<String> caller = Optional.of(text(context, "caller")).filter(DiagramShapes.names(text)::contains);
+        DiagramEditor.Added added = DiagramEditor.add(text, part, caller, text(context, "for"), isSketch);
+        return new Edited(added.text(), added.name());
+    }
+
+    /// Changes the component `at`: its name and settings, its calls, or whether it exists.
+    ///
+    /// @throws IllegalArgumentException with a sentence if the text can't be edited
+    static Edited change(Context context, String text) {
+        String at = FormParams.text(context, "at", NAME_MAX);
+        return switch (text(context, "what")) {
+            case "remove" -> new Edited(DiagramEditor.remove(text, at), "");
+            case "connect" -> new Edited(DiagramEditor.connect(text, at, text(context, "to")), at);
+            case "call" -> new Edited(call(context, text, at), at);
+            default -> settings(context, text, at);
+        };
+    }
+
+    private static Edited settings(Context context, String old, String at) {
+        String text = old;
+        for (String key : SETTINGS) {
+            if (context.formParam(key) != null) {
+                text = DiagramEditor.set(text, at, key, text(context, key));
+            }
+        }
+        String name = text(context, "name").strip();
+        return name.isEmpty() || name.equals(at)
+                ? new Edited(text, at)
+                : new Edited(DiagramEditor.rename(text, at, name), name);
+    }
+
+    private static String call(Context context, String old, String at) {
+        String to = text(context, "to");
+        String waits = text(context, "waits");
+        String text = DiagramEditor.setCall(old, at, to, "wait", waits.equals("no") ? "false" : "");
+        text = DiagramEditor.setCall(text, at, to, "required", waits.equals("optional") ? "false" : "");
+        for (String key : List.of("for", "share", "timeout", "fallback")) {
+            text = DiagramEditor.setCall(text, at, to, key, text(context, key));
+        }
+        return text;
+    }
+}

@@ -1,0 +1,60 @@
+package onsite.app.teaching;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.practice.AssignedExercise;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.store.Assignment;
+import onsite.app.store.AssignmentStore;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Member;
+import onsite.app.store.Person;
+import onsite.app.store.Role;
+import onsite.app.store.Store;
+import onsite.app.teaching.AssignmentStatus.State;
+import onsite.career.application.DateLabels;
+import onsite.exercise.ExerciseId;
+
+/// The assigned exercises that are up next for a member.
+public record DueAssignments(Store store, LocalDate today) {
+    /// Until an assignment is due within this many days, a member's plan comes first. Otherwise a long list would
+    /// displace it for months.
+    private static final int DAYS_BEFORE_PLAN = 7;
+
+    /// Sorted by due date. Empty for teachers.
+    public List<AssignedExercise> of(Person person, ExerciseRegistry exercises) {
+        var assignments = new AssignmentStore(store);
+        List<Assignment> lists = assignments.dueSince(today.minusDays(CourseAssignments.DAYS_AFTER_DUE)).stream()
+                .filter(each -> each.task() instanceof Assignment.ExerciseList)
+                .toList();
+        if (lists.isEmpty() || !store.members().find(person).map(Member::role).equals(Optional.of(Role.MEMBER))) {
+            return List.of();
+        }
+        LocalDate last = hasPlan(person) ? today.plusDays(DAYS_BEFORE_PLAN) : LocalDate.MAX;
+        List<Assignment> due =
+                lists.stream().filter(each -> !each.due().isAfter(last)).toList();
+        var standings = new AssignmentProgress(assignments.own(person), due, exercises);
+        List<AssignedExercise> open = new ArrayList<>();
+        for (Assignment assignment : due) {
+            String note = assignment.title()
+                    + (assignment.due().isBefore(today) ? ", was due " : ", due ")
+                    + DateLabels.in(assignment.due(), today);
+            for (ExerciseId id : assignment.task().exercises()) {
+                if (standings.of(person, assignment, id).state() != State.DONE) {
+                    open.add(new AssignedExercise(id, note));
+                }
+            }
+        }
+        return open;
+    }
+
+    private boolean hasPlan(Person person) {
+        return store.journal(person)
+                .entries(EntryKind.TARGET)
+                .only()
+                .filter(target -> !target.date().isBefore(today))
+                .isPresent();
+    }
+}

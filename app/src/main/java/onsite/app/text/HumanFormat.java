@@ -1,0 +1,83 @@
+package onsite.app.text;
+
+import java.time.Duration;
+import java.util.Locale;
+import onsite.coach.mock.BigO;
+import onsite.exercise.Growth;
+
+/// Formats quantities for people.
+public final class HumanFormat {
+    public static final ComplexityDescriber COMPLEXITY = new ComplexityDescriber(HumanFormat::growth);
+
+    private HumanFormat() {}
+
+    public static String micros(long micros) {
+        if (micros < 1000) {
+            return micros + " µs";
+        }
+        double millis = micros / 1000.0;
+        if (millis < 10) {
+            return String.format(Locale.ROOT, "%.1f ms", millis);
+        }
+        if (millis < 1000) {
+            return String.format(Locale.ROOT, "%.0f ms", millis);
+        }
+        return String.format(Locale.ROOT, "%.2f s", millis / 1000);
+    }
+
+    /// Such as `24:10`.
+    public static String clock(Duration time) {
+        return String.format(Locale.ROOT, "%d:%02d", time.toMinutes(), time.toSecondsPart());
+    }
+
+    /// Such as `45 min` or `1 h 30 min`.
+    public static String minutes(long minutes) {
+        return minutes < 60
+                ? minutes + " min"
+                : minutes / 60 + " h" + (minutes % 60 == 0 ? "" : " " + minutes % 60 + " min");
+    }
+
+    public static String bytes(long bytes) {
+        if (bytes < 1024) {
+            return bytes + " B";
+        }
+        double kib = bytes / 1024.0;
+        if (kib < 1024) {
+            return String.format(Locale.ROOT, "%.0f KiB", kib);
+        }
+        double mib = kib / 1024;
+        return mib == Math.rint(mib)
+                ? String.format(Locale.ROOT, "%.0f MiB", mib)
+                : String.format(Locale.ROOT, "%.1f MiB", mib);
+    }
+
+    public static String seconds(java.time.Duration duration) {
+        return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + " s" : duration.toMillis() + " ms";
+    }
+
+    public static String count(int n, String one, String many) {
+        return n + " " + (n == 1 ? one : many);
+    }
+
+    /// Capitalizes the first letter.
+    public static String capitalize(String text) {
+        return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+
+    public static String growth(Growth growth) {
+        return growth(growth.notation());
+    }
+
+    /// A sentence to append, such as ` Here, n is the number of nodes.`
+    ///
+    /// @param means what a problem's n counts; if it's empty, so is the result
+    public static String aboutN(String means) {
+        boolean isNumber = means.startsWith("length ") || means.equals("target");
+        return means.isEmpty() ? "" : " Here, n is the " + (isNumber ? "" : "number of ") + means + ".";
+    }
+
+    /// `n²` for `n^2`.
+    public static String growth(String notation) {
+        return BigO.withSuperscripts(notation);
+    }
+}

@@ -1,0 +1,67 @@
+package onsite.app.web;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.commonmark.node.Document;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Node;
+
+/// A section of a problem statement. A code block tagged `story` becomes a table; everything else is prose.
+public sealed interface StatementSection {
+    record Prose(Html html) implements StatementSection {}
+
+    /// An example, step by step.
+    record Story(List<Step> steps) implements StatementSection {
+        public Story {
+            steps = List.copyOf(steps);
+        }
+    }
+
+    /// @param time may be empty
+    /// @param note the step's outcome; may be empty
+    record Step(String time, String what, String note) {
+        private static final Pattern COLUMNS = Pattern.compile("\\s{2,}");
+        private static final Pattern TIME =
+                Pattern.compile("\\d\\d:\\d\\d|[Dd]ay \\d+|(Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day");
+
+        private static Step of(String line) {
+            List<String> columns = Arrays.asList(COLUMNS.split(line.strip()));
+            int times = 0;
+            while (times < columns.size() - 1
+                    && TIME.matcher(columns.get(times)).matches()) {
+                times++;
+            }
+            return new Step(
+                    String.join(" ", columns.subList(0, times)),
+                    columns.get(times),
+                    String.join(" ", columns.subList(times + 1, columns.size())));
+        }
+    }
+
+    static List<StatementSection> of(String markdown) {
+        var passages = new ArrayList<StatementSection>();
+        var prose = new Document();
+        Node node = Markdown.parse(markdown).getFirstChild();
+        while (node != null) {
+            Node next = node.getNext();
+            if (node instanceof FencedCodeBlock code && "story".equals(code.getInfo())) {
+                add(prose, passages);
+                prose = new Document();
+                passages.add(new Story(code.getLiteral().lines().map(Step::of).toList()));
+            } else {
+                prose.appendChild(node);
+            }
+            node = next;
+        }
+        add(prose, passages);
+        return passages;
+    }
+
+    private static void add(Document prose, List<StatementSection> passages) {
+        if (prose.getFirstChild() != null) {
+            passages.add(new Prose(Markdown.render(prose)));
+        }
+    }
+}

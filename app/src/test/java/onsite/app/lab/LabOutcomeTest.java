@@ -1,0 +1,74 @@
+package onsite.app.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.Language;
+import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
+import onsite.labs.world.Story;
+import org.junit.jupiter.api.Test;
+
+class LabOutcomeTest {
+    private static Judgement judged(
+            Verdict verdict, int stories, String name, String input, String actual, String message) {
+        var only = new CaseResult(
+                name, verdict, 0, Optional.of(input), Optional.empty(), Optional.of(actual), "", message);
+        return new Judgement(
+                verdict,
+                ExerciseId.of("lab:like-counter"),
+                Language.JAVA,
+                stories,
+                stories,
+                Optional.empty(),
+                List.of(only),
+                List.of(),
+                Optional.empty(),
+                Judgement.Timings.NONE,
+                0,
+                "");
+    }
+
+    @Test
+    void undecidedStoriesAreCounted() {
+        assertThat(LabOutcome.of(judged(Verdict.ACCEPTED, 1500, "undecided", "", "3.0", ""), new TestScope.All())
+                        .gist())
+                .isEqualTo("Onsite found no bug in 1,500 stories, and couldn't decide 3 of them.");
+    }
+
+    @Test
+    void aReplayThatIsUndecidedDoesNotEndWell() {
+        LabOutcome outcome =
+                LabOutcome.of(judged(Verdict.ACCEPTED, 1, "undecided", "", "1.0", ""), new TestScope.Custom(List.of()));
+
+        assertThat(outcome.label()).isEqualTo("Undecided");
+        assertThat(outcome.verdict()).isEqualTo(Verdict.JUDGE_ERROR);
+    }
+
+    @Test
+    void aStoryThatVariesSaysWhatToDo() {
+        Story story = Counters.story(List.of(), List.of());
+        String replay = new Counters(0).replay(story).json();
+
+        assertThat(LabOutcome.of(
+                                judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, "varies"),
+                                new TestScope.All())
+                        .caveat())
+                .contains("doesn't end the same way each time", "Sort");
+        assertThat(LabOutcome.of(
+                                judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, ""), new TestScope.All())
+                        .caveat())
+                .isEmpty();
+    }
+
+    @Test
+    void aDamagedStoryIsNotShown() {
+        assertThat(LabOutcome.of(judged(Verdict.WRONG_ANSWER, 0, "story", "{", "", ""), new TestScope.All())
+                        .sentence())
+                .startsWith("Onsite can't read the details");
+    }
+}

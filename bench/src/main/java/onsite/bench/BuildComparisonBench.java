@@ -1,0 +1,124 @@
+package onsite.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import onsite.exercise.Language;
+
+/// Measures this build against another checkout and against the floor, for every [SpeedGoal].
+final class BuildComparisonBench {
+    /// A server releases memory within a minute of its last work.
+    private static final Duration REST = Duration.ofSeconds(90);
+
+    private static final int RATE_VERDICTS_MIN = 16;
+
+    private final Path root;
+    private final BenchOptions options;
+    private final Workload workload;
+    private final BenchResults results;
+    private final IdleWaiter idle = new IdleWaiter();
+    private final List<InstalledBuild> builds = new ArrayList<>();
+
+    BuildComparisonBench(Path root, BenchOptions options) {
+        this.root = root;
+        this.options = options;
+        this.workload = new Workload(root.resolve("content/problems"), options.problems());
+        this.results = new BenchResults(options.bars());
+    }
+
+    /// @param scratch an empty folder
+    void run(Path scratch) throws IOException, InterruptedException {
+        Path kept = root.resolve("bench/target/builds");
+        builds.add(new InstalledBuild(root, true, kept, scratch));
+        if (options.other().isPresent()) {
+            builds.add(new InstalledBuild(options.other().get(), false, kept, scratch));
+        }
+        for (InstalledBuild build : builds) {
+            build.pack();
+        }
+        try {
+            install();
+            measure();
+        } finally {
+            builds.forEach(InstalledBuild::close);
+        }
+    }
+
+    private void install() throws IOException, InterruptedException {
+        ResultRow row = results.row(SpeedGoal.ARCHIVE, "");
+        for (InstalledBuild build : builds) {
+            if (results.wantsAny(SpeedGoal.ARCHIVE) || !build.isTrained()) {
+                System.err.println("installing " + build.name());
+                results.attempt(build, () -> row.add(build, build.install(idle)), row);
+            }
+        }
+    }
+
+    private void measure() throws InterruptedException {
+        var verdicts = new VerdictLatencyBench(builds, workload, options.languages(), results, idle);
+        if (options.bars().stream().anyMatch(goal -> goal != SpeedGoal.ARCHIVE && goal != SpeedGoal.BUSY)) {
+            verdicts.measure();
+        }
+        if (results.wantsAny(SpeedGoal.RATE)) {
+            rate(builds);
+            rate(builds.reversed());
+        }
+        // The next two use extra servers, while the ones that judged sit idle.
+        Deadline rested = Deadline.in(REST);
+        if (results.wantsAny(SpeedGoal.FIRST)) {
+            System.err.println("today's plan");
+            ResultRow row = results.row(SpeedGoal.FIRST, "planned");
+            for (InstalledBuild build : builds) {
+                results.attempt(build, () -> verdicts.planned(build, row), row);
+            }
+        }
+        if (results.wantsAny(SpeedGoal.BUSY)) {
+            List<Path> checkouts = List.of(root, options.other().orElse(root));
+            new ResponsivenessBench(checkouts, results, idle).measure(builds);
+        }
+        if (results.wantsAny(SpeedGoal.MEMORY)) {
+            System.err.println("memory at rest");
+            Thread.sleep(rested.left());
+            ResultRow row = results.row(SpeedGoal.MEMORY, "");
+            for (InstalledBuild build : builds) {
+                results.attempt(build, () -> row.add(build, megabytes(build)), row);
+            }
+        }
+    }
+
+    private static double megabytes(InstalledBuild build) throws IOException {
+        return build.server().footprint().residentBytes() / (1024.0 * 1024);
+    }
+
+    private void rate(List<InstalledBuild> order) throws InterruptedException {
+        System.err.println("verdicts a second");
+        Language language = options.languages().getFirst();
+        ResultRow row = results.row(SpeedGoal.RATE, language.label());
+        int count = Math.max(RATE_VERDICTS_MIN, 2 * workload.problems().size());
+        for (InstalledBuild build : order) {
+            BenchResults.Step step = () -> {
+                OnsiteServer onsite = build.server();
+                Workload.Client client = slug -> workload.submit(onsite, slug, language);
+                idle.await();
+                row.add(build, workload.rate(count, client));
+            };
+            results.attempt(build, step, row);
+        }
+    }
+
+    boolean hasFailures() {
+        return results.hasFailures();
+    }
+
+    String report() throws IOException {
+        String other = builds.size() > 1 ? builds.getLast().name() : "other";
+        return MachineInfo.description()
+                + " Account: "
+                + ("root".equals(System.getProperty("user.name")) ? "root." : "ordinary.")
+                + idle.warning().map(warning -> " " + warning).orElse("")
+                + "\n\n"
+                + results.text(other);
+    }
+}

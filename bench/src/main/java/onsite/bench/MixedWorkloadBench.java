@@ -1,0 +1,176 @@
+package onsite.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import onsite.exercise.Language;
+
+/// Eight people submit at the same time: three have a threading kata, two an object design, and
+/// three a coding problem. Each submits a right and a wrong solution, again and again.
+///
+/// Measures how long each kind waits for its verdict, and whether a verdict differs from the one
+/// that the same submission gets alone.
+final class MixedWorkloadBench {
+    private static final int ROUNDS = 3;
+
+    private final Path content;
+    private final OnsiteServer onsite;
+
+    private MixedWorkloadBench(Path content, OnsiteServer onsite) {
+        this.content = content;
+        this.onsite = onsite;
+    }
+
+    /// @param kind of exercise, for the table
+    private record Work(String kind, String exercise, Language language, Map<String, String> files) {}
+
+    private record Judged(Work work, String verdict, double millis) {}
+
+    /// @param root of the build that is measured
+    static void run(Path root, Path home) throws Exception {
+        try (OnsiteServer onsite = OnsiteServer.start(root, home)) {
+            new MixedWorkloadBench(root.resolve("content"), onsite).measure();
+        }
+    }
+
+    private void measure() throws IOException, InterruptedException, ExecutionException {
+        List<List<Work>> people = people();
+        var alone = new ArrayList<Judged>();
+        var verdicts = new HashMap<Work, String>();
+        for (boolean warm : new boolean[] {false, true}) {
+            for (Work work : people.stream().flatMap(List::stream).toList()) {
+                Judged judged = judged(work);
+                verdicts.put(work, judged.verdict());
+                if (warm) {
+                    alone.add(judged);
+                }
+            }
+        }
+        List<Judged> together = together(people);
+        System.out.println(
+                "| kind | alone, p50 | together, p50 | slowest | verdicts | changed |\n" + "|---|--:|--:|--:|--:|--:|");
+        for (String kind : List.of("kata", "object design", "problem")) {
+            Samples before = samples(alone, kind);
+            Samples after = samples(together, kind);
+            long changed = together.stream()
+                    .filter(each -> each.work().kind().equals(kind))
+                    .filter(each -> !each.verdict().equals(verdicts.get(each.work())))
+                    .count();
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %.2f s | %.2f s | %.2f s | %d | %d |%n",
+                    kind,
+                    before.millis(0.5) / 1e3,
+                    after.millis(0.5) / 1e3,
+                    after.millis(1) / 1e3,
+                    together.stream()
+                            .filter(each -> each.work().kind().equals(kind))
+                            .count(),
+                    changed);
+        }
+    }
+
+    private static Samples samples(List<Judged> all, String kind) {
+        var samples = new Samples();
+        all.stream().filter(each -> each.work().kind().equals(kind)).forEach(each -> samples.add(each.millis()));
+        return samples;
+    }
+
+    private List<Judged> together(List<List<Work>> people) throws InterruptedException, ExecutionException {
+        var all = new ArrayList<Judged>();
+        try (var threads = Executors.newFixedThreadPool(people.size())) {
+            var running = new ArrayList<Future<List<Judged>>>();
+            for (List<Work> person : people) {
+                running.add(threads.submit(() -> {
+                    var judged = new ArrayList<Judged>();
+                    for (int round = 0; round < ROUNDS; round++) {
+                        for (Work work : person) {
+                            judged.add(judged(work));
+                        }
+                    }
+                    return judged;
+                }));
+            }
+            for (Future<List<Judged>> person : running) {
+                all.addAll(person.get());
+            }
+        }
+        return all;
+    }
+
+    private Judged judged(Work work) throws IOException, InterruptedException {
+        OnsiteServer.Judged judged = onsite.verdict(work.exercise(), work.language(), work.files());
+        return new Judged(work, judged.verdict(), judged.millis());
+    }
+
+    private List<List<Work>> people() throws IOException {
+        return List.of(
+                kata("hit-counter", Language.JAVA),
+                kata("bounded-queue", Language.JAVA),
+                kata("print-in-order", Language.PYTHON),
+                design("parking-lot"),
+                design("library"),
+                problem("two-sum", Language.JAVA),
+                problem("merge-intervals", Language.PYTHON),
+                problem("coin-change", Language.JAVA));
+    }
+
+    private List<Work> kata(String slug, Language language) throws IOException {
+        Path folder = content.resolve("threads").resolve(slug);
+        Path own = language == Language.JAVA ? folder : folder.resolve(language.id());
+        return List.of(
+                work("kata", "kata:" + slug, language, first(own.resolve("correct"), "reference")),
+                work("kata", "kata:" + slug, language, first(own.resolve("broken"), "")));
+    }
+
+    private List<Work> design(String slug) throws IOException {
+        Path stage = content.resolve("objects").resolve(slug).resolve("stage-1");
+        String id = "object:" + slug + "-stage-1";
+        Work right = work("object design", id, Language.JAVA, stage.resolve("solution"));
+        var files = new TreeMap<>(right.files());
+        files.putAll(
+                work("", id, Language.JAVA, first(stage.resolve("wrong"), "")).files());
+        return List.of(right, new Work(right.kind(), id, Language.JAVA, files));
+    }
+
+    private List<Work> problem(String slug, Language language) throws IOException {
+        Path submissions = content.resolve("problems").resolve(slug).resolve("submissions");
+        Path right = submissions.resolve("accepted").resolve(language.fileName());
+        String name = language.fileName();
+        Path wrong = first(submissions.resolve("wrong_answer"), name.substring(name.indexOf('.')));
+        return List.of(work("problem", slug, language, right), work("problem", slug, language, wrong));
+    }
+
+    /// The first file or folder whose name contains the text.
+    private static Path first(Path folder, String text) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.getFileName().toString().contains(text))
+                    .min(Path::compareTo)
+                    .orElseThrow();
+        }
+    }
+
+    private static Work work(String kind, String exercise, Language language, Path source) throws IOException {
+        var files = new TreeMap<String, String>();
+        if (!Files.isDirectory(source)) {
+            files.put(language.fileName(), Files.readString(source));
+            return new Work(kind, exercise, language, files);
+        }
+        try (Stream<Path> all = Files.list(source)) {
+            for (Path file : all.toList()) {
+                files.put(file.getFileName().toString(), Files.readString(file));
+            }
+        }
+        return new Work(kind, exercise, language, files);
+    }
+}

@@ -1,0 +1,7 @@
+package onsite.career.negotiation;
+
+/// A line of the conversation.
+///
+/// @param day the day it was said, as in [State]
+/// @param mine whether the candidate said it
+public record DialogueLine(int day, boolean mine, String text) {}

@@ -1,0 +1,154 @@
+package onsite.career.negotiation;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.career.negotiation.Move.Kind;
+import onsite.career.negotiation.Step.Answer;
+import onsite.career.offer.Money;
+
+/// Builds the dialogue lines of both the candidate and the recruiter.
+final class DialogueWriter {
+    private final Setup setup;
+    private final RecruiterBudget budget;
+
+    DialogueWriter(Setup setup, RecruiterBudget budget) {
+        this.setup = setup;
+        this.budget = budget;
+    }
+
+    /// @param state after the answer
+    String answer(Answer answer, State state, Move.Kind to) {
+        String now = setup.words(answer.amount());
+        return answer.reply()
+                .by(setup.recruiter())
+                .replace("{now}", now)
+                .replace("{got}", answer.part().map(part -> got(part, now)).orElse(""))
+                .replace("{part}", answer.part().map(PayComponent::words).orElse(""))
+                .replace("{perk}", to.perk().map(Perk::words).orElse(""))
+                .replace("{until}", state.until(state.deadline()))
+                .replace("{rival}", to == Kind.RIVAL ? rival() : "them")
+                .replace("{terms}", setup.terms());
+    }
+
+    private String rival() {
+        return setup.rival().map(Setup.Rival::company).orElse("that");
+    }
+
+    /// Such as `a $190K base`.
+    static String got(PayComponent part, String amount) {
+        return switch (part) {
+            case BASE -> a(amount) + " base";
+            case STOCK -> amount + " in stock";
+            case SIGN_ON -> a(amount) + " sign-on bonus";
+        };
+    }
+
+    /// Such as `a $190K` or `an 8%`: eight, eleven and eighteen start with a vowel.
+    static String a(String number) {
+        return (number.matches("\\D*(8.*|1[18](\\D.*)?)") ? "an " : "a ") + number;
+    }
+
+    /// Such as `a, b, and c`.
+    static String list(List<String> parts) {
+        return switch (parts.size()) {
+            case 1 -> parts.getFirst();
+            case 2 -> parts.getFirst() + " and " + parts.getLast();
+            default -> String.join(", ", parts.subList(0, parts.size() - 1)) + ", and " + parts.getLast();
+        };
+    }
+
+    /// The suggested amount for a move; zero if it takes none.
+    static Money suggested(Kind kind, State state) {
+        return kind == Kind.BLUFF
+                ? PayComponent.up(state.table().average().cents() / 10 * 11)
+                : kind.part().map(part -> part.more(state.table(), 1)).orElse(Money.ZERO);
+    }
+
+    /// The candidate's line for a move, with a suggested amount.
+    MoveOption saying(Kind kind, State state) {
+        return switch (kind) {
+            case SIGN -> new MoveOption(kind, "That works for me. I’m ready to sign.");
+            case WRITING -> new MoveOption(kind, "Thank you! Could you send me the details in writing?");
+            case RANGE -> new MoveOption(kind, "What’s the salary range for this role?");
+            case TIME ->
+                new MoveOption(
+                        kind,
+                        "I’d like a little more time to think. Could I have until "
+                                + state.until(state.deadline() + RecruiterRules.MORE_DAYS)
+                                + "?");
+            case DATA ->
+                new MoveOption(
+                        kind,
+                        "From what I’ve seen, total comp at this level is about "
+                                + setup.words(budget.reported())
+                                + " a year. Could you get closer to that?");
+            case RIVAL ->
+                new MoveOption(
+                        kind,
+                        rival()
+                                + "’s offer comes to "
+                                + setup.rival()
+                                        .map(rival -> setup.words(rival.average()))
+                                        .orElse("more")
+                                + " a year. Could you match that?");
+            case BLUFF ->
+                new MoveOption(
+                        kind,
+                        "I have another offer for",
+                        Optional.of(suggested(kind, state)),
+                        "a year. Could you match that?");
+            case CURRENT ->
+                new MoveOption(
+                        kind,
+                        "I’d love to join, but this is below the "
+                                + setup.current()
+                                        .map(pay -> setup.words(pay) + " a year")
+                                        .orElse("pay")
+                                + " I make now. Can we close that gap?");
+            case REMOTE, RELOCATION, VACATION, EDUCATION ->
+                new MoveOption(kind, kind.perk().orElseThrow().request());
+            case WALK -> new MoveOption(kind, "Thank you for the offer, but I’ve decided to pass.");
+            case BEST -> new MoveOption(kind, "Is this your best offer?");
+            case BASE -> new MoveOption(kind, "I was hoping for a base of", Optional.of(suggested(kind, state)), ".");
+            case STOCK ->
+                new MoveOption(
+                        kind,
+                        understanding(state) + raise(PayComponent.STOCK, state),
+                        Optional.of(suggested(kind, state)),
+                        "?");
+            case SIGN_ON ->
+                new MoveOption(
+                        kind,
+                        understanding(state) + raise(PayComponent.SIGN_ON, state),
+                        Optional.of(suggested(kind, state)),
+                        "?");
+        };
+    }
+
+    String said(Step step) {
+        MoveOption saying = saying(step.move().kind(), step.before());
+        if (saying.amount().isEmpty()) {
+            return saying.before();
+        }
+        String after = saying.after();
+        return saying.before()
+                + " "
+                + setup.words(step.move().amount())
+                + (step.move().top().equals(step.move().amount())
+                        ? ""
+                        : "–" + setup.words(step.move().top()))
+                + (after.length() > 1 ? " " : "")
+                + after;
+    }
+
+    private static String raise(PayComponent part, State state) {
+        boolean isNew = state.table().get(part).cents() == 0;
+        String name = part == PayComponent.STOCK ? "stock grant" : "sign-on bonus";
+        return isNew ? "Could you add a " + name + " of" : "Could you raise the " + name + " to";
+    }
+
+    /// Acknowledges an earlier refusal before asking for something else.
+    private static String understanding(State state) {
+        return state.refused().isEmpty() ? "" : "I understand. ";
+    }
+}

@@ -1,7 +1,0 @@
-package onsite.career.negotiation;
-
-/// A line of the conversation.
-///
-/// @param day the day it was said, as in [State]
-/// @param mine whether the candidate said it
-public record Line(int day, boolean mine, String text) {}

@@ -1,0 +1,97 @@
+package onsite.career.negotiation;
+
+import onsite.career.negotiation.Move.Kind;
+import onsite.career.offer.Money;
+
+/// One sentence about each move, for the debrief.
+final class MoveCommentary {
+    private final Negotiation practice;
+    private final String name;
+
+    MoveCommentary(Negotiation practice) {
+        this.practice = practice;
+        this.name = practice.setup().recruiter().person();
+    }
+
+    /// @param isWorst whether no other move missed more
+    String about(Step step, Money missed, boolean isWorst) {
+        boolean hasMissed = missed.cents() > 0;
+        Recruiter.Temper temper = practice.setup().recruiter().temper();
+        String note = note(step, hasMissed, isWorst, temper);
+        return step.after().isFinal() && !step.before().isFinal() && step.reply() != RecruiterReply.PROOF
+                ? note + " That was one request too many, so the offer became final."
+                : note;
+    }
+
+    private String note(Step step, boolean hasMissed, boolean isWorst, Recruiter.Temper temper) {
+        return switch (step.reply()) {
+            case OPENING -> throw new IllegalStateException("no move leads to an opening");
+            case WRITING -> "That got you one more day.";
+            case RANGE ->
+                temper.sharesRange()
+                        ? "Good to know before you name a number."
+                        : name + " didn’t tell you, but it never hurts to ask.";
+            case TIME -> "That got you " + RecruiterRules.MORE_DAYS + " more days.";
+            case NO_MORE_TIME ->
+                step.after().timeAsked() < temper.extendsAt()
+                        ? "Many deadlines can move. Ask again."
+                        : "You’d already gotten an extension.";
+            case GRANTED ->
+                hasMissed
+                        ? "You named your number too early. "
+                                + name
+                                + " would have gone up to "
+                                + practice.setup().words(most(step))
+                                + "."
+                        : "That was the most they could pay.";
+            case LIMIT ->
+                step.after()
+                                .table()
+                                .get(step.move().kind().part().orElseThrow())
+                                .equals(most(step))
+                        ? "You aimed high, so you got the maximum."
+                        : "You aimed high, so you got the most " + name + " could offer without another reason.";
+            case STANDARD -> "You didn’t give a reason. Bring up market data first.";
+            case BASE_IS_FIXED, NO_MORE -> "A no on one part isn’t a no on the others.";
+            case AGREED -> "You’d already agreed on a number.";
+            case ABSURD -> "That was so far out of range that it cost you goodwill.";
+            case ALREADY -> "You already had that.";
+            case CONVINCED -> "Market data gives recruiters something to work with.";
+            case PAY_CUT -> "A pay cut is a good reason. Only share your pay when it’s higher.";
+            case PERK -> "Perks are often easier to get than money. Get them in writing.";
+            case NO_PERK -> "Each no costs some goodwill, so settle the money first.";
+            case WALKED ->
+                hasMissed
+                        ? "There was still more to get. Ask for it before you decide."
+                        : "By then, you’d heard their best offer.";
+            case MATCHED, CANT_MATCH ->
+                step.move().kind() == Kind.BLUFF
+                        ? "It worked this time. "
+                                + name
+                                + " asks for proof "
+                                + temper.checksPercent() / 10
+                                + " times out of 10."
+                        : "Another offer is the strongest reason you can give.";
+            case OURS_IS_HIGHER -> "That was no more than you already had.";
+            case NOTHING_LEFT -> "There was nothing left to give.";
+            case STRETCHED -> "It wasn’t. It never hurts to ask.";
+            case BEST -> "At that point, it was.";
+            case HEARD -> "Repeating yourself doesn’t help.";
+            case TOO_LATE -> "You’d run out of days. Ask for more time first.";
+            case PROOF ->
+                step.after().end() == State.End.WITHDRAWN
+                        ? "You lost the offer over a lie."
+                        : "You had no letter to show, so the offer became final.";
+            case NO_PROOF, WITHDRAWN -> throw new IllegalStateException("proof comes first");
+            case FINAL -> "The offer was already final.";
+            case SIGNED ->
+                hasMissed
+                        ? "There was still more to get." + (isWorst ? " This cost you the most." : "")
+                        : "By then, there was nothing more to get.";
+        };
+    }
+
+    private Money most(Step step) {
+        return practice.most().get(step.move().kind().part().orElseThrow());
+    }
+}

@@ -1,0 +1,237 @@
+package onsite.career.negotiation;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.career.negotiation.Move.Kind;
+import onsite.career.negotiation.State.End;
+import onsite.career.negotiation.Step.Answer;
+import onsite.career.offer.Money;
+
+/// Decides how the recruiter reacts to a move.
+///
+/// - Each reason unlocks part of the headroom ([Recruiter.Reasons]); together they unlock all of it.
+/// - A number within the unlocked amount is granted exactly, and can't be reopened.
+/// - A higher number gets the unlocked amount a day later, and can be reopened with new reasons.
+/// - A range gets its midpoint, or the unlocked amount if that's lower but within the range.
+/// - Current pay unlocks as much as market data, but the two don't stack.
+/// - Each recruiter grants some [Perk]s and refuses the others.
+/// - Failed requests cost patience. At zero, the offer is final.
+final class RecruiterRules {
+    static final int MORE_DAYS = 3;
+    private static final int PERCENT = 100;
+    private static final Set<Kind> REASONS = Set.of(Kind.DATA, Kind.CURRENT, Kind.RIVAL, Kind.BLUFF);
+
+    private final Setup setup;
+    private final RecruiterBudget budget;
+
+    RecruiterRules(Setup setup) {
+        this.setup = setup;
+        this.budget = RecruiterBudget.of(setup);
+    }
+
+    RecruiterBudget budget() {
+        return budget;
+    }
+
+    Step step(State state, Move move) {
+        return switch (move.kind()) {
+            case SIGN -> step(state, move, state.ended(End.SIGNED), RecruiterReply.SIGNED);
+            case WRITING -> {
+                State then = state.used().contains(Kind.WRITING) ? state : state.extended(1);
+                yield step(state, move, then.after(Kind.WRITING), RecruiterReply.WRITING);
+            }
+            case RANGE -> range(state, move);
+            case TIME -> time(state, move);
+            case DATA, RIVAL, CURRENT, BLUFF, BEST -> reason(state, move);
+            case REMOTE, RELOCATION, VACATION, EDUCATION -> perk(state, move);
+            case WALK -> step(state, move, state.ended(End.WALKED), RecruiterReply.WALKED);
+            case BASE -> ask(state, move, PayComponent.BASE);
+            case STOCK -> ask(state, move, PayComponent.STOCK);
+            case SIGN_ON -> ask(state, move, PayComponent.SIGN_ON);
+        };
+    }
+
+    private Step range(State state, Move move) {
+        Answer answer = new Answer(
+                RecruiterReply.RANGE,
+                Optional.of(PayComponent.BASE),
+                budget.most().base());
+        return new Step(state, move, state.after(Kind.RANGE), List.of(answer));
+    }
+
+    private Step time(State state, Move move) {
+        State asked = state.askedForTime();
+        return asked.timeAsked() == setup.recruiter().temper().extendsAt()
+                ? step(state, move, asked.extended(MORE_DAYS), RecruiterReply.TIME)
+                : step(state, move, asked, RecruiterReply.NO_MORE_TIME);
+    }
+
+    private Step perk(State state, Move move) {
+        if (state.isFinal()) {
+            return step(state, move, state, RecruiterReply.FINAL);
+        }
+        if (state.used().contains(move.kind())) {
+            return refuse(state, move, state, Answer.of(RecruiterReply.HEARD));
+        }
+        State then = state.after(move.kind());
+        return move.kind().perk().orElseThrow().isGrantedBy(setup.recruiter())
+                ? step(state, move, then, RecruiterReply.PERK)
+                : refuse(state, move, then, Answer.of(RecruiterReply.NO_PERK));
+    }
+
+    /// Handles a move that gives a reason but no specific ask: the recruiter chooses which component to raise.
+    private Step reason(State state, Move move) {
+        Kind kind = move.kind();
+        if (state.isFinal()) {
+            return step(state, move, state, RecruiterReply.FINAL);
+        }
+        if (state.used().contains(kind)) {
+            return refuse(state, move, state, Answer.of(RecruiterReply.HEARD));
+        }
+        Optional<Money> other = otherOffer(move);
+        if (other.isPresent() && other.get().compareTo(state.table().average()) <= 0) {
+            return refuse(state, move, state, Answer.of(RecruiterReply.OURS_IS_HIGHER));
+        }
+        boolean instant = kind == Kind.BEST;
+        if (!instant && state.isLastDay()) {
+            return refuse(state, move, state, Answer.of(RecruiterReply.TOO_LATE));
+        }
+        State then = state.after(kind);
+        if (kind == Kind.BLUFF && isCaught(move)) {
+            return caught(state, move, then);
+        }
+        then = instant ? then : then.tomorrow();
+        Optional<PayComponent> raised = mostUnlocked(then);
+        if (raised.isEmpty()) {
+            return step(state, move, then, instant ? RecruiterReply.BEST : RecruiterReply.NOTHING_LEFT);
+        }
+        PayComponent part = raised.get();
+        Money amount = unlocked(then, part);
+        then = then.offers(then.table().with(part, amount));
+        RecruiterReply reply = instant
+                ? RecruiterReply.STRETCHED
+                : kind == Kind.CURRENT
+                        ? RecruiterReply.PAY_CUT
+                        : other.isEmpty()
+                                ? RecruiterReply.CONVINCED
+                                : then.table().average().compareTo(other.get()) < 0
+                                        ? RecruiterReply.CANT_MATCH
+                                        : RecruiterReply.MATCHED;
+        return new Step(state, move, then, List.of(new Answer(reply, raised, amount)));
+    }
+
+    private Optional<Money> otherOffer(Move move) {
+        return switch (move.kind()) {
+            case RIVAL -> Optional.of(setup.rival().map(Setup.Rival::average).orElse(Money.ZERO));
+            case CURRENT -> Optional.of(setup.current().orElse(Money.ZERO));
+            case BLUFF -> Optional.of(move.amount());
+            default -> Optional.empty();
+        };
+    }
+
+    private boolean isCaught(Move move) {
+        // Nobody believes in an offer that is 30% above what the company could pay.
+        long incredible = budget.most().average().cents() / PERCENT * 130;
+        return budget.checks() || move.amount().cents() > incredible;
+    }
+
+    private Step caught(State state, Move move, State then) {
+        return budget.withdraws()
+                ? new Step(
+                        state,
+                        move,
+                        then.offers(OfferTerms.NOTHING).ended(End.WITHDRAWN),
+                        List.of(Answer.of(RecruiterReply.PROOF), Answer.of(RecruiterReply.WITHDRAWN)))
+                : new Step(
+                        state,
+                        move,
+                        then.lessPatient(then.patience()),
+                        List.of(Answer.of(RecruiterReply.PROOF), Answer.of(RecruiterReply.NO_PROOF)));
+    }
+
+    private Step ask(State state, Move move, PayComponent part) {
+        Money now = state.table().get(part);
+        Money wanted = move.amount();
+        if (wanted.compareTo(now) <= 0) {
+            return about(state, move, state, RecruiterReply.ALREADY, part, now);
+        }
+        if (state.isFinal()) {
+            return step(state, move, state, RecruiterReply.FINAL);
+        }
+        if (state.agreed().contains(part)) {
+            return refuse(state, move, state, new Answer(RecruiterReply.AGREED, Optional.of(part), now));
+        }
+        Money free = unlocked(state, part);
+        if (wanted.compareTo(free) <= 0) {
+            Money middle = wanted.plus(part.steps(move.top().minus(wanted).cents() / 2));
+            Money granted = middle.compareTo(free) < 0 ? middle : free;
+            State then = state.offers(state.table().with(part, granted)).agreedOn(part);
+            return about(state, move, then, RecruiterReply.GRANTED, part, granted);
+        }
+        if (wanted.compareTo(part.more(budget.most(), 2)) > 0) {
+            return refuse(
+                    state, move, state.lessPatient(1), new Answer(RecruiterReply.ABSURD, Optional.of(part), wanted));
+        }
+        if (free.compareTo(now) <= 0) {
+            RecruiterReply reply = !hasReason(state)
+                            && now.equals(setup.opening().get(part))
+                            && budget.most().get(part).compareTo(now) > 0
+                    ? RecruiterReply.STANDARD
+                    : part == PayComponent.BASE ? RecruiterReply.BASE_IS_FIXED : RecruiterReply.NO_MORE;
+            return refuse(state, move, state.refusing(part), new Answer(reply, Optional.of(part), now));
+        }
+        if (state.isLastDay()) {
+            return refuse(state, move, state, Answer.of(RecruiterReply.TOO_LATE));
+        }
+        State then = state.offers(state.table().with(part, free)).refusing(part).tomorrow();
+        return about(state, move, then, RecruiterReply.LIMIT, part, free);
+    }
+
+    static boolean hasReason(State state) {
+        return state.used().stream().anyMatch(REASONS::contains);
+    }
+
+    /// The most the recruiter would pay now, given the reasons so far.
+    Money unlocked(State state, PayComponent part) {
+        Recruiter.Reasons reasons = setup.recruiter().reasons();
+        int percent = reasons.none()
+                + (state.used().contains(Kind.DATA) || state.used().contains(Kind.CURRENT) ? reasons.data() : 0)
+                + (state.used().contains(Kind.RIVAL) || state.used().contains(Kind.BLUFF) ? reasons.rival() : 0)
+                + (state.used().contains(Kind.BEST) ? reasons.best() : 0)
+                + (budget.frank() && hasReason(state) ? PERCENT : 0);
+        Money opening = setup.opening().get(part);
+        long room = budget.most().get(part).minus(opening).cents();
+        return opening.plus(part.steps(room / PERCENT * Math.min(PERCENT, percent)));
+    }
+
+    /// The component with the most unlocked headroom, if any.
+    private Optional<PayComponent> mostUnlocked(State state) {
+        return Stream.of(PayComponent.values())
+                .filter(part -> !state.agreed().contains(part))
+                .filter(part -> unlocked(state, part).compareTo(state.table().get(part)) > 0)
+                .max(Comparator.comparing(
+                        part -> state.table().with(part, unlocked(state, part)).total()));
+    }
+
+    private static Step step(State before, Move move, State after, RecruiterReply reply) {
+        return new Step(before, move, after, List.of(Answer.of(reply)));
+    }
+
+    private static Step about(
+            State before, Move move, State after, RecruiterReply reply, PayComponent part, Money amount) {
+        return new Step(before, move, after, List.of(new Answer(reply, Optional.of(part), amount)));
+    }
+
+    /// Refuses the move, which costs patience. At zero, the recruiter declares the offer final.
+    private static Step refuse(State before, Move move, State after, Answer answer) {
+        State then = after.lessPatient(1);
+        return new Step(
+                before,
+                move,
+                then,
+                then.isFinal() ? List.of(answer, Answer.of(RecruiterReply.FINAL)) : List.of(answer));
+    }
+}

@@ -1,7 +1,0 @@
-package onsite.career.story;
-
-/// A range of characters in a text.
-///
-/// @param start inclusive
-/// @param end exclusive
-public record Span(int start, int end) {}

@@ -1,0 +1,44 @@
+package onsite.catalog;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import onsite.catalog.text.ErrorText;
+import onsite.exercise.Type;
+
+/// Parses one value of a known type, and reports what was expected if that fails.
+final class NotationValueParser {
+    private NotationValueParser() {}
+
+    /// @param owner the value's name in error messages
+    /// @throws InputNotationException at the value's line
+    static JsonNode read(String owner, Type type, NotationCursor.Raw raw) {
+        JsonNode value = BoundedJson.read(raw.text())
+                .orElseThrow(() -> new InputNotationException(raw.line(), notJson(owner, type, raw.text())));
+        Optional<String> mismatch = TypedValues.mismatch(type, value);
+        if (mismatch.isPresent()) {
+            throw new InputNotationException(raw.line(), owner + ": " + mismatch.get());
+        }
+        return value;
+    }
+
+    private static String notJson(String owner, Type type, String text) {
+        return owner
+                + " must be "
+                + ExampleValues.of(type)
+                + ", and "
+                + ErrorText.quoted(text)
+                + " is not a JSON value"
+                + hint(text);
+    }
+
+    private static String hint(String text) {
+        if (text.contains("'")) {
+            return ": put strings in double quotes";
+        }
+        return switch (text) {
+            case "True", "False" -> ": write " + text.toLowerCase(java.util.Locale.ROOT);
+            case "None", "nil", "nullptr" -> ": write null, or [] for an empty list or tree";
+            default -> "";
+        };
+    }
+}

@@ -1,8 +1,0 @@
-package onsite.coach.memory;
-
-/// The FSRS phase of an item: initial learning steps, reviews at intervals of days, or relearning steps after a lapse.
-public enum Phase {
-    LEARNING,
-    REVIEW,
-    RELEARNING
-}

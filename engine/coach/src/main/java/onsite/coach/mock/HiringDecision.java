@@ -1,0 +1,35 @@
+package onsite.coach.mock;
+
+import java.util.List;
+
+/// A hiring committee's decision.
+///
+/// @param reasons sentences, the deciding one first; not empty
+public record HiringDecision(Outcome outcome, List<String> reasons) {
+    /// Ordered from worst to best, apart from `UNDECIDED`.
+    public enum Outcome {
+        UNDECIDED("Not decided yet"),
+        NO_HIRE("No hire"),
+        REPEAT_INTERVIEW("Another interview"),
+        /// The graded rounds add up to a hire, but some rounds are ungraded.
+        PASSED_SO_FAR("Passed the graded rounds"),
+        HIRE("Hire");
+
+        private final String label;
+
+        Outcome(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+    }
+
+    public HiringDecision {
+        reasons = List.copyOf(reasons);
+        if (reasons.isEmpty()) {
+            throw new IllegalArgumentException("a decision needs a reason: " + outcome);
+        }
+    }
+}

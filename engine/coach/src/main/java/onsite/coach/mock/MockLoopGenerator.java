@@ -1,0 +1,266 @@
+package onsite.coach.mock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import onsite.coach.mock.MockLoop.LoopRound;
+import onsite.coach.mock.MockLoop.RoundExercise;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Company.Favorites;
+import onsite.exercise.interview.Frequency;
+import onsite.exercise.interview.Level;
+import onsite.exercise.interview.Round;
+import onsite.exercise.interview.RoundType;
+import onsite.exercise.interview.Theme;
+
+/// Fills a company's rounds with randomly drawn exercises.
+///
+/// For each slot in a round, in order:
+/// 1. Exclude exercises that are already in the loop, and those that only other companies ask.
+/// 2. Avoid exercises that take far longer than their share of the round. Prefer the round's difficulties, and among
+///    those, exercises that the candidate hasn't done.
+/// 3. Draw a difficulty, weighted by level (no hard ones for juniors and no easy ones for others, unless nothing else
+///    is left) and by how many exercises remain.
+/// 4. Draw an exercise, weighted by how often its theme is asked: times 4 if the company lists it, times 2 if it lists
+///    its topic, and halved for each exercise of the same group in the loop.
+///
+/// A slot that can't be filled is reported as a gap.
+public final class MockLoopGenerator {
+    private static final int NAMED = 4;
+    private static final int TOPIC_NAMED = 2;
+    private static final int WEIGHT = 64;
+    private static final int PLENTY = 5;
+
+    private final LoopRequest request;
+    private final SeededPicker picker;
+    private final List<Exercise> exercises;
+    private final List<Theme> themes;
+    private final Predicate<ExerciseId> done;
+    private final Map<ExerciseId, Frequency> frequencies = new HashMap<>();
+    private final Set<ExerciseId> taken = new HashSet<>();
+    private final Map<String, Integer> groups = new HashMap<>();
+
+    private MockLoopGenerator(
+            LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
+        this.request = request;
+        this.picker = new SeededPicker(request.seed());
+        // Sort, so that the input order doesn't affect the draw.
+        this.exercises =
+                exercises.stream().sorted(Comparator.comparing(Exercise::id)).toList();
+        this.done = done;
+        this.themes = themes;
+    }
+
+    /// @param exercises in any order; may be few, or none
+    /// @param themes provide how often each theme is asked
+    /// @param done whether the candidate has solved an exercise, or answered it before
+    public static MockLoop draw(
+            LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
+        return new MockLoopGenerator(request, exercises, themes, done).draw();
+    }
+
+    /// Redraws one round for another try.
+    ///
+    /// @param exercises without those that the candidate has seen in this loop
+    public static LoopRound again(
+            LoopRequest request,
+            LoopRound round,
+            List<Exercise> exercises,
+            List<Theme> themes,
+            Predicate<ExerciseId> done) {
+        return new MockLoopGenerator(request, exercises, themes, done).round(round.number(), round.round());
+    }
+
+    private Frequency frequency(Exercise exercise) {
+        return themes.stream()
+                .filter(theme -> exercise.rounds().contains(theme.round()))
+                .filter(theme -> exercise.topics().contains(theme.id()))
+                .map(theme -> theme.frequency(request.level()))
+                .findFirst()
+                .orElse(Frequency.MEDIUM);
+    }
+
+    private MockLoop draw() {
+        List<LoopRound> rounds = new ArrayList<>();
+        for (Round round : request.rounds()) {
+            rounds.add(round(rounds.size() + 1, round));
+        }
+        return new MockLoop(request.company().slug(), request.level(), request.seed(), rounds);
+    }
+
+    private LoopRound round(int number, Round round) {
+        List<String> gaps = new ArrayList<>();
+        List<Exercise> own = new ArrayList<>();
+        for (int i = 0; i < round.questions(); i++) {
+            take(round, round.type()).ifPresent(own::add);
+        }
+        if (own.size() < round.questions()) {
+            gaps.add(gap(round.type(), round.questions() - own.size()));
+        }
+        own.sort(Comparator.comparing(Exercise::difficulty));
+        Map<RoundType, Exercise> also = new EnumMap<>(RoundType.class);
+        for (RoundType type : RoundType.values()) {
+            if (round.also().contains(type)) {
+                take(round, type).ifPresentOrElse(exercise -> also.put(type, exercise), () -> gaps.add(gap(type, 1)));
+            }
+        }
+        return new LoopRound(number, round, shared(round, own, also), gaps);
+    }
+
+    private static String gap(RoundType type, int count) {
+        return "Onsite ran out of "
+                + type.label().toLowerCase(Locale.ROOT)
+                + " questions: "
+                + count
+                + (count == 1 ? " is missing." : " are missing.");
+    }
+
+    private Optional<Exercise> take(Round round, RoundType type) {
+        List<Exercise> left = exercises.stream()
+                .filter(e -> e.rounds().contains(type))
+                .filter(e -> !taken.contains(e.id()))
+                .filter(e -> weight(e) > 0)
+                .toList();
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        int share = type == round.type() ? round.minutes() / round.questions() : minutesBeside(type);
+        List<Exercise> fitting = left.stream().filter(e -> fits(e, type, share)).toList();
+        Exercise drawn = drawn(preferred(fitting.isEmpty() ? left : fitting, round));
+        taken.add(drawn.id());
+        groups.merge(drawn.group(), 1, Integer::sum);
+        return Optional.of(drawn);
+    }
+
+    /// Object designs take an hour, or 20 minutes if the candidate refactors working code. That
+    /// doesn't fill a round.
+    private static boolean fits(Exercise exercise, RoundType type, int share) {
+        boolean tooLong = type.takesProblems()
+                ? !exercise.id().is(ExerciseId.PROBLEM) && exercise.minutes() > share
+                : exercise.minutes() > 2 * share;
+        boolean tooShort = type == RoundType.OBJECT_DESIGN && 2 * exercise.minutes() < share;
+        return !tooLong && !tooShort;
+    }
+
+    private List<Exercise> preferred(List<Exercise> left, Round round) {
+        List<Exercise> fitting = left.stream()
+                .filter(e -> round.difficulties().contains(e.difficulty()))
+                .toList();
+        List<Exercise> bearable = fitting.isEmpty() ? left : fitting;
+        List<Exercise> fresh = bearable.stream().filter(e -> !done.test(e.id())).toList();
+        return fresh.isEmpty() ? bearable : fresh;
+    }
+
+    private Exercise drawn(List<Exercise> options) {
+        List<Difficulty> difficulties =
+                options.stream().map(Exercise::difficulty).distinct().sorted().toList();
+        Difficulty difficulty = picker.pick(
+                difficulties,
+                d -> suits(request.level(), d)
+                        * (int) Math.min(
+                                PLENTY,
+                                options.stream()
+                                        .filter(e -> e.difficulty() == d)
+                                        .count()));
+        return picker.pick(
+                options.stream().filter(e -> e.difficulty() == difficulty).toList(), this::weight);
+    }
+
+    /// The weight of a difficulty at a level; 0 if it's unsuitable.
+    private static int suits(Level level, Difficulty difficulty) {
+        return switch (level) {
+            case JUNIOR ->
+                switch (difficulty) {
+                    case EASY, MEDIUM -> 3;
+                    case HARD -> 0;
+                };
+            case SENIOR ->
+                switch (difficulty) {
+                    case EASY -> 0;
+                    case MEDIUM -> 4;
+                    case HARD -> 2;
+                };
+            case STAFF ->
+                switch (difficulty) {
+                    case EASY -> 0;
+                    case MEDIUM, HARD -> 3;
+                };
+        };
+    }
+
+    private int weight(Exercise exercise) {
+        Favorites typical = request.company().typical();
+        boolean named = (exercise.id().is(ExerciseId.PROBLEM) ? typical.problems() : typical.questions())
+                .contains(exercise.id().slug());
+        boolean topicNamed = exercise.topics().stream()
+                .anyMatch(topic ->
+                        typical.topics().contains(topic) || typical.themes().contains(topic));
+        int likings = named ? NAMED : topicNamed ? TOPIC_NAMED : 1;
+        int frequency =
+                asked(frequencies.computeIfAbsent(exercise.id(), _ -> frequency(exercise)), named || topicNamed);
+        int repeated = groups.getOrDefault(exercise.group(), 0);
+        int weight = WEIGHT * likings * frequency;
+        return weight == 0 ? 0 : Math.max(1, weight >> Math.min(repeated, Integer.SIZE - 1));
+    }
+
+    private static int asked(Frequency frequency, boolean liked) {
+        return switch (frequency) {
+            case NONE -> liked ? 3 : 0;
+            case LOW -> 1;
+            case MEDIUM -> 2;
+            case HIGH -> 3;
+            case VERY_HIGH -> 4;
+        };
+    }
+
+    /// Divides the round's time among its exercises. Secondary types get their usual minutes, but together at most
+    /// half of the round.
+    private static List<RoundExercise> shared(Round round, List<Exercise> own, Map<RoundType, Exercise> also) {
+        int usual = also.keySet().stream()
+                .mapToInt(MockLoopGenerator::minutesBeside)
+                .sum();
+        int most = round.minutes() / 2;
+        boolean crowded = usual > most;
+        int others = crowded ? most : usual;
+        List<RoundExercise> shared = new ArrayList<>();
+        for (int i = 0; i < own.size(); i++) {
+            int minutes = part(round.minutes() - others, own.size(), i);
+            shared.add(exercise(round.type(), own.get(i), minutes));
+        }
+        int i = 0;
+        for (var entry : also.entrySet()) {
+            int minutes = crowded ? part(most, also.size(), i) : minutesBeside(entry.getKey());
+            shared.add(exercise(entry.getKey(), entry.getValue(), minutes));
+            i++;
+        }
+        return shared;
+    }
+
+    private static int minutesBeside(RoundType type) {
+        return switch (type) {
+            case BEHAVIORAL, CROSS_FUNCTIONAL, DOMAIN -> 10;
+            case CODING, DEBUGGING, CODE_REVIEW, PROJECT -> 20;
+            case DESIGN, OBJECT_DESIGN, INTEGRATION, ASSISTED -> 30;
+        };
+    }
+
+    private static RoundExercise exercise(RoundType type, Exercise exercise, int minutes) {
+        return new RoundExercise(type, exercise.id(), exercise.difficulty(), Duration.ofMinutes(minutes));
+    }
+
+    /// Splits the minutes evenly into `parts` that add up exactly, and returns the one at `index`.
+    private static int part(int minutes, int parts, int index) {
+        return minutes / parts + (index < minutes % parts ? 1 : 0);
+    }
+}

@@ -1,0 +1,67 @@
+package onsite.coach.plan;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import onsite.coach.plan.StudySession.Kind;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.RoundType;
+
+/// Schedules each day's flashcard time, and the code review exercises that share it.
+final class CardScheduler {
+    private static final int CARD_MINUTES = 2;
+    private static final int FIRST_READING = 4;
+
+    private final DayAgenda agenda;
+    private final StudyCalendar timeline;
+    private final CodeReviewRotation reading;
+    private final Deque<Exercise> cards;
+
+    /// The flashcard time deficit, in minutes.
+    private double owed;
+
+    CardScheduler(DayAgenda agenda, StudyCalendar timeline, CodeReviewRotation reading, List<Exercise> cards) {
+        this.agenda = agenda;
+        this.timeline = timeline;
+        this.reading = reading;
+        this.cards = new ArrayDeque<>(cards);
+    }
+
+    void beginDay() {
+        owed += TimeAllocation.CARDS * agenda.whole();
+    }
+
+    /// The minutes that other sessions should leave free.
+    int kept() {
+        return cards.isEmpty() || timeline.isShort() ? 0 : Math.clamp((int) owed / 5 * 5L, 0, 15);
+    }
+
+    /// Code reviews take their time from the cards, once the candidate has solved a few problems.
+    void read() {
+        if (agenda.number() >= FIRST_READING && !timeline.isShort() && !agenda.isLast()) {
+            reading.take(agenda.date(), agenda.rest()).ifPresent(round -> {
+                agenda.add(StudySession.of(Kind.READ, round, round.minutes()));
+                owed -= round.minutes();
+            });
+        }
+    }
+
+    void draw() {
+        if (agenda.rest() == 0 || cards.isEmpty()) {
+            return;
+        }
+        int minutes = Math.min(agenda.rest(), DailyLimits.CARD_MINUTES);
+        List<ExerciseId> drawn = new ArrayList<>();
+        for (int i = Math.clamp(minutes / CARD_MINUTES, 1, cards.size()); i > 0; i--) {
+            Exercise card = cards.remove();
+            drawn.add(card.id());
+            cards.add(card);
+        }
+        String title = drawn.size() == 1 ? "1 card" : drawn.size() + " cards";
+        owed -= minutes;
+        agenda.add(new StudySession(Kind.CARDS, RoundType.DOMAIN, title, drawn, minutes, Optional.empty()));
+    }
+}

@@ -1,0 +1,28 @@
+package onsite.coach.plan;
+
+/// Daily caps on problems and reviews, which grow with the day's length.
+///
+/// @param minutes the day's total
+record DailyLimits(int minutes) {
+    /// The cap on card time: enough for ten new cards a day and their reviews.
+    static final int CARD_MINUTES = 30;
+
+    /// The cap on new problems: three at two hours a day, five at four.
+    int problems() {
+        return heavy() + 1;
+    }
+
+    /// The cap on new medium and hard problems.
+    int heavy() {
+        return Math.max(2, minutes / 60);
+    }
+
+    int hard() {
+        return heavy() / 2;
+    }
+
+    /// A fifth of the day in steps of five minutes, but enough for one review.
+    int reviewMinutes() {
+        return Math.max(10, minutes / 25 * 5);
+    }
+}

@@ -1,0 +1,70 @@
+package onsite.coach.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import onsite.exercise.Exercise;
+
+/// Explains what didn't fit into a plan.
+final class PlanShortfalls {
+    private static final int NAMES_MOST = 5;
+
+    private final List<String> sentences = new ArrayList<>();
+
+    List<String> sentences() {
+        return sentences;
+    }
+
+    void missed(PlanProgress standing, int minutesADay) {
+        int missed = standing.missedDays();
+        if (missed == 0) {
+            return;
+        }
+        sentences.add("You missed "
+                + missed
+                + " of "
+                + counted(standing.studyDays(), "study day")
+                + ". The days ahead don't get longer: you still practice "
+                + time(minutesADay)
+                + " a day.");
+    }
+
+    /// @param touched topics that are planned or were practiced
+    void topics(List<Exercise> problems, Set<String> touched) {
+        Set<String> untouched = new TreeSet<>();
+        problems.forEach(problem -> untouched.addAll(problem.topics()));
+        untouched.removeAll(touched);
+        if (!untouched.isEmpty()) {
+            sentences.add("Topics you won't get to: "
+                    + shortened(List.copyOf(untouched)).replace('-', ' ')
+                    + ".");
+        }
+    }
+
+    /// @param left problems of the candidate's list that are neither solved nor planned
+    void list(int left) {
+        if (left > 0) {
+            sentences.add("You won't get to "
+                    + counted(left, "problem")
+                    + " on your list. The plan has the ones that are asked most.");
+        }
+    }
+
+    static String time(int minutes) {
+        if (minutes % 60 == 0) {
+            return counted(minutes / 60, "hour");
+        }
+        return minutes < 60 ? minutes + " minutes" : counted(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
+    }
+
+    private static String shortened(List<String> names) {
+        return names.size() <= NAMES_MOST
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, NAMES_MOST)) + " and " + (names.size() - NAMES_MOST) + " more";
+    }
+
+    private static String counted(int count, String thing) {
+        return count + " " + thing + (count == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,190 @@
+package onsite.coach.plan;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import onsite.coach.plan.StudyHistory.Past;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import org.jspecify.annotations.Nullable;
+
+/// The planner's review queue. Problems come back 2 to 6 days after the first attempt, and all but the easy ones once
+/// more 7 to 28 days later. Assumes that planned exercises go well.
+///
+/// Every day of every trial plan queries this, so the lists are kept sorted.
+final class ReviewQueue {
+    private static final Comparator<Done> BY_PLACE = Comparator.comparingInt(Done::place);
+    private static final Comparator<Done> BY_URGENCY = Comparator.comparing((Done each) -> !each.isFirst())
+            .thenComparingLong(Done::latest)
+            .thenComparing(BY_PLACE);
+    private static final Comparator<Done> BY_TIMES =
+            Comparator.comparingInt(Done::times).thenComparingLong(Done::on).thenComparing(BY_PLACE);
+
+    /// The history before the plan, shared between copies.
+    private final Map<ExerciseId, Done> past;
+
+    /// Entries that the plan has changed or added.
+    private final Map<ExerciseId, Done> planned = new HashMap<>();
+
+    private int places;
+    private final List<Done> failed = new ArrayList<>();
+    private final List<Done> solved = new ArrayList<>();
+
+    /// Those of [#solved] that still get a review.
+    private final List<Done> waiting = new ArrayList<>();
+
+    /// @param place the exercise's index, which breaks ties
+    /// @param on the epoch day of the last attempt
+    private record Done(Exercise exercise, int place, boolean coding, long on, int times, boolean failed) {
+        boolean isFirst() {
+            return times == 1;
+        }
+
+        boolean getsReview() {
+            return coding && times < (TimeEstimates.isEasy(exercise) ? 2 : 3);
+        }
+
+        /// The last day on which a problem should come back.
+        long latest() {
+            return on + (isFirst() ? 6 : 28);
+        }
+
+        boolean isRested(long day, int days) {
+            return on + (coding && isFirst() ? 2 : days) <= day;
+        }
+    }
+
+    /// @param exercises those eligible for review
+    ReviewQueue(List<Exercise> exercises, Map<ExerciseId, Past> past) {
+        this.past = new HashMap<>();
+        for (Exercise exercise : exercises) {
+            Past last = past.get(exercise.id());
+            if (last != null) {
+                this.past.put(exercise.id(), add(exercise, places++, last));
+            }
+        }
+    }
+
+    /// A copy for another trial plan.
+    ReviewQueue(ReviewQueue other) {
+        past = other.past;
+        places = other.places;
+        planned.putAll(other.planned);
+        failed.addAll(other.failed);
+        solved.addAll(other.solved);
+        waiting.addAll(other.waiting);
+    }
+
+    private @Nullable Done done(Exercise exercise) {
+        Done changed = planned.get(exercise.id());
+        return changed != null ? changed : past.get(exercise.id());
+    }
+
+    void practiced(Exercise exercise, LocalDate day) {
+        Done before = done(exercise);
+        if (before == null) {
+            planned.put(exercise.id(), add(exercise, places++, new Past(day, 1, false)));
+        } else {
+            remove(failed, before, BY_PLACE);
+            remove(solved, before, BY_TIMES);
+            remove(waiting, before, BY_URGENCY);
+            planned.put(exercise.id(), add(exercise, before.place(), new Past(day, before.times() + 1, false)));
+        }
+    }
+
+    private Done add(Exercise exercise, int place, Past last) {
+        var each = new Done(
+                exercise, place, TimeEstimates.isCoding(exercise), last.on().toEpochDay(), last.times(), last.failed());
+        if (each.failed()) {
+            insert(failed, each, BY_PLACE);
+        } else {
+            insert(solved, each, BY_TIMES);
+            if (each.getsReview()) {
+                insert(waiting, each, BY_URGENCY);
+            }
+        }
+        return each;
+    }
+
+    private static void remove(List<Done> sorted, Done one, Comparator<Done> order) {
+        int index = Collections.binarySearch(sorted, one, order);
+        if (index >= 0) {
+            sorted.remove(index);
+        }
+    }
+
+    private static void insert(List<Done> sorted, Done one, Comparator<Done> order) {
+        sorted.add(-Collections.binarySearch(sorted, one, order) - 1, one);
+    }
+
+    /// Problems that the candidate couldn't solve, and last tried on that day or earlier.
+    List<Exercise> failed(LocalDate until) {
+        long day = until.toEpochDay();
+        return failed.stream()
+                .filter(each -> each.on() <= day)
+                .map(Done::exercise)
+                .toList();
+    }
+
+    /// The problems due on a day, most urgent first, and those past their window last.
+    List<Exercise> due(LocalDate date) {
+        long day = date.toEpochDay();
+        List<Exercise> due = new ArrayList<>();
+        List<Exercise> late = new ArrayList<>();
+        for (Done each : waiting) {
+            if (each.isRested(day, 10) && !isMissedByPlan(each, day)) {
+                (each.latest() < day ? late : due).add(each.exercise());
+            }
+        }
+        due.addAll(late);
+        return due;
+    }
+
+    /// Whether the plan itself let the second review's window pass. A candidate who is late still gets that review,
+    /// but we never plan a late one.
+    private boolean isMissedByPlan(Done each, long day) {
+        return each.getsReview()
+                && !each.isFirst()
+                && each.latest() < day
+                && planned.containsKey(each.exercise().id());
+    }
+
+    /// Exercises that are worth repeating, those done least often first.
+    List<Exercise> again(LocalDate date) {
+        long day = date.toEpochDay();
+        return solved.stream()
+                .filter(each -> each.isRested(day, 7) && !isMissedByPlan(each, day))
+                .map(Done::exercise)
+                .toList();
+    }
+
+    boolean isFirst(Exercise problem) {
+        return Objects.requireNonNull(done(problem)).isFirst();
+    }
+
+    /// Whether second reviews keep up: at least as many problems have had theirs as have waited three weeks for it.
+    boolean keepsUp(LocalDate date) {
+        long day = date.toEpochDay();
+        long missed = waiting.stream()
+                .filter(each -> !each.isFirst() && each.on() + 21 <= day)
+                .count();
+        return missed
+                <= solved.stream()
+                        .filter(each -> each.coding() && each.times() > 2)
+                        .count();
+    }
+
+    /// The minutes of first reviews that can still be on time.
+    int backlog(LocalDate date) {
+        long day = date.toEpochDay();
+        return waiting.stream()
+                .filter(each -> each.isFirst() && each.latest() > day)
+                .mapToInt(each -> TimeEstimates.again(each.exercise()))
+                .sum();
+    }
+}

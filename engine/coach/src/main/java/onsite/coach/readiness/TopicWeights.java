@@ -1,0 +1,22 @@
+package onsite.coach.readiness;
+
+import java.util.Map;
+import onsite.coach.loop.Discipline;
+
+/// The topics that a round tests, with their weights.
+///
+/// @param weights how often each topic is asked, relative to the others; positive; not empty
+/// @param names display names of topics; the id is the fallback
+public record TopicWeights(Discipline discipline, Map<String, Double> weights, Map<String, String> names) {
+    public TopicWeights(Discipline discipline, Map<String, Double> weights) {
+        this(discipline, weights, Map.of());
+    }
+
+    public TopicWeights {
+        names = Map.copyOf(names);
+        weights = Map.copyOf(weights);
+        if (weights.isEmpty() || weights.values().stream().anyMatch(weight -> !(weight > 0))) {
+            throw new IllegalArgumentException("a round of " + discipline.id() + " that asks for " + weights);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package onsite.design;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.interview.Grade;
+
+/// An interview's score, out of 20. The design has to work first; then every point comes from a measurement. Free text
+/// earns nothing.
+///
+/// @param headline one or two sentences: what worked, and what didn't
+/// @param weakest empty if nothing was missing
+/// @param vote the hiring recommendation; empty if there's too little evidence
+/// @param works whether the rows other than the estimates count
+/// @param withheld a sentence on why a high score isn't a strong yes; may be empty
+public record DesignScorecard(
+        List<Row> rows,
+        List<String> headline,
+        Optional<Flaw> weakest,
+        Optional<Grade> vote,
+        boolean works,
+        String withheld) {
+
+    /// Score categories, in order of preference for the headline.
+    public enum Topic {
+        FAULTS("Faults", "Your design survived every fault."),
+        ESTIMATES("Estimates", "Your estimates were right."),
+        PEAK("Busiest hour", "Your design handled the busiest hour."),
+        QUESTIONS("Questions", "You asked about what mattered."),
+        MACHINES("Spare machines", "Your design survives losing any machine."),
+        PREDICTIONS("Predictions", "You knew what would happen."),
+        COST("Cost", "Your design is within budget.");
+
+        private final String label;
+        private final String praise;
+
+        Topic(String label, String praise) {
+            this.label = label;
+            this.praise = praise;
+        }
+
+        public String label() {
+            return label;
+        }
+
+        String praise() {
+            return praise;
+        }
+    }
+
+    /// @param measured the reason for the points, one line per measurement
+    /// @param flaw the reason for lost points; empty for a full score
+    public record Row(Topic topic, int points, int most, String measured, Optional<Flaw> flaw) {}
+
+    /// @param headline such as `You skipped a fault.`
+    /// @param measured the evidence, with numbers
+    /// @param advice what to do next time
+    /// @param dive the deep dive that the design has to survive; empty for other flaws
+    public record Flaw(String headline, String measured, String advice, Instant at, Optional<DeepDive> dive) {
+        Flaw(String headline, String measured, String advice, Instant at) {
+            this(headline, measured, advice, at, Optional.empty());
+        }
+    }
+
+    public DesignScorecard {
+        rows = List.copyOf(rows);
+        headline = List.copyOf(headline);
+    }
+
+    /// @param over a finished interview, whose final design was measured if it can run
+    public static DesignScorecard of(DesignSession over) {
+        return new DesignGrader(over).marks();
+    }
+
+    public int points() {
+        return rows.stream().mapToInt(Row::points).sum();
+    }
+
+    /// Returns 0 for a topic that wasn't scored.
+    public int points(Topic topic) {
+        return rows.stream()
+                .filter(row -> row.topic() == topic)
+                .mapToInt(Row::points)
+                .sum();
+    }
+}

@@ -1,0 +1,93 @@
+package onsite.design;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.design.DesignScorecard.Flaw;
+import onsite.design.DesignScorecard.Row;
+import onsite.design.DesignScorecard.Topic;
+import onsite.design.DesignSession.DiveRun;
+
+/// Scores the candidate's predictions of simulation results.
+final class PredictionScorer {
+    private static final String LATENCY =
+            "Add up the parts that a request waits for. Their p99 is several times their average, and far more once one is nearly full.";
+
+    private final DesignSession over;
+    private final DesignInterview interview;
+    private final CandidateDesign drawing;
+
+    PredictionScorer(DesignSession over, CandidateDesign drawing) {
+        this.over = over;
+        this.drawing = drawing;
+        interview = over.interview();
+    }
+
+    /// Only the first run counts: after that, the result is known.
+    Row row() {
+        List<DeepDive> dives = new ArrayList<>(interview.faults());
+        interview.deepDives().stream().filter(DeepDive::isGrowth).findFirst().ifPresent(dives::add);
+        List<Flaw> surprises = dives.stream()
+                .flatMap(dive -> surprise(over.runs().firstAsked(dive)).stream())
+                .toList();
+        return new Row(
+                Topic.PREDICTIONS,
+                dives.size() - surprises.size(),
+                dives.size(),
+                surprises.isEmpty()
+                        ? "You predicted both faults and the first bottleneck."
+                        : surprises.stream().map(Flaw::measured).collect(Collectors.joining("\n")),
+                surprises.stream().findFirst());
+    }
+
+    private Optional<Flaw> surprise(DeepDive dive) {
+        String advice =
+                "Before each run, multiply requests per second by seconds per request. That's how many are in flight at once.";
+        Optional<DiveRun> first = over.runs().first(dive);
+        if (first.isEmpty()) {
+            return Optional.of(unpredicted(over.fitted(dive), advice));
+        }
+        DiveRun run = first.get();
+        List<DeepDive.Prediction> wrong = dive.predict().stream()
+                .filter(each -> !Predictions.isClose(each, dive, run, over))
+                .toList();
+        if (wrong.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> words = MetricFormat.words(run.outcome());
+        DeepDive.Prediction one = wrong.getFirst();
+        boolean isPartial =
+                one.measure() == DeepDive.Measure.LATENCY && run.outcome().errors() > Predictions.FAILING;
+        String measured = dive.isGrowth()
+                ? over.scale()
+                        .fill(
+                                "As traffic grows, the bottleneck is {bottleneck}, at {capacity} requests a second.",
+                                words)
+                : Predictions.typed(one, run).isBlank()
+                        ? "You didn't predict what happened when " + dive.happened() + "."
+                        : "When %s, you expected %s %s. It was %s%s."
+                                .formatted(
+                                        dive.happened(),
+                                        one.measure().noun(),
+                                        Predictions.typed(one, run),
+                                        words.getOrDefault(one.measure().id(), ""),
+                                        isPartial ? " for the requests that succeeded" : "");
+        String next = dive.isGrowth()
+                ? drawing.limit(run.outcome()).orElse(dive.strong())
+                : one.measure() == DeepDive.Measure.LATENCY ? LATENCY : advice;
+        return Optional.of(new Flaw("One of your predictions was off.", measured, next, run.at()));
+    }
+
+    private Flaw unpredicted(DeepDive dive, String advice) {
+        String what = dive.isGrowth() ? "what maxes out first" : "what happened when " + dive.happened();
+        return over.runs().tried(dive)
+                ? new Flaw(
+                        "A part was missing.",
+                        "A part was missing, so we couldn't test " + what + ".",
+                        "Add the part, then predict the run again.",
+                        over.latest())
+                : new Flaw("You skipped a prediction.", "You didn't predict " + what + ".", advice, over.latest());
+    }
+}

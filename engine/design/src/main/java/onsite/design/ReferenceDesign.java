@@ -1,0 +1,69 @@
+package onsite.design;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import onsite.simulation.design.Architecture;
+import onsite.simulation.design.Component;
+import onsite.simulation.design.OfferedLoad;
+
+/// An interview's reference design, with machine counts sized for its numbers.
+public record ReferenceDesign(String text, CandidateDesign drawing) {
+    /// The maximum utilization at peak and during a fault.
+    private static final double BUSY = 0.7;
+
+    /// The maximum utilization with one machine down.
+    private static final double BUSY_WITHOUT_ONE = 0.75;
+
+    public static ReferenceDesign of(DesignInterview interview, SystemScale scale) {
+        String text = interview.reference().text();
+        Architecture design = read(text, interview, scale).architecture();
+        List<OfferedLoad> demands = new ArrayList<>(List.of(OfferedLoad.of(design)));
+        for (DeepDive dive : interview.faults()) {
+            dive.event()
+                    .map(event -> InjectedFault.of(event, design, interview, scale))
+                    .ifPresent(fault -> demands.add(OfferedLoad.of(fault.afterward())));
+        }
+        Map<String, Integer> machines = new HashMap<>();
+        for (Component part : design.components().values()) {
+            if (part.cost().orElse(0.0) > 0) {
+                machines.put(part.name(), Math.max(least(part, interview, scale), needed(part, demands)));
+            }
+        }
+        // A fallback takes part of its primary's load, so give it at least half as many machines.
+        design.components().values().stream()
+                .flatMap(Component::allCalls)
+                .forEach(call -> call.patience().fallback().ifPresent(name -> {
+                    int half = Math.ceilDiv(machines.getOrDefault(call.to(), 0), 2);
+                    machines.computeIfPresent(name, (_, own) -> Math.max(own, half));
+                }));
+        String sized = DiagramEditor.sized(text, machines);
+        return new ReferenceDesign(sized, read(sized, interview, scale));
+    }
+
+    private static int needed(Component part, List<OfferedLoad> demands) {
+        double worst =
+                demands.stream().mapToDouble(it -> it.busyServers(part)).max().orElse(0);
+        double usual = demands.getFirst().busyServers(part);
+        return (int) Math.max(
+                Math.ceil(worst / BUSY / part.slots()), Math.ceil(usual / BUSY_WITHOUT_ONE / part.slots()) + 1);
+    }
+
+    /// Returns the minimum machine count: two, unless a requirement needs more.
+    private static int least(Component part, DesignInterview interview, SystemScale scale) {
+        return interview.needs().stream()
+                .filter(need -> PathRequirement.kinds(need.path().getLast()).contains(CandidateDesign.kind(part)))
+                .flatMap(need -> need.machines().stream())
+                .mapToInt(formula -> (int) Math.ceil(interview.value(formula, scale)))
+                .reduce(2, Math::max);
+    }
+
+    static CandidateDesign read(String text, DesignInterview interview, SystemScale scale) {
+        return CandidateDesign.read(text, interview, scale, (line, sentence) -> {
+                    throw new IllegalStateException(
+                            "a design of " + interview.slug() + ", line " + line + ": " + sentence);
+                })
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,76 @@
+package onsite.design;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.design.EstimateGrades.Grade;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Every design interview in the content folder.
+class DesignInterviewCatalogTest {
+    private static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
+
+    static Stream<DesignInterview> interviews() {
+        return ALL.interviews().values().stream();
+    }
+
+    @Test
+    void haveNoMistake() {
+        assertThat(ALL.diagnostics()).isEmpty();
+        assertThat(ALL.interviews()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("interviews")
+    void formulasGiveTheAuthorsNumbers(DesignInterview interview) {
+        for (Level level : Level.values()) {
+            for (Grade grade : EstimateGrades.of(interview, interview.scale(level), Map.of())) {
+                Estimate estimate = grade.estimate();
+                assertThat(grade.right().inBaseUnits() / estimate.one().inBaseUnits())
+                        .as("%s, %s", estimate.label(), level)
+                        .isCloseTo(estimate.expected().get(level), Percentage.withPercentage(1));
+            }
+        }
+    }
+
+    private static Grade grade(String id, Map<String, String> written) {
+        DesignInterview interview =
+                Optional.ofNullable(ALL.interviews().get(new Slug("news-feed"))).orElseThrow();
+        var results = new HashMap<String, Quantity>();
+        written.forEach((name, text) -> results.put(name, UnitCalculator.calculate(text, Map.of())));
+        return EstimateGrades.of(interview, interview.scale(Level.SENIOR), results).stream()
+                .filter(grade -> grade.estimate().id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void forgettingThePeakIsRecognized() {
+        Grade grade = grade("requests", Map.of("requests", "2,300/s"));
+        assertThat(grade.passes()).isFalse();
+        assertThat(grade.slip().flatMap(Estimate.CommonMistake::id)).contains("average");
+    }
+
+    @Test
+    void aNumberThatFollowsFromAWrongOneIsFine() {
+        Map<String, String> tooMany = Map.of("feeds", "70,000/s", "bandwidth", "1.4 GB/s");
+        assertThat(grade("feeds", tooMany).passes()).isFalse();
+        assertThat(grade("bandwidth", tooMany).close()).isFalse();
+        assertThat(grade("bandwidth", tooMany).passes()).isTrue();
+    }
+
+    @Test
+    void aSizeIsNoRate() {
+        assertThat(grade("requests", Map.of("requests", "7083 KB")).passes()).isFalse();
+        assertThat(grade("requests", Map.of("requests", "7083")).passes()).isTrue();
+    }
+}

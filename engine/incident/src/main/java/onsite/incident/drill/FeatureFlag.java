@@ -1,0 +1,29 @@
+package onsite.incident.drill;
+
+/// A shop-wide feature flag.
+public enum FeatureFlag {
+    RATINGS("Category pages show the stars of each tea."),
+    SUGGESTIONS("Customers who are signed in get suggestions from a partner."),
+    RECENTLY_VIEWED("Category pages show what a visitor looked at before."),
+    STALE_PAGES("Catalog serves an expired page while it builds the new one."),
+    SALE("Discounts apply, on the page and at checkout."),
+    VERIFICATION("Payments verifies the bank's certificate.");
+
+    private final String meaning;
+
+    FeatureFlag(String meaning) {
+        this.meaning = meaning;
+    }
+
+    public String word() {
+        return DrillSyntax.of(this);
+    }
+
+    public String meaning() {
+        return meaning;
+    }
+
+    boolean isUsuallyOn() {
+        return this != STALE_PAGES;
+    }
+}

@@ -1,0 +1,67 @@
+package onsite.incident.drill;
+
+import java.util.EnumMap;
+import java.util.Map;
+
+/// A numeric setting that can be changed while the shop runs.
+public enum ShopSetting {
+    THREADS(1, 64, "How many requests a server handles at once."),
+    CONNECTIONS(1, 32, "The size of a server's pool of database connections."),
+    TIMEOUT(50, 30_000, "How many milliseconds a server waits for a service that it calls."),
+    RETRIES(0, 5, "How many times a server retries a failed call."),
+    MEMORY(24, 256, "The size of a server's heap in MB. Changing it restarts the servers."),
+    CACHE(0, 3_600, "How many seconds catalog keeps a finished page; 0 for not at all."),
+    KEY(1, 99, "The version of the API key that orders sends to payments."),
+    OLDEST_KEY(1, 99, "The oldest version of the API key that payments accepts.");
+
+    private final int least;
+    private final int most;
+    private final String meaning;
+
+    ShopSetting(int least, int most, String meaning) {
+        this.least = least;
+        this.most = most;
+        this.meaning = meaning;
+    }
+
+    public String word() {
+        return DrillSyntax.of(this);
+    }
+
+    public int least() {
+        return least;
+    }
+
+    public int most() {
+        return most;
+    }
+
+    public String meaning() {
+        return meaning;
+    }
+
+    /// Returns the default value for each service that has this setting.
+    public Map<ShopService, Integer> defaults() {
+        return new EnumMap<>(
+                switch (this) {
+                    case THREADS -> Map.of(ShopService.CATALOG, 24, ShopService.ORDERS, 24, ShopService.PAYMENTS, 24);
+                    case CONNECTIONS -> Map.of(ShopService.CATALOG, 8, ShopService.ORDERS, 8, ShopService.PAYMENTS, 8);
+                    case TIMEOUT ->
+                        Map.of(ShopService.CATALOG, 300, ShopService.ORDERS, 4_000, ShopService.PAYMENTS, 3_000);
+                    case RETRIES -> Map.of(ShopService.ORDERS, 0, ShopService.PAYMENTS, 0);
+                    case MEMORY ->
+                        Map.of(
+                                ShopService.CATALOG,
+                                48,
+                                ShopService.ORDERS,
+                                48,
+                                ShopService.PAYMENTS,
+                                48,
+                                ShopService.MAILER,
+                                48);
+                    case CACHE -> Map.of(ShopService.CATALOG, 0);
+                    case KEY -> Map.of(ShopService.ORDERS, 7);
+                    case OLDEST_KEY -> Map.of(ShopService.PAYMENTS, 7);
+                });
+    }
+}

@@ -1,0 +1,68 @@
+package onsite.incident.shift;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.UserJourney;
+
+/// Error rates before and after each action of a shift, by the action's index.
+final class ActionErrorRates {
+
+    private static final int MEASURED_SECONDS_MIN = 3;
+
+    private final Shift shift;
+    private final Drill drill;
+    private final CustomerImpact impact;
+    private final List<Shift.CompletedAction> deeds;
+    private final int window;
+
+    ActionErrorRates(Shift shift) {
+        this.shift = shift;
+        drill = shift.drill();
+        impact = shift.impact();
+        deeds = shift.completedActions();
+        window = Math.max(Shift.WINDOW, drill.periodSeconds());
+    }
+
+    /// The measurement window in seconds: at least a whole period of an intermittent fault.
+    int window() {
+        return window;
+    }
+
+    /// When the next action began, or the shift ended.
+    int next(int index) {
+        return index + 1 < deeds.size() ? deeds.get(index + 1).began() : shift.now();
+    }
+
+    Optional<CustomerImpact.Count> after(int index) {
+        int from = deeds.get(index).ended() + Shift.SETTLING;
+        int to = Math.min(from + window, next(index));
+        return Optional.of(impact.of(shift.watched(), from, to))
+                .filter(count -> count.all() > 0 && to - from >= Math.max(MEASURED_SECONDS_MIN, drill.periodSeconds()));
+    }
+
+    CustomerImpact.Count before(int index, UserJourney journey) {
+        int began = deeds.get(index).began();
+        return drill.periodSeconds() > 0
+                ? impact.of(journey, began - window, began)
+                : impact.latest(journey, began - window, began);
+    }
+
+    /// Whether the error rate halved during the action. A slow restart can help, and stop helping, before it even
+    /// finishes.
+    boolean dipped(int index, CustomerImpact.Count before) {
+        Shift.CompletedAction deed = deeds.get(index);
+        return IntStream.rangeClosed(deed.began(), deed.ended())
+                .mapToObj(from -> impact.of(shift.watched(), from, from + Shift.SETTLING))
+                .anyMatch(count -> count.all() > 0 && 2 * count.percent() < before.percent());
+    }
+
+    /// Returns the highest percentage of bad requests in any short window so far.
+    int worst(UserJourney journey, int until) {
+        return IntStream.rangeClosed(0, until)
+                .map(end -> impact.of(journey, end - MEASURED_SECONDS_MIN, end).percent())
+                .max()
+                .orElse(0);
+    }
+}

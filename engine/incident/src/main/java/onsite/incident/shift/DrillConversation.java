@@ -1,0 +1,243 @@
+package onsite.incident.shift;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.incident.drill.ActionEffect;
+import onsite.incident.drill.AnticipatedAction;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.Signal;
+
+/// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
+/// from the drill's file. The interviewer's lines are derived from the stored entries.
+public final class DrillConversation {
+
+    private static final int FOLLOW_UPS = 2;
+
+    /// @param choices suggested questions that the candidate can send, if theirs was ambiguous
+    public record Line(boolean candidate, String text, List<String> choices) {
+
+        public Line {
+            choices = List.copyOf(choices);
+        }
+    }
+
+    /// @param yours the candidate's answer; empty if there was none
+    public record Answer(Drill.FollowUp question, String yours) {}
+
+    private final Drill drill;
+    private final List<ShiftEvent> entries;
+    private final List<Line> lines = new ArrayList<>();
+    private final List<Signal> heard = new ArrayList<>();
+    private final List<OperatorAction> actions = new ArrayList<>();
+    private final List<EvaluatedAction.Outcome> outcomes = new ArrayList<>();
+    private final List<String> answers = new ArrayList<>();
+    private Optional<ShiftEvent> cause = Optional.empty();
+    private boolean askedBeforeFix;
+
+    public DrillConversation(Drill drill, List<ShiftEvent> entries) {
+        this.drill = drill;
+        this.entries = List.copyOf(entries);
+        reply(
+                "You're on call for an online tea shop. It has a catalog service, orders, payments, a mailer and one database. A colleague left you this note: “"
+                        + drill.handover().strip().replace('\n', ' ')
+                        + "”");
+        reply(drill.question());
+        for (ShiftEvent entry : entries) {
+            switch (entry.type()) {
+                case SAY -> said(entry);
+                case ACTION -> entry.action().ifPresent(this::acted);
+                case CAUSE -> named(entry);
+                default -> {}
+            }
+        }
+    }
+
+    private void reply(String text) {
+        lines.add(new Line(false, text, List.of()));
+    }
+
+    private void said(ShiftEvent entry) {
+        lines.add(new Line(true, entry.text(), List.of()));
+        if (cause.isPresent()) {
+            answers.add(entry.text());
+            reply(nextQuestion());
+            return;
+        }
+        Optional<Signal> signal = drill.signals().stream()
+                .filter(each -> each.id().equals(entry.get("signal")))
+                .findFirst();
+        List<String> maybe = entry.get("maybe").lines().toList();
+        if (signal.isPresent()) {
+            heard.add(signal.get());
+            askedBeforeFix |= signal.get().decides() && !outcomes.contains(EvaluatedAction.Outcome.FIXED);
+            reply((drill.isFixedBy(actions) ? "This is how it looked before your fix. " : "")
+                    + signal.get().says());
+        } else if (!maybe.isEmpty()) {
+            lines.add(new Line(false, maybe.size() == 1 ? "Do you mean this?" : "Do you mean one of these?", maybe));
+        } else {
+            reply("I don't have anything on that. Ask about something you could look at, or choose an action below.");
+        }
+    }
+
+    private void acted(OperatorAction action) {
+        lines.add(new Line(true, "I'd " + action.words() + ".", List.of()));
+        boolean gone = drill.isFixedBy(actions);
+        boolean undoes = EvaluatedAction.undoes(action, actions);
+        boolean again = actions.contains(action);
+        actions.add(action);
+        Optional<AnticipatedAction> remedy = drill.remedy(action);
+        Optional<ActionEffect> effect = remedy.map(AnticipatedAction::effect);
+        Optional<String> damage = EvaluatedAction.damage(drill, action);
+        if (damage.isPresent()) {
+            outcome(
+                    EvaluatedAction.Outcome.HARMED,
+                    remedy.filter(_ -> !gone).map(AnticipatedAction::says).orElse(damage.get()));
+        } else if (!gone && drill.isFixedBy(actions)) {
+            outcome(
+                    EvaluatedAction.Outcome.FIXED,
+                    remedy.filter(it -> it.effect() == ActionEffect.FIXES)
+                            .map(AnticipatedAction::says)
+                            .orElse("That works."));
+        } else if (gone && !drill.isFixedBy(actions)) {
+            outcome(EvaluatedAction.Outcome.HARMED, "Now the problem is back.");
+        } else if (gone) {
+            boolean sound = undoes
+                    || !again
+                            && effect.filter(it -> it == ActionEffect.FIXES || it == ActionEffect.HELPS)
+                                    .isPresent();
+            outcome(
+                    sound ? EvaluatedAction.Outcome.TIDIED : EvaluatedAction.Outcome.NOTHING,
+                    "Done. You had already dealt with the cause.");
+        } else if (remedy.isPresent()) {
+            outcome(outcome(remedy.get().effect()), remedy.get().says());
+        } else {
+            outcome(
+                    undoes ? EvaluatedAction.Outcome.TIDIED : EvaluatedAction.Outcome.NOTHING,
+                    "Done, but that doesn't remove the cause. What else?");
+        }
+    }
+
+    private static EvaluatedAction.Outcome outcome(ActionEffect effect) {
+        return switch (effect) {
+            case FIXES, HELPS -> EvaluatedAction.Outcome.HELPED;
+            case RETURNS -> EvaluatedAction.Outcome.RETURNED;
+            case NOTHING -> EvaluatedAction.Outcome.NOTHING;
+            case HURTS -> EvaluatedAction.Outcome.HARMED;
+        };
+    }
+
+    private void outcome(EvaluatedAction.Outcome outcome, String says) {
+        outcomes.add(outcome);
+        reply(says);
+    }
+
+    private void named(ShiftEvent entry) {
+        cause = Optional.of(entry);
+        List<String> chosen = diagnosis().parts().stream()
+                .map(GradedDiagnosis.Part::chosen)
+                .filter(label -> !label.isEmpty())
+                .toList();
+        lines.add(new Line(
+                true,
+                chosen.isEmpty() ? "I don't know the cause." : "My diagnosis: " + String.join("; ", chosen) + ".",
+                List.of()));
+        reply("Here's what happened. " + drill.cause().says());
+        reply(nextQuestion());
+    }
+
+    private List<Drill.FollowUp> followUps() {
+        return drill.followUps().stream().limit(FOLLOW_UPS).toList();
+    }
+
+    private String nextQuestion() {
+        return hasQuestionsLeft() ? followUps().get(answers.size()).asks() : "Thanks, that's all I have.";
+    }
+
+    public boolean hasQuestionsLeft() {
+        return answers.size() < followUps().size();
+    }
+
+    public Drill drill() {
+        return drill;
+    }
+
+    public List<Line> lines() {
+        return List.copyOf(lines);
+    }
+
+    public Optional<ShiftEvent> last(ShiftEvent.Type type) {
+        return entries.reversed().stream().filter(entry -> entry.type() == type).findFirst();
+    }
+
+    public boolean hasNamedCause() {
+        return cause.isPresent();
+    }
+
+    public boolean isOver() {
+        return last(ShiftEvent.Type.END).isPresent();
+    }
+
+    /// Whether the candidate did enough to be graded.
+    public boolean counts() {
+        return !heard.isEmpty() || !actions.isEmpty() || cause.isPresent();
+    }
+
+    public GradedDiagnosis diagnosis() {
+        return GradedDiagnosis.of(drill, cause);
+    }
+
+    /// Returns the signals that point to the root cause: those that the candidate asked for, or the rest.
+    public List<Signal> decisive(boolean asked) {
+        return drill.signals().stream()
+                .filter(signal -> signal.decides() && heard.contains(signal) == asked)
+                .toList();
+    }
+
+    /// The actions that did no lasting good.
+    public List<OperatorAction> wasted() {
+        return IntStream.range(0, actions.size())
+                .filter(at -> outcomes.get(at).isWasted())
+                .mapToObj(actions::get)
+                .toList();
+    }
+
+    public List<Answer> answers() {
+        return IntStream.range(0, drill.followUps().size())
+                .mapToObj(at -> new Answer(drill.followUps().get(at), at < answers.size() ? answers.get(at) : ""))
+                .toList();
+    }
+
+    public DrillRating standing() {
+        boolean fixed = drill.isFixedBy(actions);
+        boolean helped = IntStream.range(0, actions.size())
+                .anyMatch(at -> outcomes.get(at) == EvaluatedAction.Outcome.HELPED
+                        && actions.subList(at + 1, actions.size()).stream()
+                                .noneMatch(later -> EvaluatedAction.undoes(later, List.of(actions.get(at)))));
+        return new DrillRating(
+                fixed || helped,
+                fixed,
+                diagnosis().isRight(),
+                !decisive(true).isEmpty(),
+                Collections.frequency(outcomes, EvaluatedAction.Outcome.HARMED),
+                wasted().size(),
+                false,
+                askedBeforeFix || decisive(true).isEmpty() ? 0 : EvaluatedAction.tries(outcomes));
+    }
+
+    /// Returns the unmet conditions for a strong yes, other than points.
+    public List<String> lacks() {
+        List<String> lacks = new ArrayList<>();
+        if (standing().level() != DrillRating.Level.EASY) {
+            lacks.add("a complete diagnosis");
+            lacks.add("a repair without detours");
+        }
+        if (hasQuestionsLeft()) {
+            lacks.add("an answer to every follow-up question");
+        }
+        return lacks;
+    }
+}

@@ -1,0 +1,73 @@
+package onsite.incident.shift;
+
+/// The inputs to a drill's rating, with a running shop or as a conversation.
+///
+/// @param fine whether customers were fine in the end
+/// @param fixed whether the root cause was gone, too
+/// @param named whether the candidate named it
+/// @param proven whether they had evidence that points to it
+/// @param harmful the number of harmful actions
+/// @param wasted the number of actions that did no lasting good, including the harmful ones
+/// @param slow whether customers waited for minutes after the candidate had the evidence
+/// @param blind if the evidence came only after the fix: the tries up to and including the fix
+public record DrillRating(
+        boolean fine, boolean fixed, boolean named, boolean proven, int harmful, int wasted, boolean slow, int blind) {
+
+    /// With this many wasted actions, finding the right one was trial and error.
+    static final int GUESSING = 3;
+
+    /// The same ratings as in the study plan.
+    public enum Level {
+        AGAIN,
+        HARD,
+        GOOD,
+        EASY
+    }
+
+    public boolean isGuessing() {
+        return wasted >= GUESSING;
+    }
+
+    public Level level() {
+        if (!fine) {
+            return Level.AGAIN;
+        }
+        if (!fixed || !named || !proven || isGuessing() || harmful > 1) {
+            return Level.HARD;
+        }
+        return harmful == 0 && wasted <= 1 && !slow && blind <= 1 ? Level.EASY : Level.GOOD;
+    }
+
+    /// The reason for the level.
+    public String reason() {
+        if (!fine) {
+            return "The incident wasn't over when you stopped.";
+        }
+        if (!fixed) {
+            return "The symptoms stopped, but the cause was still there.";
+        }
+        if (!named) {
+            return "You fixed it, but didn't name the whole cause.";
+        }
+        if (!proven) {
+            return "You fixed it and named the cause, but had no evidence that points to it.";
+        }
+        return repair() + (blind > 0 ? " The evidence came only after the fix." : "");
+    }
+
+    private String repair() {
+        String done = "You fixed it and named the cause";
+        if (harmful > 0 && !isGuessing()) {
+            return done + ", but " + harmful + " of your actions did harm.";
+        }
+        if (slow && wasted <= 1) {
+            return done + ", but customers waited for minutes after you had the evidence.";
+        }
+        if (wasted > 1) {
+            return done + ", but " + wasted + " of your actions did no lasting good.";
+        }
+        return done
+                + (blind > 1 ? ", but it took " + blind + " tries." : blind == 0 ? ", with evidence." : ".")
+                + (wasted == 1 ? " One of your actions did no lasting good." : "");
+    }
+}

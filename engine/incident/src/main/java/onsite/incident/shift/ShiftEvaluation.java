@@ -1,0 +1,243 @@
+package onsite.incident.shift;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.Signal;
+import onsite.incident.drill.UserJourney;
+
+/// Evaluates a candidate's incident response from the record of a shift.
+public final class ShiftEvaluation {
+
+    /// Seconds from pinning the evidence to acting that count as hesitation. Reading and deciding take a while.
+    private static final int HESITATION = 30;
+
+    /// Seconds of hesitation that cost the best rating.
+    private static final int DELAY = 120;
+
+    private final Shift shift;
+    private final int calmSince;
+    private final boolean fine;
+    private final boolean fixed;
+    private final List<EvaluatedAction> moves;
+    private final GradedDiagnosis diagnosis;
+
+    public ShiftEvaluation(Shift shift) {
+        this.shift = shift;
+        Drill drill = shift.drill();
+        calmSince = shift.calmSince();
+        boolean removed = drill.isFixedBy(shift.completedActions().stream()
+                .map(Shift.CompletedAction::action)
+                .toList());
+        // Without a fix, a few healthy seconds prove nothing.
+        int needed = removed ? Math.max(Shift.SETTLING, drill.periodSeconds()) : shift.lastMinute();
+        fine = shift.now() - calmSince >= needed || shift.ending().equals(Optional.of(ShiftEvent.Ending.HELD));
+        fixed = removed && fine;
+        moves = new ActionEvaluator(shift, fixed).all();
+        diagnosis = GradedDiagnosis.of(drill, shift.last(ShiftEvent.Type.CAUSE));
+    }
+
+    public Shift shift() {
+        return shift;
+    }
+
+    public List<EvaluatedAction> moves() {
+        return moves;
+    }
+
+    public GradedDiagnosis diagnosis() {
+        return diagnosis;
+    }
+
+    /// Whether it's fair to rate the shift: the alert fired, and nothing cut it short.
+    public boolean counts() {
+        return shift.paged().isPresent()
+                && (fixed
+                        || shift.ending()
+                                .filter(it -> it == ShiftEvent.Ending.HELD || it == ShiftEvent.Ending.STOPPED)
+                                .isPresent());
+    }
+
+    public DrillRating standing() {
+        return new DrillRating(
+                fine,
+                fixed,
+                diagnosis.isRight(),
+                proof().isPresent(),
+                (int) moves.stream()
+                        .filter(move -> move.outcome() == EvaluatedAction.Outcome.HARMED)
+                        .count(),
+                (int) moves.stream().filter(move -> move.outcome().isWasted()).count(),
+                knew().flatMap(at -> relief(at).map(move -> move.deed().began() - at))
+                                .orElse(0)
+                        >= DELAY,
+                blind());
+    }
+
+    /// Counts the tries up to the fix, if the evidence was pinned only afterward. A removed pin still counts as
+    /// evidence.
+    private int blind() {
+        Optional<Integer> evidence = shift.all(ShiftEvent.Type.PIN).stream()
+                .filter(pin -> signals(pin).stream().anyMatch(Signal::decides))
+                .findFirst()
+                .map(ShiftEvent::second);
+        return repaired()
+                .filter(at -> evidence.filter(pinned -> pinned > at).isPresent())
+                .map(_ -> EvaluatedAction.tries(
+                        moves.stream().map(EvaluatedAction::outcome).toList()))
+                .orElse(0);
+    }
+
+    /// Returns the signals that a pin shows, decisive ones first.
+    List<Signal> signals(ShiftEvent pin) {
+        return shift.drill().signals().stream()
+                .filter(signal -> pin.words("signals").contains(signal.id()))
+                .sorted(Comparator.comparing(signal -> !signal.decides()))
+                .toList();
+    }
+
+    private Stream<ShiftEvent> proofs() {
+        return shift.pins().stream().filter(pin -> signals(pin).stream().anyMatch(Signal::decides));
+    }
+
+    /// The first pin that points to the cause.
+    Optional<ShiftEvent> proof() {
+        return proofs().findFirst();
+    }
+
+    /// Returns when the candidate pinned the evidence, if they diagnosed it correctly but hesitated to act while
+    /// customers were affected.
+    public Optional<Integer> knew() {
+        return proofs().map(ShiftEvent::second)
+                .filter(at -> at >= shift.paged().orElse(Integer.MAX_VALUE))
+                .findFirst()
+                .filter(at -> diagnosis.isRight()
+                        && !shift.troubled(at + Shift.SETTLING).isEmpty())
+                .filter(at -> relief(at)
+                        .filter(move -> move.deed().began() - at >= HESITATION
+                                && shift.impact().suffered(at, move.deed().began()) > 0)
+                        .isPresent());
+    }
+
+    /// Returns the first helpful action that hadn't already taken effect by this second.
+    private Optional<EvaluatedAction> relief(int from) {
+        return moves.stream()
+                .filter(move -> move.outcome().isRelief() && move.deed().ended() + Shift.WINDOW >= from)
+                .findFirst();
+    }
+
+    /// Returns when the shop recovered for good.
+    public Optional<Integer> recovered() {
+        return Optional.of(calmSince).filter(at -> fine && at >= shift.paged().orElse(Integer.MAX_VALUE));
+    }
+
+    /// Returns when the action that removed the root cause finished.
+    public Optional<Integer> repaired() {
+        return moves.stream()
+                .filter(move -> move.outcome() == EvaluatedAction.Outcome.FIXED)
+                .findFirst()
+                .map(move -> move.deed().ended());
+    }
+
+    public String headline() {
+        if (shift.paged().isEmpty()) {
+            return "The drill ended before the pager rang";
+        }
+        if (!counts()) {
+            return "The drill was cut short";
+        }
+        DrillRating standing = standing();
+        if (!fine) {
+            return moves.isEmpty()
+                    ? "You stopped before you tried anything"
+                    : shift.troubled(shift.now()).isEmpty()
+                            ? "You stopped before it was clearly over"
+                            : "It was still broken when you stopped";
+        }
+        if (!fixed) {
+            return moves.stream().anyMatch(move -> move.outcome().isRelief())
+                    ? "You stopped the symptoms, but not the cause"
+                    : "It calmed down, but the cause is still there";
+        }
+        if (standing.isGuessing()) {
+            return "You fixed it, but " + standing.wasted() + " of your " + moves.size() + " actions did no good";
+        }
+        if (!standing.named()) {
+            return diagnosis.what().right()
+                    ? "You fixed it, and named part of the cause"
+                    : "You fixed it, but missed the cause";
+        }
+        if (!standing.proven()) {
+            return "You fixed it, but pinned no evidence for the cause";
+        }
+        return knew().map(this::hesitation)
+                .orElse(
+                        standing.harmful() > 0
+                                ? "You fixed it, but did harm along the way"
+                                : standing.blind() > 0
+                                        ? "You fixed it, and found the evidence afterward"
+                                        : "You found the cause and fixed it");
+    }
+
+    private String hesitation(int knew) {
+        int acted = relief(knew).orElseThrow().deed().began();
+        boolean idle = moves.stream()
+                .noneMatch(move -> move.deed().began() >= knew && move.deed().began() < acted);
+        return "You knew the cause "
+                + DebriefPhrases.duration(acted - knew)
+                + " before you "
+                + (idle ? "acted" : "did what helped");
+    }
+
+    /// Summarizes the customer impact.
+    public String lead() {
+        String summary = shift.impact().summary() + ".";
+        return knew().map(at -> summary
+                        + " For "
+                        + DebriefPhrases.number(shift.impact().suffered(at, shift.now()))
+                        + " of them, you had already pinned the evidence.")
+                .orElse(summary);
+    }
+
+    /// Describes the customer impact with times, for the postmortem.
+    public String impact() {
+        CustomerImpact impact = shift.impact();
+        if (impact.hit().isEmpty()) {
+            return "No customer was affected.";
+        }
+        List<Integer> bad = IntStream.range(0, shift.now())
+                .filter(at -> impact.suffered(at, at + 1) > 0)
+                .boxed()
+                .toList();
+        List<String> parts = new ArrayList<>();
+        for (UserJourney journey : impact.hit()) {
+            CustomerImpact.Count count = impact.of(journey, bad.getFirst(), bad.getLast() + 1);
+            parts.add(DebriefPhrases.number(count.bad())
+                    + " of "
+                    + DebriefPhrases.number(count.all())
+                    + " "
+                    + journey.plural()
+                    + " "
+                    + DebriefPhrases.fate(journey, count));
+        }
+        return "From "
+                + shift.clock(bad.getFirst())
+                + " to "
+                + shift.clock(bad.getLast() + 1)
+                + ", "
+                + DebriefPhrases.all(parts)
+                + ".";
+    }
+
+    /// Signals that point to the cause, and that no pin shows.
+    public List<Signal> missed() {
+        return shift.drill().signals().stream()
+                .filter(signal -> signal.decides()
+                        && shift.pins().stream().noneMatch(pin -> signals(pin).contains(signal)))
+                .toList();
+    }
+}

@@ -1,0 +1,116 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import onsite.exercise.Problem;
+import onsite.exercise.Signature;
+import onsite.exercise.Submission;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.LanguageSupport;
+import onsite.workshop.language.Program;
+import org.jspecify.annotations.Nullable;
+
+/// Caches each user's latest compiled program, so that code that was saved or run before isn't compiled again. Users
+/// never share an entry. Thread-safe.
+final class CompilationCache implements AutoCloseable {
+    private static final int PEOPLE_MAX = 32;
+
+    private final Map<String, Shared> latest = new LinkedHashMap<>(16, 0.75f, true);
+
+    /// The program of this submission, which may not be compiled yet. The caller closes it.
+    Shared of(String owner, LanguageSupport language, Problem problem, Submission submission) throws IOException {
+        Shared wanted = unshared(language, problem, submission);
+        var dropped = new ArrayList<Shared>();
+        synchronized (latest) {
+            Shared known = latest.get(owner);
+            if (known != null && known.isSameAs(wanted)) {
+                return known.retained();
+            }
+            if (known != null) {
+                dropped.add(known);
+            }
+            latest.put(owner, wanted.retained());
+            if (latest.size() > PEOPLE_MAX) {
+                var eldest = latest.values().iterator();
+                dropped.add(eldest.next());
+                eldest.remove();
+            }
+        }
+        dropped.forEach(Shared::close);
+        return wanted;
+    }
+
+    /// Like [#of], but bypasses the cache.
+    static Shared unshared(LanguageSupport language, Problem problem, Submission submission) throws IOException {
+        Submission adapted =
+                GridCharacterAdapter.replaced(SignatureAdapters.adapted(problem, submission), problem.signature());
+        return new Shared(language, adapted, problem.signature());
+    }
+
+    @Override
+    public void close() {
+        List<Shared> all;
+        synchronized (latest) {
+            all = List.copyOf(latest.values());
+            latest.clear();
+        }
+        all.forEach(Shared::close);
+    }
+
+    /// A reference-counted program, compiled once and deleted when its last user closes it.
+    static final class Shared implements AutoCloseable {
+        private final LanguageSupport language;
+        private final Submission submission;
+        private final Signature signature;
+        private final AtomicInteger users = new AtomicInteger(1);
+        private final ReentrantLock compiling = new ReentrantLock();
+        private volatile Compilation.@Nullable Done<Program> done;
+
+        private Shared(LanguageSupport language, Submission submission, Signature signature) {
+            this.language = language;
+            this.submission = submission;
+            this.signature = signature;
+        }
+
+        private boolean isSameAs(Shared other) {
+            return submission.language() == other.submission.language()
+                    && submission.files().equals(other.submission.files())
+                    && signature.equals(other.signature);
+        }
+
+        private Shared retained() {
+            users.incrementAndGet();
+            return this;
+        }
+
+        /// Compiles on first use; don't close the returned program. A failure isn't cached, because a busy
+        /// machine can cause one.
+        Compilation<Program> compile() throws IOException, InterruptedException {
+            compiling.lockInterruptibly();
+            try {
+                Compilation<Program> known = done;
+                Compilation<Program> result = known == null ? language.compile(submission, signature) : known;
+                if (result instanceof Compilation.Done<Program> compiled) {
+                    done = compiled;
+                }
+                return result;
+            } finally {
+                compiling.unlock();
+            }
+        }
+
+        @Override
+        public void close() {
+            boolean isLast = users.decrementAndGet() == 0;
+            Compilation.Done<Program> compiled = done;
+            if (isLast && compiled != null) {
+                compiled.program().close();
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.judge.tests.TestCase;
+import onsite.workshop.language.Program;
+import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.RunLog;
+
+/// Tells state leaks from flakiness by rerunning the tests up to a failing one in fresh processes. Leaked state fails
+/// at the same test every time, and randomness doesn't.
+///
+/// @param cpuPerTest the CPU time at which a run is killed
+record FlakinessCheck(FunctionRunner runner, Program program, Language language, Limits limits, Duration cpuPerTest) {
+    private static final int RUNS = 3;
+    private static final String UNSTEADY = "it does not fail every time: threads or random numbers may decide";
+
+    /// Explains a test that failed after others but passes alone.
+    String whyNotAlone(List<TestCase> cases, VerdictBuilder conclusion) throws IOException, InterruptedException {
+        TestCase failed = conclusion.failed().getFirst();
+        List<TestCase> upToFailed = cases.subList(0, cases.indexOf(failed) + 1);
+        for (int run = 0; run < RUNS; run++) {
+            if (upToFailed.size() == 1 || !onlyLastFails(upToFailed, conclusion)) {
+                return UNSTEADY;
+            }
+        }
+        String what = language == Language.PYTHON
+                ? "something static or global, or a default argument such as memo={},"
+                : "something static or global";
+        return "alone, this test passes: " + what + " remembers earlier calls";
+    }
+
+    /// Runs tests in a fresh process.
+    RunLog run(List<TestCase> tests) throws IOException, InterruptedException {
+        List<String> inputs = tests.stream().map(TestCase::input).toList();
+        return runner.run(program, limits, cpuPerTest, inputs, (test, outcome) -> true);
+    }
+
+    private boolean onlyLastFails(List<TestCase> tests, VerdictBuilder conclusion)
+            throws IOException, InterruptedException {
+        List<RunLog.Outcome> outcomes = run(tests).outcomes();
+        int last = tests.size() - 1;
+        for (int i = 0; i < last; i++) {
+            if (i >= outcomes.size() || conclusion.isFailure(tests.get(i), outcomes.get(i))) {
+                return false;
+            }
+        }
+        return outcomes.size() == last || conclusion.isFailure(tests.getLast(), outcomes.getLast());
+    }
+}

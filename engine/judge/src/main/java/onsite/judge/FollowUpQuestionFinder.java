@@ -1,0 +1,209 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement.FollowUp;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Problem;
+import onsite.exercise.Signature;
+import onsite.exercise.Verdict;
+import onsite.judge.VerdictExplainer.JudgedRun;
+import onsite.judge.check.AnswerChecker;
+import onsite.judge.tests.BrokenPackageException;
+import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.TestCase;
+import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.RunLog;
+
+/// Finds the follow-up that an interviewer would ask about accepted code: an input beyond the problem's standard
+/// version that breaks it, or else a ban that it violates, or else a better time complexity.
+///
+/// Follow-up tests run in a separate process, so they can't change the verdict. The first failure ends that run.
+final class FollowUpQuestionFinder {
+    /// For the runtime's own threads, on top of the CPU limit.
+    private static final Duration GRACE = Duration.ofMillis(250);
+
+    /// Divides the CPU limit. A shorter time is too noisy to extrapolate.
+    private static final int LIMIT_PART = 5;
+
+    /// How far an extrapolated time has to exceed the limit.
+    private static final double MARGIN = 2;
+
+    /// How much caches and garbage collection usually add from one size to the next.
+    private static final double SLOWDOWN_MAX = 1.4;
+
+    private final FunctionRunner runner;
+    private final UnoptimizedJavaRunner quickRuns;
+    private final AnswerChecker checker;
+    private final CpuLimits cpuLimits;
+    private final VerdictExplainer explainer;
+    private final BanEnforcer banEnforcer;
+
+    FollowUpQuestionFinder(
+            FunctionRunner runner,
+            UnoptimizedJavaRunner quickRuns,
+            AnswerChecker checker,
+            CpuLimits cpuLimits,
+            VerdictExplainer explainer,
+            BanEnforcer banEnforcer) {
+        this.runner = runner;
+        this.quickRuns = quickRuns;
+        this.checker = checker;
+        this.cpuLimits = cpuLimits;
+        this.explainer = explainer;
+        this.banEnforcer = banEnforcer;
+    }
+
+    /// @param passed the run of the standard tests, plus the follow-up tests if the code passed all of them
+    /// @param broken the run of the follow-up tests, if one failed
+    /// @param growth on the follow-up tests, if that had to be measured
+    record Asked(
+            JudgedRun passed, Optional<JudgedRun> broken, Optional<MeasuredComplexity> growth, Optional<FollowUp> ban) {
+        static Asked nothing(JudgedRun judged) {
+            return new Asked(judged, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        /// The run of the follow-up tests, if one took too long.
+        Optional<JudgedRun> slow() {
+            return broken.filter(run -> run.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED);
+        }
+    }
+
+    /// @param known an accepted run on the standard tests
+    /// @param tests the follow-up tests
+    Asked ask(JudgedRun known, List<TestCase> tests, Duration cpuLimit)
+            throws IOException, InterruptedException, BrokenPackageException {
+        if (tests.isEmpty()) {
+            return new Asked(known, Optional.empty(), Optional.empty(), banEnforcer.followUp(known));
+        }
+        List<TestCase> smallFirst =
+                tests.stream().sorted(Comparator.comparing(TestCase::isSized)).toList();
+        JudgedRun run = run(known, smallFirst, cpuLimit);
+        if (run.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED) {
+            Duration measured = cpuLimits.of(known.problem(), known.submission().language());
+            if (measured.compareTo(cpuLimit) > 0) { // it wasn't measured before
+                run = run(known, smallFirst, measured);
+            }
+        }
+        Optional<MeasuredComplexity> growth = new QuadraticTimeCheck(explainer)
+                .reject(run, known.problem().complexity().time());
+        if (run.conclusion().verdict() != Verdict.ACCEPTED) {
+            return new Asked(known, Optional.of(run), growth, Optional.empty());
+        }
+        JudgedRun all = known.followedBy(run);
+        return new Asked(all, Optional.empty(), Optional.empty(), banEnforcer.followUp(all));
+    }
+
+    private JudgedRun run(JudgedRun known, List<TestCase> tests, Duration cpuLimit)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Problem problem = known.problem();
+        var conclusion = new VerdictBuilder(problem, known.submission().language(), checker, cpuLimit);
+        FunctionRunner.Listener listener = (i, outcome) ->
+                !conclusion.isFailure(tests.get(i), outcome) && !isHopeless(problem, tests, i, outcome, cpuLimit);
+        var run = new UnoptimizedJavaRunner.Run(
+                problem, known.submission(), known.program(), known.repetition().limits(), cpuLimit.plus(GRACE), tests);
+        Optional<RunLog> quick = quickRuns.withoutOptimizer(run, listener);
+        RunLog log = quick.isPresent()
+                ? quick.get()
+                : runner.run(
+                        run.program(),
+                        run.limits(),
+                        run.killedAt(),
+                        tests.stream().map(TestCase::input).toList(),
+                        listener);
+        conclusion.take(tests, log);
+        List<RunLog.Outcome> outcomes = log.outcomes();
+        for (int i = 0; i < outcomes.size() && conclusion.verdict() == Verdict.ACCEPTED; i++) {
+            if (isHopeless(problem, tests, i, outcomes.get(i), cpuLimit)) {
+                conclusion.tooSlow(i, tests.get(i), "at that rate, larger inputs take too long");
+                conclusion.failed().add(tests.get(i)); // its growth is still to be explained
+            }
+        }
+        return new JudgedRun(problem, known.submission(), known.program(), tests, log, conclusion, known.repetition());
+    }
+
+    /// Whether the family's largest test would time out even if the time grew only as expected from here on. If so,
+    /// the run can stop early.
+    private static boolean isHopeless(
+            Problem problem, List<TestCase> tests, int i, RunLog.Outcome outcome, Duration limit) {
+        TestCase test = tests.get(i);
+        long limitMicros = limit.toNanos() / 1_000;
+        if (!test.isSized() || outcome.cpuMicros() < limitMicros / LIMIT_PART) {
+            return false;
+        }
+        int largest = tests.stream()
+                .filter(other -> other.family().equals(test.family()))
+                .mapToInt(TestCase::size)
+                .max()
+                .orElseThrow();
+        return outcome.cpuMicros() * factor(problem, test.size(), largest) > MARGIN * limitMicros;
+    }
+
+    /// The reference solution's expected slowdown from one size to the other.
+    private static double factor(Problem problem, int from, int to) {
+        Growth time = problem.complexity().time();
+        return Math.exp(time.logOfSteps(to) - time.logOfSteps(from));
+    }
+
+    /// @param complexity as far as it has been measured
+    Optional<FollowUp> first(Asked asked, Optional<MeasuredComplexity> complexity) {
+        Problem problem = asked.passed().problem();
+        boolean hasUsual = problem.complexity().usual().isPresent();
+        if (asked.broken().isPresent()) {
+            JudgedRun run = asked.broken().get();
+            boolean slow = asked.slow().isPresent();
+            TestCase test = failed(run);
+            String question = slow && hasUsual && !growsAsItShould(run, test) ? faster(problem) : test.followUp();
+            return Optional.of(new FollowUp(question, slow, run.conclusion().failure()));
+        }
+        if (asked.ban().isPresent()) {
+            return asked.ban();
+        }
+        return hasUsual && isSlowerThanOurs(asked.passed(), complexity)
+                ? Optional.of(new FollowUp(faster(problem), true, Optional.empty()))
+                : Optional.empty();
+    }
+
+    /// The test that failed, or the first one if the code failed while loading.
+    private static TestCase failed(JudgedRun run) {
+        String name = run.conclusion().failure().orElseThrow().test();
+        return run.cases().stream()
+                .filter(test -> test.name().equals(name))
+                .findFirst()
+                .orElse(run.cases().getFirst());
+    }
+
+    /// Whether the two largest completed sizes show that the code is slow only by a constant factor.
+    private static boolean growsAsItShould(JudgedRun run, TestCase slow) {
+        List<RunLog.Outcome> outcomes = run.log().outcomes();
+        int last = Math.min(run.cases().indexOf(slow), outcomes.size() - 1);
+        if (last < 1 || !run.cases().get(last - 1).family().equals(slow.family())) {
+            return false;
+        }
+        double factor = factor(
+                run.problem(),
+                run.cases().get(last - 1).size(),
+                run.cases().get(last).size());
+        return outcomes.get(last).cpuMicros()
+                < SLOWDOWN_MAX * factor * outcomes.get(last - 1).cpuMicros();
+    }
+
+    /// Whether the code's complexity is worse than the reference's. If the timings are inconclusive, the source may
+    /// show it by sorting its input.
+    private boolean isSlowerThanOurs(JudgedRun judged, Optional<MeasuredComplexity> complexity) {
+        Growth ours = judged.problem().complexity().time();
+        Growth measured = complexity.flatMap(MeasuredComplexity::measured).orElse(ours);
+        var assumed = new MeasuredComplexity(ours, Optional.of(measured), 0, List.of());
+        return judged.conclusion().verdict() == Verdict.ACCEPTED
+                && !explainer.settled(judged, assumed).isAsExpected();
+    }
+
+    private static String faster(Problem problem) {
+        String calls = problem.signature() instanceof Signature.ClassOf ? " over all calls" : "";
+        return "Can you do it in O(" + problem.complexity().time().notation() + ")" + calls + "?";
+    }
+}

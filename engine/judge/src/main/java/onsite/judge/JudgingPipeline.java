@@ -1,0 +1,368 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
+import onsite.judge.check.AnswerChecker;
+import onsite.judge.explain.ExtraMemoryMeter;
+import onsite.judge.tests.BrokenPackageException;
+import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.TestCase;
+import onsite.judge.tests.TestCaseCache;
+import onsite.workshop.Slot;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.LanguageSupport;
+import onsite.workshop.language.Program;
+import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.RunLog;
+
+/// The judging pipeline for one submission: compile, run, check, and decide the verdict.
+final class JudgingPipeline {
+    /// A program that is too slow for all the small generated tests gets one in this many.
+    private static final int FEWER_SHAPES = 8;
+
+    private final Map<Language, LanguageSupport> languages;
+    private final FunctionRunner runner;
+    private final AnswerChecker checker;
+    private final TestCaseCache tests;
+    private final CpuLimits cpuLimits;
+    private final AcceptedSolutions reference;
+    private final VerdictExplainer explainer;
+    private final TimeoutRecheck timeoutRecheck;
+    private final QuadraticTimeCheck quadraticTime;
+    private final BanEnforcer banEnforcer;
+    private final FollowUpQuestionFinder followUps;
+    private final UnoptimizedJavaRunner quickRuns;
+    private final CompilationCache compilations;
+    private final String sandbox;
+
+    JudgingPipeline(
+            Map<Language, LanguageSupport> languages,
+            FunctionRunner runner,
+            AnswerChecker checker,
+            TestCaseCache tests,
+            CpuLimits cpuLimits,
+            AcceptedSolutions reference,
+            VerdictExplainer explainer,
+            UnoptimizedJavaRunner quickRuns,
+            CompilationCache compilations,
+            String sandbox) {
+        this.languages = languages;
+        this.runner = runner;
+        this.checker = checker;
+        this.tests = tests;
+        this.cpuLimits = cpuLimits;
+        this.reference = reference;
+        this.explainer = explainer;
+        this.timeoutRecheck = new TimeoutRecheck(cpuLimits, explainer);
+        this.quadraticTime = new QuadraticTimeCheck(explainer);
+        this.banEnforcer = new BanEnforcer(reference, new ExtraMemoryMeter(runner));
+        this.followUps = new FollowUpQuestionFinder(runner, quickRuns, checker, cpuLimits, explainer, banEnforcer);
+        this.quickRuns = quickRuns;
+        this.compilations = compilations;
+        this.sandbox = sandbox;
+    }
+
+    /// A judging request.
+    ///
+    /// @param slot its slot in the program runner, which the next submission gets once the verdict is known
+    /// @param limitIsGiven whether the caller chose the CPU limit; if so, a timeout is final
+    /// @param verdictOnly whether to stop at the first failing test and skip explanations
+    private record Task(
+            Slot slot,
+            Problem problem,
+            Submission submission,
+            TestScope scope,
+            Duration cpuLimit,
+            boolean limitIsGiven,
+            boolean verdictOnly,
+            JudgingListener progress) {
+
+        /// The same task with another CPU limit, and without progress reports.
+        Task again(Duration limit) {
+            return new Task(slot, problem, submission, scope, limit, true, verdictOnly, JudgingListener.NONE);
+        }
+    }
+
+    Judgement judge(Slot slot, Problem problem, Submission submission, TestScope scope, JudgingListener progress)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Duration cpuLimit = cpuLimits.isKnown(problem, submission.language())
+                ? cpuLimits.of(problem, submission.language())
+                : problem.limits().cpuMin(); // enough for almost every submission
+        return judge(new Task(slot, problem, submission, scope, cpuLimit, false, false, progress));
+    }
+
+    /// Judges on all tests, without explanations.
+    ///
+    /// @param given a CPU limit; empty for the package's own
+    Judgement verdict(Slot slot, Problem problem, Submission submission, Optional<Duration> given)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Duration limit = given.isPresent() ? given.get() : cpuLimits.of(problem, submission.language());
+        return judge(new Task(
+                slot, problem, submission, new TestScope.All(), limit, given.isPresent(), true, JudgingListener.NONE));
+    }
+
+    private Judgement judge(Task task) throws IOException, InterruptedException, BrokenPackageException {
+        long began = System.nanoTime();
+        Submission submission = task.submission();
+        LanguageSupport support = languages.get(submission.language());
+        if (support == null || !support.toolchain().isPresent()) {
+            throw new IOException(submission.language().label() + " is not installed on this machine");
+        }
+        List<TestCase> cases = cases(task.problem(), submission.language(), task.scope());
+        task.progress().compiling();
+        long compileBegan = System.nanoTime();
+        try (CompilationCache.Shared shared = task.verdictOnly()
+                ? CompilationCache.unshared(support, task.problem(), submission)
+                : compilations.of(task.progress().owner(), support, task.problem(), submission)) {
+            Compilation<Program> compilation = shared.compile();
+            var compiled = Duration.ofNanos(System.nanoTime() - compileBegan);
+            return switch (compilation) {
+                case Compilation.Rejected(List<CompilerMessage> messages) ->
+                    rejected(submission, messages, known(cases).size(), compiled, began);
+                case Compilation.Done(Program program) -> run(task, program, cases, compiled, began);
+            };
+        }
+    }
+
+    private List<TestCase> cases(Problem problem, Language language, TestScope scope)
+            throws IOException, InterruptedException, BrokenPackageException {
+        return switch (scope) {
+            case TestScope.All all -> tests.of(problem, language);
+            case TestScope.Samples samples ->
+                tests.of(problem).stream()
+                        .filter(test -> test.kind() == TestCase.Kind.SAMPLE)
+                        .toList();
+            case TestScope.Custom(List<String> inputs) -> {
+                List<String> answers = reference.answer(problem, inputs);
+                var cases = new ArrayList<TestCase>();
+                for (int i = 0; i < inputs.size(); i++) {
+                    cases.add(new TestCase(
+                            TestCase.Kind.CUSTOM, "your input " + (i + 1), 0, inputs.get(i), answers.get(i)));
+                }
+                yield cases;
+            }
+        };
+    }
+
+    private static List<TestCase> known(List<TestCase> tests) {
+        return tests.stream().filter(TestCase::countsForVerdict).toList();
+    }
+
+    private Judgement rejected(
+            Submission submission, List<CompilerMessage> messages, int total, Duration compiled, long began) {
+        CompilerMessage first = messages.getFirst();
+        Optional<Integer> line = first.line() > 0 ? Optional.of(first.line()) : Optional.empty();
+        return new Judgement(
+                Verdict.COMPILE_ERROR,
+                submission.exercise(),
+                submission.language(),
+                0,
+                total,
+                Optional.of(Judgement.Failure.of(first.message(), line)),
+                List.of(),
+                messages,
+                Optional.empty(),
+                new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began)),
+                0,
+                sandbox);
+    }
+
+    private Judgement run(Task task, Program program, List<TestCase> given, Duration compiled, long began)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Submission submission = task.submission();
+        VerdictExplainer.JudgedRun judged = firstRun(task, program, known(given));
+        List<TestCase> cases = judged.cases();
+        if (!task.limitIsGiven() && isTooSlow(judged)) {
+            task.progress().remeasuring();
+            Duration measured = cpuLimits.of(task.problem(), submission.language());
+            if (measured.compareTo(task.cpuLimit()) > 0) { // it wasn't measured before
+                judged = judged(task.again(measured), program, cases);
+            }
+        }
+        Optional<MeasuredComplexity> complexity = Optional.empty();
+        boolean all = task.scope() instanceof TestScope.All;
+        if (all && !task.limitIsGiven()) {
+            TimeoutRecheck.Seen seen = timeoutRecheck.at(judged, limit -> judged(task.again(limit), program, cases));
+            judged = seen.judged();
+            Growth allowed = task.problem().complexity().acceptedTime();
+            complexity = seen.growth().isPresent() ? seen.growth() : quadraticTime.reject(judged, allowed);
+        }
+        banEnforcer.enforce(judged);
+        VerdictBuilder conclusion = judged.conclusion();
+        FollowUpQuestionFinder.Asked asked = FollowUpQuestionFinder.Asked.nothing(judged);
+        if (all && conclusion.verdict() == Verdict.ACCEPTED) {
+            List<TestCase> beyond =
+                    given.stream().filter(test -> !test.countsForVerdict()).toList();
+            asked = followUps.ask(judged, beyond, task.cpuLimit());
+        }
+        RunLog log = asked.passed().log();
+        var timings = new Judgement.Timings(compiled, log.elapsed(), Duration.ofNanos(System.nanoTime() - began));
+        if (all) {
+            return explained(task, asked, complexity, timings);
+        }
+        if (conclusion.verdict() == Verdict.WRONG_ANSWER && !conclusion.failed().isEmpty() && cases.size() > 1) {
+            aloneToo(task.problem(), cases, conclusion, judged.repetition());
+        }
+        return judgement(judged, complexity, Optional.empty(), timings);
+    }
+
+    /// Runs the tests, and retries with fewer small ones if the whole run times out. Some correct solutions have a
+    /// large fixed cost per call, such as scanning a table of all possible values.
+    private VerdictExplainer.JudgedRun firstRun(Task task, Program program, List<TestCase> cases)
+            throws IOException, InterruptedException, BrokenPackageException {
+        task.progress().running(cases.size());
+        VerdictExplainer.JudgedRun judged = judged(task, program, cases);
+        if (!judged.log().wasBusyTooLong() || judged.conclusion().verdict() != Verdict.TIME_LIMIT_EXCEEDED) {
+            return judged;
+        }
+        List<TestCase> fewer = IntStream.range(0, cases.size())
+                .filter(i -> cases.get(i).kind() != TestCase.Kind.SHAPE
+                        || cases.get(i).isSized()
+                        || i % FEWER_SHAPES == 0)
+                .mapToObj(cases::get)
+                .toList();
+        if (fewer.size() == cases.size()) {
+            return judged;
+        }
+        task.progress().running(fewer.size());
+        return judged(task, program, fewer);
+    }
+
+    /// Announces the verdict, then explains it and its follow-up.
+    ///
+    /// @param measured the complexity, if the verdict required measuring it
+    private Judgement explained(
+            Task task,
+            FollowUpQuestionFinder.Asked asked,
+            Optional<MeasuredComplexity> measured,
+            Judgement.Timings timings)
+            throws InterruptedException {
+        VerdictExplainer.JudgedRun judged = asked.passed();
+        // If larger inputs time out, the standard tests' sizes say little about the growth.
+        VerdictExplainer.JudgedRun timed = asked.slow().orElse(judged);
+        Optional<MeasuredComplexity> complexity =
+                asked.growth().or(() -> measured).or(() -> explainer.quickEstimate(timed));
+        boolean measures = explainer.hasMoreToSay(timed.conclusion(), complexity, task.progress());
+        Optional<VerdictExplainer.JudgedRun> wrong = asked.broken()
+                .filter(_ -> asked.slow().isEmpty())
+                .filter(run -> explainer.hasMoreToSay(run.conclusion(), Optional.empty(), task.progress()));
+        if (!task.verdictOnly() && (measures || wrong.isPresent())) {
+            task.slot().explain(judgement(judged, complexity, followUps.first(asked, complexity), timings));
+            if (wrong.isPresent()) {
+                var _ = explainer.explain(wrong.get(), Optional.empty(), task.progress());
+            }
+            if (measures) {
+                complexity = explainer.explain(timed, complexity, task.progress());
+            }
+        }
+        return judgement(judged, complexity, followUps.first(asked, complexity), timings);
+    }
+
+    private static boolean isTooSlow(VerdictExplainer.JudgedRun judged) {
+        return judged.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED
+                && judged.log().ending() != RunLog.Ending.WALL;
+    }
+
+    /// Runs the tests and reaches a verdict.
+    private VerdictExplainer.JudgedRun judged(Task task, Program program, List<TestCase> cases)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Problem problem = task.problem();
+        Language language = task.submission().language();
+        Limits limits = limitsOf(problem, task.cpuLimit());
+        Duration killedAt = killedAt(task.cpuLimit());
+        var run = new UnoptimizedJavaRunner.Run(problem, task.submission(), program, limits, killedAt, cases);
+        Optional<RunLog> quick =
+                task.limitIsGiven() ? Optional.empty() : quickRuns.withoutOptimizer(run, listener(task, cases));
+        RunLog log = quick.isPresent()
+                ? quick.get()
+                : runner.run(
+                        program,
+                        limits,
+                        killedAt,
+                        cases.stream().map(TestCase::input).toList(),
+                        listener(task, cases));
+        VerdictBuilder conclusion = conclusion(task);
+        conclusion.take(cases, log);
+        var repetition = new FlakinessCheck(runner, program, language, limits, killedAt);
+        return new VerdictExplainer.JudgedRun(problem, task.submission(), program, cases, log, conclusion, repetition);
+    }
+
+    private FunctionRunner.Listener listener(Task task, List<TestCase> cases) {
+        VerdictBuilder conclusion = conclusion(task);
+        return (test, outcome) -> {
+            task.progress().tested(test + 1, cases.size());
+            return !task.verdictOnly() || !conclusion.isFailure(cases.get(test), outcome);
+        };
+    }
+
+    private VerdictBuilder conclusion(Task task) {
+        return new VerdictBuilder(task.problem(), task.submission().language(), checker, task.cpuLimit());
+    }
+
+    private Judgement judgement(
+            VerdictExplainer.JudgedRun judged,
+            Optional<MeasuredComplexity> complexity,
+            Optional<Judgement.FollowUp> followUp,
+            Judgement.Timings timings) {
+        VerdictBuilder conclusion = judged.conclusion();
+        Growth ours = judged.problem().complexity().time(); // the usual one only decides the verdict
+        return new Judgement(
+                conclusion.verdict(),
+                judged.submission().exercise(),
+                judged.submission().language(),
+                conclusion.passed(),
+                judged.cases().size(),
+                conclusion.failure(),
+                conclusion.results(),
+                conclusion.diagnostics(),
+                complexity.map(found -> explainer.settled(judged, found.withExpected(ours))),
+                timings,
+                judged.log().memoryBytesMax(),
+                sandbox,
+                followUp);
+    }
+
+    /// Raises the wall time limit to at least three times the CPU limit per test.
+    private static Limits limitsOf(Problem problem, Duration cpuLimit) {
+        Duration all = cpuLimit.multipliedBy(3);
+        Limits limits = problem.limits();
+        return limits.wall().compareTo(all) < 0 ? limits.withWall(all) : limits;
+    }
+
+    /// The CPU time at which the process is killed. It's well past the limit, because the watchdog also counts the
+    /// runtime's own threads. A test between the two is classified afterward.
+    private static Duration killedAt(Duration cpuLimit) {
+        return cpuLimit.multipliedBy(3).dividedBy(2).plusMillis(500);
+    }
+
+    /// Reruns the failing test alone, and adds a hint if it passes, because then its input doesn't explain the
+    /// failure.
+    private void aloneToo(Problem problem, List<TestCase> cases, VerdictBuilder conclusion, FlakinessCheck repetition)
+            throws IOException, InterruptedException, BrokenPackageException {
+        TestCase failed = conclusion.failed().getFirst();
+        RunLog alone = repetition.run(List.of(failed));
+        boolean right = alone.outcomes().size() == 1
+                && alone.outcomes().getFirst() instanceof RunLog.Answered answered
+                && checker.mismatch(problem, failed.input(), failed.expected(), answered.json())
+                        .isEmpty();
+        if (right) {
+            conclusion.addHint(repetition.whyNotAlone(cases, conclusion));
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package onsite.judge;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Language;
+import onsite.exercise.Verdict;
+import onsite.judge.explain.SlowGrowthMeter;
+import onsite.judge.source.SourceText;
+import onsite.judge.tests.TestCase;
+import onsite.workshop.run.RunLog;
+
+/// Rejects code that stays within the CPU limit even though its time clearly grows like n² where n
+/// or n log n is expected. Compiled code is so fast that the limit alone would need inputs that
+/// make every verdict slow.
+///
+/// Code that is quadratic only because the library shifts or copies an array is left to the limit:
+/// well-known solutions do that. So is all Python, where slices hide such copies.
+final class QuadraticTimeCheck {
+    /// Divides the lowest CPU limit. With shorter times, noise could look like growth.
+    private static final int LIMIT_PART = 10;
+
+    /// A problem with smaller inputs allows quadratic time on purpose.
+    private static final int SIZE_MIN = 20_000;
+
+    /// Caches and garbage collection can push linear code's exponent up to 1.6.
+    private static final double EXPONENT_MIN = 1.75;
+
+    /// The minimum slowdown per element from the previous size. In quadratic code, it's 2.
+    private static final double SLOWDOWN_MIN = 1.4;
+
+    private static final Pattern SHIFTS = Pattern.compile(
+            "\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)" + "|\\bcopyOfRange\\(");
+
+    private final VerdictExplainer explainer;
+
+    QuadraticTimeCheck(VerdictExplainer explainer) {
+        this.explainer = explainer;
+    }
+
+    /// @param allowed the worst accepted complexity on these tests
+    /// @return the measured complexity, if the submission was rejected for it
+    Optional<MeasuredComplexity> reject(VerdictExplainer.JudgedRun judged, Growth allowed) throws InterruptedException {
+        if (judged.conclusion().verdict() != Verdict.ACCEPTED
+                || judged.submission().language() == Language.PYTHON
+                || allowed.compareTo(Growth.QUADRATIC) >= 0) {
+            return Optional.empty();
+        }
+        List<TestCase> cases = judged.cases();
+        List<RunLog.Outcome> outcomes = judged.log().outcomes();
+        long microsMin = judged.problem().limits().cpuMin().toNanos() / 1_000 / LIMIT_PART;
+        Optional<Integer> slowest = IntStream.range(0, outcomes.size())
+                .filter(i -> cases.get(i).isSized() && cases.get(i).size() >= SIZE_MIN)
+                .filter(i -> outcomes.get(i).cpuMicros() >= microsMin)
+                .boxed()
+                .max(Comparator.comparingLong(i -> outcomes.get(i).cpuMicros()));
+        if (slowest.isEmpty()
+                || SHIFTS.matcher(SourceText.of(judged.submission()).bare()).find()) {
+            return Optional.empty();
+        }
+        TestCase test = cases.get(slowest.get());
+        if (!outgrows(judged, slowest.get())) {
+            return Optional.empty();
+        }
+        long micros = outcomes.get(slowest.get()).cpuMicros();
+        Optional<MeasuredComplexity> growth = explainer
+                .growthOfSlow(judged, test)
+                .map(each -> SlowGrowthMeter.with(each, test.size(), micros))
+                .flatMap(QuadraticTimeCheck::ifQuadratic);
+        growth.ifPresent(
+                each -> judged.conclusion().tooSlow(slowest.get(), test, VerdictExplainer.describeGrowth(each, test)));
+        return growth;
+    }
+
+    /// Whether a full measurement is worthwhile: not if the previous size took about as long per element.
+    private static boolean outgrows(VerdictExplainer.JudgedRun judged, int index) {
+        if (index == 0) {
+            return true;
+        }
+        TestCase test = judged.cases().get(index);
+        TestCase before = judged.cases().get(index - 1);
+        List<RunLog.Outcome> outcomes = judged.log().outcomes();
+        return !before.isSized()
+                || !before.family().equals(test.family())
+                || (double) outcomes.get(index).cpuMicros() / test.size()
+                        > SLOWDOWN_MIN * outcomes.get(index - 1).cpuMicros() / before.size();
+    }
+
+    /// The growth over the sizes at which it's clearly quadratic, if there are enough of them.
+    static Optional<MeasuredComplexity> ifQuadratic(MeasuredComplexity growth) {
+        return Stream.of(growth, SlowGrowthMeter.withoutSmallest(growth))
+                .filter(QuadraticTimeCheck::isQuadratic)
+                .findFirst();
+    }
+
+    static boolean isQuadratic(MeasuredComplexity growth) {
+        return growth.exponent() >= EXPONENT_MIN
+                && growth.measured()
+                        .filter(measured -> measured.compareTo(Growth.QUADRATIC) >= 0)
+                        .isPresent();
+    }
+}

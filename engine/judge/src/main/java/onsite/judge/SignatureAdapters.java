@@ -1,0 +1,123 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.Signature;
+import onsite.exercise.Submission;
+import onsite.harness.Identifiers;
+import onsite.judge.source.SourceText;
+import onsite.judge.source.SourceText.Function;
+
+/// Adapts solutions written for the signature of a well-known problem when this one asks for something slightly
+/// different: the positions of many targets instead of one, or nodes that are numbered from 0 instead of 1.
+///
+/// A package's `known` folder has an adapter file for each such signature and language. `search.2.py` is appended to
+/// Python code with a two-parameter function `search`: it defines what the problem asks for, and calls the solution.
+/// `MyQueue.empty.py` does that for a class `MyQueue` with a method `empty`. Nothing is appended to code that has the
+/// problem's own signature.
+///
+/// Java finds the adapter by its class name, [Identifiers#ADAPTER]. Go needs that type only if both functions have the
+/// same name.
+public final class SignatureAdapters {
+    private static final String FOLDER = "known";
+
+    private SignatureAdapters() {}
+
+    static Submission adapted(Problem problem, Submission submission) throws IOException {
+        Path folder = problem.directory().resolve(FOLDER);
+        if (!Files.isDirectory(folder) || submission.files().size() != 1) {
+            return submission;
+        }
+        var source = SourceText.of(submission);
+        if (isOwn(problem.signature(), source)) {
+            return submission;
+        }
+        String ending = "." + submission.language().extension();
+        List<Path> adapters;
+        try (Stream<Path> files = Files.list(folder)) {
+            adapters = files.filter(file -> file.toString().endsWith(ending))
+                    .sorted()
+                    .toList();
+        }
+        for (Path adapter : adapters) {
+            String[] parts = adapter.getFileName().toString().split("\\.");
+            if (isFor(parts[0], parts[1], source, submission.language())) {
+                var files = new TreeMap<>(submission.files());
+                String text = Files.readString(adapter);
+                files.replaceAll((_, code) -> code.stripTrailing() + "\n\n\n" + text);
+                return new Submission(submission.exercise(), submission.language(), files, submission.statedTime());
+            }
+        }
+        return submission;
+    }
+
+    /// Returns an error message for each adapter that exists in some languages but not all.
+    public static List<String> missing(Path problemFolder) throws IOException {
+        Path folder = problemFolder.resolve(FOLDER);
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        var adapters = new TreeSet<String>();
+        try (Stream<Path> files = Files.list(folder)) {
+            files.map(file -> file.getFileName().toString())
+                    .filter(name -> !name.startsWith("."))
+                    .forEach(name -> adapters.add(name.replaceFirst("\\.\\w+$", "")));
+        }
+        var faults = new ArrayList<String>();
+        for (String adapter : adapters) {
+            for (Language language : Language.values()) {
+                String name = adapter + "." + language.extension();
+                if (!Files.exists(folder.resolve(name))) {
+                    faults.add("%s/%s is missing: write the adapter in every language, or in none"
+                            .formatted(FOLDER, name));
+                }
+            }
+        }
+        return faults;
+    }
+
+    /// Whether the code has every function that the problem asks for.
+    private static boolean isOwn(Signature signature, SourceText source) {
+        List<Signature.Method> methods = switch (signature) {
+            case Signature.Function function -> function.methods();
+            case Signature.ClassOf type -> type.methods();
+        };
+        return methods.stream()
+                .allMatch(method -> has(
+                                source, method.name(), method.parameters().size())
+                        || method.knownAs()
+                                .filter(name ->
+                                        has(source, name, method.parameters().size()))
+                                .isPresent());
+    }
+
+    /// @param name the function's or class's name
+    /// @param detail the function's parameter count, or the name of a method of the class
+    private static boolean isFor(String name, String detail, SourceText source, Language language) {
+        if (Character.isDigit(detail.charAt(0))) {
+            boolean inClass = language == Language.GO || declares(source, "Solution");
+            return inClass && has(source, name, Integer.parseInt(detail));
+        }
+        return declares(source, name)
+                && source.functions().stream().anyMatch(function -> Identifiers.alike(function.name(), detail));
+    }
+
+    private static boolean declares(SourceText source, String type) {
+        return source.bare().matches("(?s).*\\b(?:class|type)\\s+" + type + "\\b.*");
+    }
+
+    private static boolean has(SourceText source, String name, int parameters) {
+        return source.functions().stream()
+                .filter(function -> Identifiers.alike(function.name(), name))
+                .map(Function::parameters)
+                .anyMatch(names -> names.size() == parameters);
+    }
+}

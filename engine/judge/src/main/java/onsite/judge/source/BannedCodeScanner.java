@@ -1,0 +1,190 @@
+package onsite.judge.source;
+
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import onsite.exercise.Ban;
+import onsite.exercise.Language;
+import onsite.exercise.Signature;
+import onsite.exercise.Submission;
+
+/// Finds where code uses what a [Ban] forbids. When in doubt, it reports nothing: rejecting honest
+/// code is worse than missing a workaround.
+public final class BannedCodeScanner {
+    /// A call of the submission's own method isn't a call of the library.
+    private static final String FOREIGN_DOT = "(?<!self|this)\\.";
+
+    /// `sum(`, but not `checksum(` or `x.sum(`.
+    private static final String NAME = "(?<![\\w.])";
+
+    private static final String ARGUMENT = "(?:[^(),\\n]|\\([^()\\n]*\\))*+";
+
+    private static final String PLUS = "\\+[+=]?|-(?!>)[-=]?";
+    private static final String ADDS = "\\b(?:Integer|Long|Double)(?:\\.|::)sum\\b|\\b(?:add|subtract|negate|increment"
+            + "|decrement)Exact\\b|\\.sum\\(\\)|\\b(?:addAndGet|getAndAdd)\\b"
+            + "|\\b(?:operator|int)\\.(?:i?add|i?sub|neg)\\b|__[ri]?(?:add|sub)__"
+            + "|\\bfsum\\b|\\b(?:bits|atomic)\\.(?:Add|Sub)\\w*|\\bBig(?:Integer|Decimal)\\b"
+            + "|\\bbig\\.\\w+|\\blen\\(range\\b";
+
+    /// Matches harmless uses of `+` and `-`: signs of constants, constant expressions, and loop counters.
+    private static final Pattern HARMLESS_SIGNS =
+            Pattern.compile("(?:[=(,<>\\[&|^*:?]|\\b(?:return|else|if|and|or))\\s*-(?=\\s*\\(?\\d)"
+                    + "|\\b\\d\\w*\\s*\\)*\\s*[-+](?=\\s*\\d)"
+                    + "|\\bfor\\s*\\(?\\s*(?:int\\s+)?(\\w+)\\s*:?=\\s*\\d+\\s*;"
+                    + "\\s*\\1\\s*[<>]=?\\s*(?:\\d+|[\\w.]*[A-Z]\\w*)\\s*;"
+                    + "\\s*(?:\\1\\s*(?:\\+\\+|--|[-+]=)|(?:\\+\\+|--)\\s*\\1)");
+
+    /// Halving an index isn't division by an element.
+    private static final String DIVIDES =
+            "//?=?(?![/=])(?!\\s*\\d)|\\b(?:floorDiv|divideExact|divideUnsigned|modInverse)\\b"
+                    + "|\\boperator\\.(?:floordiv|truediv)\\b|__r?(?:floor|true)div__"
+                    + "|\\bFraction(?=\\()|\\bbig\\.NewRat\\b|\\.(?:divide|Div|Quo)\\(|\\*\\*\\s*\\(?-1\\b";
+
+    /// Squaring with `** 2` is only a multiplication.
+    private static final String POWERS = "\\b(?:(?:Strict)?Math|math)\\.[pP]ow\\b|(?<=[\\w)] ?)\\*\\*(?!=?\\s*\\d)";
+
+    /// Matches reflective calls, which could reach any function. No solution to these problems needs one.
+    private static final String CALLS_BY_NAME = NAME
+            + "(?<!def )(?:getattr|eval|exec|__import__)\\(|\\bmethodcaller\\(|\\b__getattribute__\\b"
+            + "|\\.get(?:Declared)?Methods?\\(|\\bMethodHandles\\b|\\.MethodByName\\(";
+
+    private static final String JAVA_GROWS = "\\bnew\\s+\\w+\\s*\\[\\s*(?!\\d{1,3}\\s*]|])|\\bnew\\s+(?:\\w+\\.)*\\w*"
+            + "(?:List|Set|Map|Deque|Queue|Stack|Vector|Builder)\\b|\\.clone\\(\\)"
+            + "|\\bArrays\\.copyOf\\w*|\\.(?:toArray|toList|collect|distinct|sorted)\\(";
+    private static final String PYTHON_GROWS = NAME
+            + "(?:set|dict|list|tuple|sorted|zip|bytearray)\\(|\\b(?:Counter|deque|defaultdict"
+            + "|deepcopy)\\(|\\.copy\\(|\\.sort\\(\\s*key|\\{|=\\s*\\[|\\[[^\\]\\n]*\\bfor\\b|]\\s*\\*"
+            + "|\\w\\[[^\\[\\]\\n]*:[^\\[\\]\\n]*](?!\\s*=[^=])";
+    private static final String GO_GROWS = "\\b(?:make|append|Clone)\\(|\\bmap\\[";
+
+    private final Language language;
+    private final Signature signature;
+    private final SourceText source;
+
+    /// @param line 1-based
+    /// @param code the offending source text
+    public record Use(int line, String code) {}
+
+    public BannedCodeScanner(Submission submission, Signature signature) {
+        this.signature = signature;
+        this.language = submission.language();
+        this.source = SourceText.of(submission);
+    }
+
+    /// Finds the first violation. For [Ban#EXTRA_MEMORY], that's only the first allocation of something growable.
+    public Optional<Use> find(Ban ban) {
+        boolean bansCalls = ban != Ban.EXTRA_MEMORY && ban != Ban.CHANGING_INPUT;
+        return named(ban).or(() -> bansCalls ? first(CALLS_BY_NAME) : Optional.empty());
+    }
+
+    private Optional<Use> named(Ban ban) {
+        return switch (ban) {
+            case ADDITION ->
+                first(
+                        SourceText.blanked(HARMLESS_SIGNS, source.bare()),
+                        PLUS + "|" + ADDS + builtIn("sum") + imported("add"));
+            case DIVISION -> first(DIVIDES + builtIn("divmod") + imported("floordiv"));
+            case LIBRARY_SORT -> first(sorts());
+            case LIBRARY_BIT_COUNT ->
+                first("\\b(?:Long|Integer)(?:\\.|::)bitCount\\b|\\bOnesCount\\w*|\\.cardinality\\("
+                        + ("|" + FOREIGN_DOT + "(?:bitCount\\(\\)|bit_count\\b)")
+                        + (language == Language.PYTHON ? "|" + FOREIGN_DOT + "count\\(" : ""));
+            case LIBRARY_SQUARE_ROOT -> squareRoot();
+            case LIBRARY_POWER -> power();
+            case POWER_FUNCTION -> first(POWERS + builtIn("pow"));
+            case CHANGING_INPUT -> changedInput();
+            case EXTRA_MEMORY ->
+                first(
+                        switch (language) {
+                            case JAVA -> JAVA_GROWS;
+                            case PYTHON -> PYTHON_GROWS;
+                            case GO -> GO_GROWS;
+                        });
+        };
+    }
+
+    private Optional<Use> squareRoot() {
+        return switch (language) {
+            case JAVA -> ofBigIntegers("\\.sqrt(?:AndRemainder)?\\(\\)|\\bBigInteger::sqrt\\b");
+            case PYTHON -> first(isOwn("isqrt") ? "\\bmath\\.isqrt\\b" : "(?<!import )\\bisqrt\\b(?!\\s*=)");
+            case GO -> source.bare().contains("Float") ? Optional.empty() : ofBigIntegers("(?<!math)\\.Sqrt\\(");
+        };
+    }
+
+    private Optional<Use> power() {
+        return switch (language) {
+            case JAVA -> ofBigIntegers(FOREIGN_DOT + "modPow\\b");
+            case PYTHON -> isOwn("pow") ? Optional.empty() : first(NAME + "pow\\((?=\\*|(?:" + ARGUMENT + ",){2})");
+            case GO -> ofBigIntegers("(?<!math)\\.Exp\\(");
+        };
+    }
+
+    private Optional<Use> ofBigIntegers(String pattern) {
+        return first("\\bBigInteger\\b|\\bbig\\.").flatMap(_ -> first(pattern));
+    }
+
+    private String sorts() {
+        return switch (language) {
+            case JAVA ->
+                "\\b(?:Arrays|Collections)\\.(?:sort|parallelSort)\\b|\\.sorted\\("
+                        + (isOwn("sort") ? "" : "|\\.sort\\(");
+            case PYTHON -> FOREIGN_DOT + "sort\\(" + builtIn("sorted");
+            case GO -> "\\bsort\\.(?:Ints|Slice|SliceStable|Sort|Stable)\\(|\\bslices\\.Sort\\w*";
+        };
+    }
+
+    /// Finds a write to the entry method's first parameter, unless the code reassigns that name.
+    private Optional<Use> changedInput() {
+        Optional<String> name = source.functions().stream()
+                .filter(function -> isEntry(function.name()))
+                .flatMap(function -> function.parameters().stream().limit(1))
+                .filter(each -> each.matches("\\w+"))
+                .filter(each -> first(NAME + each + "\\s*:?=[^=]").isEmpty())
+                .findFirst();
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        String input = NAME + name.get();
+        String element = input + "\\[(?:[^\\[\\]\\n]|\\[[^\\[\\]\\n]*])*]";
+        return first(element
+                + "(?=\\s*(?:[-+*^|]?=(?!=)|\\+\\+|--))|"
+                + input
+                + "\\.sort\\(|\\b(?:Arrays\\.sort|sort\\.Ints)\\((?="
+                + input
+                + "\\))");
+    }
+
+    private boolean isEntry(String name) {
+        return signature instanceof Signature.Function function
+                && name.replace("_", "").equalsIgnoreCase(function.method().name());
+    }
+
+    /// A regex alternative that matches a call of a Python built-in, unless the code defines that name itself.
+    private String builtIn(String name) {
+        return language == Language.PYTHON && !isOwn(name) ? "|" + NAME + name + "\\(" : "";
+    }
+
+    private String imported(String name) {
+        return first("\\bfrom\\s+operator\\s+import\\b").isPresent() ? builtIn(name) : "";
+    }
+
+    private boolean isOwn(String name) {
+        return source.functions().stream().anyMatch(function -> function.name().equals(name))
+                || first(NAME + name + "\\s*=\\s*lambda\\b").isPresent();
+    }
+
+    private Optional<Use> first(String pattern) {
+        return first(source.bare(), pattern);
+    }
+
+    private static Optional<Use> first(String code, String pattern) {
+        return Pattern.compile(pattern).matcher(code).results().findFirst().map(found -> use(code, found));
+    }
+
+    private static Use use(String code, MatchResult found) {
+        long before =
+                code.substring(0, found.start()).chars().filter(c -> c == '\n').count();
+        return new Use(
+                (int) before + 1, found.group().replaceAll("^\\.|\\(\\)?$", "").strip());
+    }
+}

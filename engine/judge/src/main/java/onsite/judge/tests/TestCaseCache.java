@@ -1,0 +1,249 @@
+package onsite.judge.tests;
+
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.lang.ref.SoftReference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import onsite.exercise.Example;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.workshop.sandbox.CacheFile;
+import org.jspecify.annotations.Nullable;
+
+/// Generates each package version's tests on first use, and caches them on disk and in soft references.
+public final class TestCaseCache {
+    /// Computes expected answers with the package's reference solution.
+    public interface Reference {
+        /// @throws BrokenPackageException if the reference fails on one of them
+        List<String> answer(Problem problem, List<String> inputs)
+                throws IOException, InterruptedException, BrokenPackageException;
+    }
+
+    /// A small generated test is dropped if its answer is longer than this.
+    private static final int ANSWER_CHARACTERS_MAX = 5_000;
+
+    private final Path folder;
+    private final Path extras;
+    private final String harness;
+    private final TestSuitePool suites;
+    private final Reference reference;
+    private final Map<String, SoftReference<List<TestCase>>> inMemory = new ConcurrentHashMap<>();
+    private final Map<String, Object> locks = new ConcurrentHashMap<>();
+
+    /// @param harness the version of the harness that generates the tests
+    public TestCaseCache(Path cache, String harness, TestSuitePool suites, Reference reference) throws IOException {
+        this.folder = Files.createDirectories(cache.resolve("tests"));
+        this.extras = Files.createDirectories(cache.resolve("extra-tests"));
+        this.harness = harness;
+        this.suites = suites;
+        this.reference = reference;
+    }
+
+    /// All tests, the examples first.
+    ///
+    /// @throws BrokenPackageException if they can't be generated
+    public List<TestCase> of(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
+        String key = key(problem);
+        List<TestCase> known = remembered(key);
+        if (known != null) {
+            return known;
+        }
+        synchronized (locks.computeIfAbsent(key, missing -> new Object())) {
+            known = remembered(key);
+            if (known == null) {
+                Path file = folder.resolve(key + ".gz");
+                try {
+                    known = read(file);
+                } catch (IOException _) { // missing or damaged
+                    known = classified(problem, made(problem));
+                    write(known, file);
+                    deleteOthers(problem, file);
+                }
+                inMemory.put(key, new SoftReference<>(known));
+            }
+            return known;
+        }
+    }
+
+    /// The tests that submissions in a language get, including follow-up tests.
+    public List<TestCase> of(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
+        List<TestCase> all = of(problem);
+        boolean python = language == Language.PYTHON;
+        var skipped = new HashSet<String>();
+        for (List<TestCase> family : families(all)) {
+            List<TestCase> some = List.of();
+            if (family.getFirst().kind() == TestCase.Kind.SHAPE) { // one size for each language
+                some = python ? family.subList(1, family.size()) : family.subList(0, family.size() - 1);
+            } else if (python) {
+                int first = Math.max(1, family.size() - problem.limits().sizesPythonSkips());
+                some = family.subList(first, family.size());
+            }
+            some.forEach(test -> skipped.add(test.name()));
+        }
+        return all.stream().filter(test -> !skipped.contains(test.name())).toList();
+    }
+
+    /// More random tests than a verdict has time for, up to the given count. They aren't stored.
+    public List<TestCase> spare(Problem problem, int count)
+            throws IOException, InterruptedException, BrokenPackageException {
+        List<String> inputs = suites.ask(problem, suite -> suite.spare(count));
+        List<String> answers = reference.answer(problem, inputs);
+        return IntStream.range(0, inputs.size())
+                .mapToObj(i -> new TestCase(TestCase.Kind.RANDOM, "spare " + (i + 1), 0, inputs.get(i), answers.get(i)))
+                .toList();
+    }
+
+    /// Generates tests that don't count for a verdict.
+    public interface Maker {
+        List<TestCase> make() throws IOException, InterruptedException, BrokenPackageException;
+    }
+
+    /// Extra tests, generated once per package version and then read from disk.
+    public List<TestCase> stored(Problem problem, String name, Maker maker)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Path file = extras.resolve(
+                key(problem) + "-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".gz");
+        try {
+            return read(file);
+        } catch (IOException _) { // missing or damaged
+            List<TestCase> tests = maker.make();
+            write(tests, file);
+            deleteOthers(problem, file);
+            return tests;
+        }
+    }
+
+    private String key(Problem problem) {
+        return problem.slug() + "-" + problem.version() + "-" + harness;
+    }
+
+    private static Collection<List<TestCase>> families(List<TestCase> tests) {
+        Map<String, List<TestCase>> families = new LinkedHashMap<>();
+        for (TestCase test : tests) {
+            if (test.isSized()) {
+                // An input shape has two sizes within the standard version, and two more beyond it.
+                boolean apart = test.kind() == TestCase.Kind.SHAPE && !test.countsForVerdict();
+                String name = test.family() + (apart ? "?" : "");
+                families.computeIfAbsent(name, family -> new ArrayList<>()).add(test);
+            }
+        }
+        return families.values();
+    }
+
+    private @Nullable List<TestCase> remembered(String key) {
+        SoftReference<List<TestCase>> reference = inMemory.get(key);
+        return reference == null ? null : reference.get();
+    }
+
+    private List<TestCase> made(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
+        var unanswered = new ArrayList<>(suites.ask(problem, TestSuiteProcess::tests));
+        TinyTests tiny = TinyTests.of(problem, unanswered, suites);
+        var inputs = new ArrayList<>(unanswered.stream().map(TestCase::input).toList());
+        inputs.addAll(tiny.inputs());
+        List<String> answers = reference.answer(problem, inputs);
+        var tests = new ArrayList<TestCase>();
+        int number = 1;
+        for (Example example : problem.examples()) {
+            tests.add(new TestCase(TestCase.Kind.SAMPLE, "example " + number++, 0, example.input(), example.answer()));
+        }
+        for (int i = 0; i < unanswered.size(); i++) {
+            TestCase test = unanswered.get(i);
+            if (test.kind() == TestCase.Kind.SHAPE
+                    && !test.isSized()
+                    && answers.get(i).length() > ANSWER_CHARACTERS_MAX) {
+                continue;
+            }
+            tests.add(new TestCase(test.kind(), test.name(), test.size(), test.input(), answers.get(i)));
+        }
+        tests.addAll(tiny.kept(answers.subList(unanswered.size(), answers.size())));
+        return tests;
+    }
+
+    /// Marks the follow-up tests, which go beyond the problem's standard version. The examples never do.
+    private List<TestCase> classified(Problem problem, List<TestCase> tests)
+            throws IOException, InterruptedException, BrokenPackageException {
+        List<TestCase> others = tests.subList(problem.examples().size(), tests.size());
+        List<String> inputs = others.stream().map(TestCase::input).toList();
+        List<String> questions = suites.ask(problem, suite -> suite.followUps(inputs));
+        for (int i = 0; i < others.size(); i++) {
+            others.set(i, others.get(i).withFollowUp(questions.get(i)));
+        }
+        return List.copyOf(tests);
+    }
+
+    /// Deletes the tests of other versions, which take a megabyte each.
+    private void deleteOthers(Problem problem, Path file) throws IOException {
+        String version = "-[0-9a-f]{" + problem.version().length() + "}(-harness.*)?\\.gz";
+        try (Stream<Path> files = Files.list(file.resolveSibling("."))) {
+            for (Path other : files.toList()) {
+                String name = other.getFileName().toString();
+                if (name.matches(problem.slug() + version) && !name.startsWith(key(problem))) {
+                    Files.deleteIfExists(other);
+                }
+            }
+        }
+    }
+
+    /// Uses the fastest compression, because the user is waiting.
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream out) throws IOException {
+            super(out, 1 << 16);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+
+    private static void write(List<TestCase> tests, Path file) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new BufferedWriter(new OutputStreamWriter(new FastGzip(bytes), StandardCharsets.UTF_8))) {
+            for (TestCase test : tests) {
+                out.append(test.kind().name()).append('\n');
+                out.append(test.name()).append('\n');
+                out.append(Integer.toString(test.size())).append('\n');
+                out.append(test.input()).append('\n');
+                out.append(test.expected()).append('\n');
+                out.append(test.followUp()).append('\n');
+            }
+        }
+        CacheFile.write(file, bytes.toByteArray());
+    }
+
+    private static List<TestCase> read(Path file) throws IOException {
+        var tests = new ArrayList<TestCase>();
+        try (var in = new BufferedReader(
+                new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
+            for (String kind = in.readLine(); kind != null; kind = in.readLine()) {
+                tests.add(new TestCase(
+                        TestCase.Kind.valueOf(kind),
+                        in.readLine(),
+                        Integer.parseInt(in.readLine()),
+                        in.readLine(),
+                        in.readLine(),
+                        in.readLine()));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + " is damaged", e);
+        }
+        return List.copyOf(tests);
+    }
+}

@@ -1,0 +1,128 @@
+package onsite.judge.tests;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import onsite.exercise.Problem;
+import onsite.workshop.language.CompileWorkers;
+import onsite.workshop.language.JavaToolchain;
+import org.jspecify.annotations.Nullable;
+
+/// An LRU pool of running `Tests.java` processes, so that checkers respond immediately. Thread-safe; requests for
+/// different packages run concurrently.
+public final class TestSuitePool implements AutoCloseable {
+    private static final int RUNNING_MAX = 4;
+
+    private final CompileWorkers compiler;
+    private final JavaToolchain jdk;
+    private final Map<String, PoolEntry> places = new LinkedHashMap<>(16, 0.75f, true);
+
+    public TestSuitePool(CompileWorkers compiler, JavaToolchain jdk) {
+        this.compiler = compiler;
+        this.jdk = jdk;
+    }
+
+    /// A callback that uses a process while the pool keeps it open.
+    public interface Question<T> {
+        T ask(TestSuiteProcess suite) throws IOException, BrokenPackageException;
+    }
+
+    /// One package's entry in the pool. Its monitor is held during a request.
+    private static final class PoolEntry {
+        private @Nullable TestSuiteProcess suite;
+
+        private volatile long askedAt = System.nanoTime();
+
+        /// Whether it was evicted, for another package or for being idle.
+        private boolean givenUp;
+
+        void close() {
+            if (suite != null) {
+                suite.close();
+                suite = null;
+            }
+        }
+    }
+
+    public <T> T ask(Problem problem, Question<T> question)
+            throws IOException, InterruptedException, BrokenPackageException {
+        while (true) {
+            PoolEntry entry = place(problem);
+            synchronized (entry) {
+                if (!entry.givenUp) {
+                    return ask(entry, problem, question);
+                }
+            }
+        }
+    }
+
+    private <T> T ask(PoolEntry entry, Problem problem, Question<T> question)
+            throws IOException, InterruptedException, BrokenPackageException {
+        try {
+            return question.ask(running(entry, problem));
+        } catch (IOException e) {
+            entry.close();
+            return question.ask(running(entry, problem)); // somebody may have ended it
+        }
+    }
+
+    private TestSuiteProcess running(PoolEntry entry, Problem problem)
+            throws IOException, InterruptedException, BrokenPackageException {
+        TestSuiteProcess suite = entry.suite;
+        if (suite == null || !suite.isAlive()) {
+            suite = TestSuiteProcess.open(problem, compiler, jdk);
+            entry.suite = suite;
+        }
+        return suite;
+    }
+
+    private PoolEntry place(Problem problem) {
+        String key = problem.slug() + " " + problem.version() + " " + problem.directory();
+        PoolEntry entry;
+        PoolEntry eldest = null;
+        synchronized (places) {
+            entry = places.computeIfAbsent(key, missing -> new PoolEntry());
+            entry.askedAt = System.nanoTime();
+            if (places.size() > RUNNING_MAX) {
+                var first = places.entrySet().iterator();
+                eldest = first.next().getValue();
+                first.remove();
+            }
+        }
+        if (eldest != null) {
+            giveUp(eldest);
+        }
+        return entry;
+    }
+
+    /// Stops the processes that have been idle for this long. Each uses 100 MB or more.
+    public void closeUnused(Duration time) {
+        List<PoolEntry> unused;
+        synchronized (places) {
+            unused = places.values().stream()
+                    .filter(entry -> System.nanoTime() - entry.askedAt > time.toNanos())
+                    .toList();
+            places.values().removeAll(unused);
+        }
+        unused.forEach(TestSuitePool::giveUp);
+    }
+
+    private static void giveUp(PoolEntry entry) {
+        synchronized (entry) { // waits for whoever asks it
+            entry.givenUp = true;
+            entry.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        List<PoolEntry> all;
+        synchronized (places) {
+            all = List.copyOf(places.values());
+            places.clear();
+        }
+        all.forEach(TestSuitePool::giveUp);
+    }
+}

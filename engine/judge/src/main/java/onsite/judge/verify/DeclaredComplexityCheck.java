@@ -1,0 +1,87 @@
+package onsite.judge.verify;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import onsite.catalog.PackagedSubmission;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Problem;
+import onsite.exercise.TestScope;
+import onsite.judge.AcceptedSolutions;
+import onsite.judge.Judge;
+
+/// Checks the time complexity in `problem.yaml` against the accepted solutions. Their verdict runs are usually enough;
+/// a doubtful one is measured at more sizes, and reported only if it contradicts the claim twice.
+final class DeclaredComplexityCheck {
+    private final Judge judge;
+    private final AcceptedSolutions solutions;
+
+    DeclaredComplexityCheck(Judge judge, AcceptedSolutions solutions) {
+        this.judge = judge;
+        this.solutions = solutions;
+    }
+
+    /// @param accepted solutions with the verdicts' own runs
+    /// @return a sentence for each solution that contradicts the claim
+    List<String> contradictions(Problem problem, Map<PackagedSubmission, Judgement> accepted)
+            throws IOException, InterruptedException {
+        Map<PackagedSubmission, Optional<Growth>> shown = new LinkedHashMap<>();
+        accepted.forEach((solution, judgement) ->
+                shown.put(solution, judgement.complexity().flatMap(MeasuredComplexity::measured)));
+        Optional<PackagedSubmission> reference = accepted.keySet().stream()
+                .filter(each -> each.file().equals(solutions.referenceFile(problem)))
+                .findFirst();
+        List<String> contradictions = new ArrayList<>();
+        for (PackagedSubmission solution : doubted(problem.complexity().time(), shown, reference)) {
+            if (contradiction(problem, solution).isPresent()) {
+                contradiction(problem, solution).ifPresent(contradictions::add);
+            }
+        }
+        return contradictions;
+    }
+
+    /// The solutions to measure again: each that shows a different class than claimed, and the reference if none
+    /// shows the claimed one.
+    ///
+    /// @param shown the class that each solution's verdict run shows, if any
+    static <T> List<T> doubted(Growth claimed, Map<T, Optional<Growth>> shown, Optional<T> reference) {
+        List<T> doubted = new ArrayList<>();
+        shown.forEach((solution, growth) -> {
+            if (growth.filter(other -> other != claimed).isPresent()) {
+                doubted.add(solution);
+            }
+        });
+        if (!shown.containsValue(Optional.of(claimed))) {
+            reference.filter(solution -> !doubted.contains(solution)).ifPresent(doubted::add);
+        }
+        return doubted;
+    }
+
+    /// Measures an accepted solution fully, and describes how it contradicts `problem.yaml`. Empty unless the
+    /// result is conclusive.
+    private Optional<String> contradiction(Problem problem, PackagedSubmission packaged)
+            throws IOException, InterruptedException {
+        return judge.judge(
+                        problem, AcceptedSolutions.read(problem, packaged), new TestScope.All(), JudgingListener.NONE)
+                .complexity()
+                .flatMap(complexity -> complexity
+                        .measured()
+                        .filter(measured -> measured != complexity.expected())
+                        .map(measured -> "problem.yaml says time "
+                                + complexity.expected().notation()
+                                + ", but over the scale family "
+                                + problem.directory().relativize(packaged.file())
+                                + " grows like "
+                                + measured.notation()
+                                + " (exponent "
+                                + String.format(Locale.ROOT, "%.2f", complexity.exponent())
+                                + ")"));
+    }
+}

@@ -1,0 +1,45 @@
+package onsite.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.judge.explain.SlowGrowthMeter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QuadraticTimeCheckTest {
+    @ParameterizedTest
+    @CsvSource({
+        "QUADRATIC, 1.98, true",
+        "CUBIC, 2.9, true",
+        "QUADRATIC, 1.7, false",
+        "LINEAR, 1.6, false",
+        ", 2.0, false"
+    })
+    void onlyClearlyQuadraticGrowthIsRejected(Growth measured, double exponent, boolean rejected) {
+        var growth = new MeasuredComplexity(Growth.LINEAR, Optional.ofNullable(measured), exponent, List.of());
+
+        assertThat(QuadraticTimeCheck.isQuadratic(growth)).isEqualTo(rejected);
+    }
+
+    /// Microseconds at sizes that double, and at four times the last one.
+    @ParameterizedTest
+    @CsvSource({
+        "2900 5353 17171 62427 927157, true", // a linear part and a quadratic one
+        "3000 6000 12000 24000 900000, false", // linear, with one long garbage collection
+        "3000 6000 17000 50000 420000, false" // linear, with more and more cache misses
+    })
+    void theSmallestSizeDoesNotHideQuadraticGrowth(String times, boolean rejected) {
+        var sizes = List.of(3_125, 6_250, 12_500, 25_000, 100_000).iterator();
+        var growth = new MeasuredComplexity(Growth.LINEAR, Optional.empty(), 0, List.of());
+        for (String micros : times.split(" ", -1)) {
+            growth = SlowGrowthMeter.with(growth, sizes.next(), Long.parseLong(micros));
+        }
+
+        assertThat(QuadraticTimeCheck.isQuadratic(growth)).isFalse();
+        assertThat(QuadraticTimeCheck.ifQuadratic(growth).isPresent()).isEqualTo(rejected);
+    }
+}

@@ -1,0 +1,41 @@
+package onsite.judge.tests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Optional;
+import onsite.catalog.Catalog;
+import onsite.exercise.Problem;
+import onsite.exercise.Slug;
+import onsite.workshop.language.CompileWorkers;
+import onsite.workshop.language.JavaToolchain;
+import onsite.workshop.sandbox.Sandboxes;
+import onsite.workshop.sandbox.SharedLibraries;
+import org.junit.jupiter.api.Test;
+
+class TestSuiteProcessTest {
+    private static final Problem TWO_SUM =
+            Catalog.read(Path.of("../../content")).problem(new Slug("two-sum")).orElseThrow();
+
+    @Test
+    void thePackageStillAnswersAfterItsTestsWereTooLarge() throws Exception {
+        Path cache = Files.createDirectories(Path.of("target/judge-cache").toAbsolutePath());
+        var libraries = new SharedLibraries(cache);
+        try (var sandbox = Sandboxes.open(cache, libraries, new ArrayList<>())) {
+            var jdk = new JavaToolchain(sandbox, libraries, cache);
+            try (var compiler = new CompileWorkers(jdk, 1, true);
+                    var suites = new TestSuitePool(compiler, jdk)) {
+                assertThatThrownBy(() -> suites.ask(TWO_SUM, suite -> suite.tests(1_000)))
+                        .isInstanceOf(BrokenPackageException.class)
+                        .hasMessageContaining("make the scale family smaller");
+
+                String input = TWO_SUM.examples().getFirst().input();
+                Optional<String> complaint = suites.ask(TWO_SUM, suite -> suite.valid(input));
+                assertThat(complaint).isEmpty();
+            }
+        }
+    }
+}

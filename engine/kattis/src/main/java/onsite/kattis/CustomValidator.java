@@ -1,0 +1,183 @@
+package onsite.kattis;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.exercise.Judgement.CompilerMessage;
+import onsite.workshop.Slot;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.StdioLanguage;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.RunLimits;
+import onsite.workshop.run.StdinSource;
+import onsite.workshop.run.StdioRun;
+import onsite.workshop.run.StdioRunner;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
+
+/// A package's custom validator, compiled and ready to run.
+final class CustomValidator implements AutoCloseable {
+    static final int ACCEPTS = 42;
+    private static final int REJECTS = 43;
+    private static final Path INPUT = Path.of("/judge/test.in");
+    private static final Path ANSWER = Path.of("/judge/test.ans");
+    private static final int PROCESSES = 32;
+
+    private final String name;
+    private final StdioProgram program;
+    private final StdioRunner runner;
+    private final KattisLimits limits;
+    private final Slot slot;
+
+    private CustomValidator(String name, StdioProgram program, StdioRunner runner, KattisLimits limits, Slot slot) {
+        this.name = name;
+        this.program = program;
+        this.runner = runner;
+        this.limits = limits;
+        this.slot = slot;
+    }
+
+    /// @throws UnusablePackageException if its language isn't available here, or it doesn't compile
+    static CustomValidator build(ProgramSource source, KattisPackage.Contents pack, Slot slot)
+            throws UnusablePackageException, IOException, InterruptedException {
+        StdioLanguage language = switch (source.language()) {
+            case ProgramSource.SourceLanguage.Known(var known) ->
+                slot.languages().of(known);
+            case ProgramSource.SourceLanguage.C c -> slot.languages().c();
+            case ProgramSource.SourceLanguage.Cpp cpp -> slot.languages().cpp();
+            case ProgramSource.SourceLanguage.Other(String label) ->
+                throw new UnusablePackageException(
+                        "the validator " + source.name() + " is in " + label + ", which is not supported");
+        };
+        Optional<String> missing = language.missing();
+        if (missing.isPresent()) {
+            throw new UnusablePackageException("the validator "
+                    + source.name()
+                    + " is in "
+                    + source.label()
+                    + ", which is not supported on this machine: "
+                    + missing.get());
+        }
+        return switch (language.build(
+                pack.constants().in(source.files()),
+                Optional.empty(),
+                pack.limits().validationMemoryBytes())) {
+            case Compilation.Done(StdioProgram program) ->
+                new CustomValidator(source.name(), program, slot.runner(), pack.limits(), slot);
+            case Compilation.Rejected(List<CompilerMessage> messages) ->
+                throw new UnusablePackageException("the validator "
+                        + source.name()
+                        + " can't be compiled: "
+                        + messages.stream()
+                                .limit(3)
+                                .map(m -> m.file() + ":" + m.line() + ": " + m.message())
+                                .collect(Collectors.joining("; ")));
+        };
+    }
+
+    String name() {
+        return name;
+    }
+
+    /// The validator's result for one output.
+    ///
+    /// @param accepts empty if the validator itself failed
+    /// @param sentence why it failed, or else its report
+    record Finding(Optional<Boolean> accepts, String sentence, Map<String, String> feedback) {}
+
+    Finding judge(PackagedTest test, StdinSource output) throws IOException, InterruptedException {
+        try (TestCopies copies = TestCopies.of(test, slot)) {
+            return finding(runner.run(launch(test, copies, Duration.ZERO), output));
+        }
+    }
+
+    /// Runs interactively against a submission.
+    InteractiveRun talk(PackagedTest test, LaunchSpec submission) throws IOException, InterruptedException {
+        try (TestCopies copies = TestCopies.of(test, slot)) {
+            return InteractiveRun.of(
+                    runner,
+                    submission,
+                    launch(test, copies, submission.allowance().wall()));
+        }
+    }
+
+    /// Explains why this input validator rejects an input; empty if it accepts it.
+    Optional<String> refusal(PackagedTest test) throws IOException, InterruptedException {
+        var arguments = new ArrayList<>(test.inputArguments(ProgramSource.baseName(name)));
+        arguments.addAll(test.arguments());
+        var launch = new LaunchSpec(program, arguments, List.of(), Optional.empty(), allowance(Duration.ZERO));
+        StdioRun run = runner.run(launch, StdinSource.of(test.input()));
+        if (run.endedByItself() && run.exit().status() == ACCEPTS) {
+            return Optional.empty();
+        }
+        String said = (run.errors().beginning(300) + " " + run.output().beginning(300)).strip();
+        return Optional.of(how(run) + (said.isEmpty() ? "" : ": " + said));
+    }
+
+    private LaunchSpec launch(PackagedTest test, TestCopies copies, Duration besides) {
+        var arguments = new ArrayList<>(List.of(INPUT.toString(), ANSWER.toString(), copies.feedback()));
+        arguments.addAll(test.validatorArguments(ProgramSource.baseName(name)));
+        return new LaunchSpec(
+                program,
+                arguments,
+                List.of(new Mount(copies.input(), INPUT), new Mount(copies.answer(), ANSWER)),
+                Optional.of(copies.feedback()),
+                allowance(besides));
+    }
+
+    /// @param besides extra wall time for waiting on the submission
+    private RunLimits allowance(Duration besides) {
+        Duration time = limits.validationTime();
+        return new RunLimits(
+                time,
+                besides.plus(time.multipliedBy(2)).plusSeconds(5),
+                limits.validationMemoryBytes(),
+                limits.validationOutputBytes(),
+                PROCESSES);
+    }
+
+    /// Only exit codes 42 and 43 are verdicts. Any other, including 0, means that the validator failed.
+    Finding finding(StdioRun run) {
+        String report = report(run);
+        if (run.endedByItself() && run.exit().status() == ACCEPTS) {
+            return new Finding(Optional.of(true), report, run.feedback());
+        }
+        if (run.endedByItself() && run.exit().status() == REJECTS) {
+            return new Finding(Optional.of(false), report, run.feedback());
+        }
+        String said = run.errors().beginning(400).strip();
+        return new Finding(
+                Optional.empty(),
+                "the validator " + name + " " + how(run) + (said.isEmpty() ? "" : ": " + said),
+                run.feedback());
+    }
+
+    private String how(StdioRun run) {
+        return switch (run.ending()) {
+            case COMPLETE, DIED ->
+                run.exit().signalled()
+                        ? "was ended by signal " + run.exit().signal()
+                        : "ended with status " + run.exit().status() + ", and only 42 and 43 are answers";
+            case CPU, WALL, FAILED -> "did not end within " + RunFailure.shown(limits.validationTime());
+            case OUTPUT, ANSWERS -> "wrote more than " + (limits.validationOutputBytes() >> 20) + " MiB";
+            case MEMORY -> "held more than " + (limits.validationMemoryBytes() >> 20) + " MiB";
+        };
+    }
+
+    private static String report(StdioRun run) {
+        String judge = run.feedback().getOrDefault("judgemessage.txt", "").strip();
+        String team = run.feedback().getOrDefault("teammessage.txt", "").strip();
+        String report = judge.isEmpty() ? team : judge;
+        return report.length() <= 2_000 ? report : report.substring(0, 2_000) + "…";
+    }
+
+    @Override
+    public void close() {
+        program.close();
+    }
+}

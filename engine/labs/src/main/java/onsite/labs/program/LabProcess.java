@@ -1,0 +1,267 @@
+package onsite.labs.program;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.JsonValues;
+import onsite.labs.world.ServerAction;
+import onsite.labs.world.SimulatedRun;
+import onsite.workshop.Slot;
+import onsite.workshop.language.StdioProgram;
+import onsite.workshop.run.LaunchSpec;
+import onsite.workshop.run.ProgramGroup;
+import onsite.workshop.run.RunLimits;
+import onsite.workshop.run.RunningProgram;
+import onsite.workshop.run.StdioRun;
+import org.jspecify.annotations.Nullable;
+
+/// The candidate's code, running in its sandbox. One process hosts the servers of many runs, and gets the next call of
+/// each in one batch, because a round trip to the process costs more than most calls.
+///
+/// The driver first prints `ready`, or `refused LINE "why"`. Then Onsite writes a line for each call, and an empty one:
+/// `PLACE CLOCK LUCK METHOD ARGUMENTS`, where `LUCK` is a random seed, and `ROOM` if the disk is full. After a `!`, the
+/// driver also reports the server's fields. For each call, the driver prints its [ServerAction]s and an empty line. It
+/// prints `stuck LINE` if a call doesn't return, and `shared NAME` if a global variable has changed. Tabs separate
+/// fields.
+public final class LabProcess implements AutoCloseable {
+    private static final int TOGETHER = 64;
+    private static final int ACTIONS_MAX = 20_000;
+    private static final long RENEWAL_NANOS = 100_000_000;
+
+    /// The limits for one batch of calls. The drivers detect most infinite loops sooner, and report the line.
+    private static final RunLimits ALLOWANCE =
+            new RunLimits(Duration.ofSeconds(4), Duration.ofSeconds(8), LabCompiler.MEMORY_BYTES, 16 << 20, 4);
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
+    private static final Map<String, ServerAction.Kind> KINDS = Stream.of(ServerAction.Kind.values())
+            .collect(Collectors.toMap(it -> it.name().toLowerCase(Locale.ROOT), it -> it));
+
+    /// Thrown when the process hangs or dies in a call, which aborts all runs in progress.
+    public static final class Halted extends Exception {
+        private final transient List<SimulatedRun> suspects;
+
+        private Halted(List<SimulatedRun> suspects) {
+            super("the program has ended");
+            this.suspects = List.copyOf(suspects);
+        }
+
+        /// Returns the runs that may be at fault. A single one has already failed; otherwise, replay each alone
+        /// to find out.
+        public List<SimulatedRun> suspects() {
+            return suspects;
+        }
+    }
+
+    private record Driver(ProgramGroup job, RunningProgram program, BoundedLineReader lines) {}
+
+    private final Slot slot;
+    private final LabSource source;
+    private final StdioProgram built;
+    private @Nullable Driver process;
+    private long renewed;
+    private long calls;
+    private long earlierCpuNanos;
+
+    private LabProcess(Slot slot, LabSource source, StdioProgram built) {
+        this.slot = slot;
+        this.source = source;
+        this.built = built;
+    }
+
+    /// @throws IOException if the language isn't installed, or our own infrastructure failed
+    public static LabProcess of(Slot slot, LabSource source)
+            throws IOException, InterruptedException, CodeRejectedException {
+        return new LabProcess(slot, source, LabCompiler.of(slot, source));
+    }
+
+    /// The number of calls handled so far.
+    public long calls() {
+        return calls;
+    }
+
+    public Duration cpu() {
+        return Duration.ofNanos(earlierCpuNanos + (process == null ? 0 : process.program.cpuNanos()));
+    }
+
+    /// Executes runs to completion. They're interleaved, so they may finish out of order.
+    ///
+    /// @param runs polled whenever a slot is free
+    public void play(Iterator<SimulatedRun> runs, Consumer<SimulatedRun> ended)
+            throws IOException, InterruptedException, CodeRejectedException, Halted {
+        Driver running = started();
+        @Nullable SimulatedRun[] places = new SimulatedRun[TOGETHER];
+        var asked = new ArrayList<SimulatedRun>();
+        var batch = new StringBuilder();
+        do {
+            asked.clear();
+            batch.setLength(0);
+            for (int i = 0; i < TOGETHER; i++) {
+                SimulatedRun run = places[i];
+                while (run != null || runs.hasNext()) {
+                    run = run == null ? runs.next() : run;
+                    Optional<HandlerCall> call = run.next();
+                    if (call.isPresent()) {
+                        batch.append(run.needsFields(call.get()) ? "!" : "");
+                        write(batch.append(i), call.get());
+                        asked.add(run);
+                        break;
+                    }
+                    ended.accept(run);
+                    run = null;
+                }
+                places[i] = run;
+            }
+            exchange(running, batch, asked);
+        } while (!asked.isEmpty());
+    }
+
+    private static void write(StringBuilder batch, HandlerCall call) {
+        batch.append(call.server()).append('\t').append(call.clock()).append('\t');
+        batch.append(call.luck()).append('\t').append(call.method()).append('\t');
+        batch.append(call.arguments());
+        call.room().ifPresent(room -> batch.append('\t').append(room));
+        batch.append('\n');
+    }
+
+    private void exchange(Driver running, StringBuilder batch, List<SimulatedRun> asked)
+            throws IOException, InterruptedException, CodeRejectedException, Halted {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (asked.isEmpty()) {
+            return;
+        }
+        if (System.nanoTime() - renewed > RENEWAL_NANOS) {
+            renewed = System.nanoTime();
+            running.program.renew();
+        }
+        try {
+            running.program.input().write(batch.append('\n').toString().getBytes(StandardCharsets.UTF_8));
+            running.program.input().flush();
+            for (SimulatedRun run : asked) {
+                run.did(actions(running.lines, run));
+            }
+            calls += asked.size();
+        } catch (IOException _) {
+            String how = how(running);
+            if (asked.size() == 1) {
+                asked.getFirst().stuck(how, 0);
+            }
+            throw new Halted(asked);
+        }
+    }
+
+    private List<ServerAction> actions(BoundedLineReader lines, SimulatedRun run)
+            throws IOException, CodeRejectedException, Halted {
+        var actions = new ArrayList<ServerAction>();
+        for (String line = lines.next(); !line.isEmpty(); line = lines.next()) {
+            String[] fields = line.split("\t", -1);
+            ServerAction.Kind kind = KINDS.get(fields[0]);
+            boolean numbered =
+                    kind == ServerAction.Kind.AFTER || kind == ServerAction.Kind.FAIL || kind == ServerAction.Kind.READ;
+            if (kind != null
+                    && fields.length == 4
+                    && actions.size() < ACTIONS_MAX
+                    && (!numbered || isNumber(fields[1], kind))) {
+                actions.add(new ServerAction(kind, fields[1], fields[2], fields[3]));
+            } else if (line.matches("stuck\t\\d{1,6}")) {
+                run.stuck("doesn't return from", Integer.parseInt(fields[1]));
+                stop();
+                throw new Halted(List.of(run));
+            } else {
+                throw fields[0].equals("shared") && fields.length == 2
+                        ? shared(fields[1])
+                        : new CodeRejectedException(
+                                source,
+                                0,
+                                "Your code writes to standard output directly. Use your language's normal print function.");
+            }
+        }
+        return actions;
+    }
+
+    private static boolean isNumber(String text, ServerAction.Kind kind) {
+        int digitsMax = kind == ServerAction.Kind.READ ? 9 : 6;
+        return NUMBER.matcher(text).matches() && (kind == ServerAction.Kind.AFTER || text.length() <= digitsMax);
+    }
+
+    private CodeRejectedException shared(String variable) {
+        String name = variable.substring(variable.lastIndexOf('.') + 1);
+        var declared = Pattern.compile("\\b" + Pattern.quote(name) + "\\b").matcher(source.bare());
+        return new CodeRejectedException(
+                source,
+                declared.find() ? source.lineAt(declared.start()) : 0,
+                "Your code changes %s, which all servers would share. Real servers share no memory, so keep it in your object."
+                        .formatted(variable));
+    }
+
+    /// Kills the process, and returns a phrase that says why it didn't respond.
+    private String how(Driver running) throws IOException, InterruptedException {
+        running.program.kill();
+        StdioRun run = running.program.await();
+        stop();
+        String errors = run.requireStarted().errors().beginning(2_000);
+        if (run.exit().outOfMemory() || errors.contains("out of memory")) {
+            return "runs out of memory in";
+        }
+        return switch (run.ending()) {
+            case MEMORY -> "runs out of memory in";
+            case OUTPUT -> "prints without end in";
+            case CPU, WALL -> "doesn't return from";
+            default -> errors.contains("stack overflow") ? "recurses without end in" : "ends the whole program in";
+        };
+    }
+
+    private Driver started() throws IOException, InterruptedException, CodeRejectedException {
+        if (process != null) {
+            process.program.renew();
+            if (!process.program.ended().isDone()) {
+                return process;
+            }
+            stop();
+        }
+        ProgramGroup job = slot.runner().job();
+        RunningProgram program = job.start(new LaunchSpec(built, List.of(), List.of(), Optional.empty(), ALLOWANCE));
+        var started = new Driver(job, program, new BoundedLineReader(program.output()));
+        process = started;
+        String[] first;
+        try {
+            do {
+                first = started.lines.next().split("\t", -1); // global variables may print
+            } while (!first[0].equals("ready") && !first[0].equals("refused"));
+        } catch (IOException _) {
+            throw new CodeRejectedException(
+                    source, 0, "Your code " + how(started) + " what it does before the first constructor.");
+        }
+        if (first.length == 3 && first[1].matches("\\d{1,6}")) {
+            throw new CodeRejectedException(
+                    source, Integer.parseInt(first[1]), String.valueOf(JsonValues.parse(first[2])));
+        }
+        return started;
+    }
+
+    private void stop() {
+        if (process != null) {
+            earlierCpuNanos += process.program.cpuNanos();
+            process.job.close();
+            process = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        stop();
+        built.close();
+    }
+}

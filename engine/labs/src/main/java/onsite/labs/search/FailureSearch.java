@@ -1,0 +1,163 @@
+package onsite.labs.search;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import onsite.labs.program.CodeRejectedException;
+import onsite.labs.program.LabProcess;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.RandomFaultInjector;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryScript;
+
+/// Searches for a failing run: first without faults, then with variations of known failing stories, and then at random.
+public final class FailureSearch {
+    /// The number of stories without injected faults.
+    public static final int CALM = 12;
+
+    /// A program that needs more CPU time than this for every 1,000 stories gets no verdict.
+    private static final Duration CPU_MAX = Duration.ofMinutes(2);
+
+    /// @param known the shortest failing stories of the broken versions
+    /// @param stories the number of random ones
+    /// @param order a seed; a different one tries different stories
+    public record Plan(List<Story> known, int stories, long order) {
+        /// Only the stories without injected faults.
+        public static final Plan CALM_ONLY = new Plan(List.of(), 0, 0);
+
+        public Plan {
+            known = List.copyOf(known);
+        }
+
+        public int total(LabRules rules) {
+            return CALM + rules.variations() * known.size() + stories;
+        }
+    }
+
+    private final LabRules rules;
+    private final LabProcess program;
+    private final Plan plan;
+    private final IntConsumer progress;
+    private final Map<String, Double> habits = new TreeMap<>();
+    private Optional<SimulatedRun> simplest = Optional.empty();
+    private int passed;
+    private int undecided;
+    private boolean tooSlow;
+
+    /// @param progress gets the number of stories that have passed
+    public FailureSearch(LabRules rules, LabProcess program, Plan plan, IntConsumer progress) {
+        this.rules = rules;
+        this.program = program;
+        this.plan = plan;
+        this.progress = progress;
+    }
+
+    /// The number of stories that passed before the first failure.
+    public int passed() {
+        return passed;
+    }
+
+    /// The number of passed stories on which a checker gave up.
+    public int undecided() {
+        return undecided;
+    }
+
+    /// Whether it stopped early, because the program takes too long.
+    public boolean wasTooSlow() {
+        return tooSlow;
+    }
+
+    /// Runs the search, and returns the simplest of the first failing runs.
+    public Optional<SimulatedRun> run()
+            throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
+        play(CALM, this::calm);
+        play(rules.variations() * plan.known().size(), this::varied);
+        play(plan.stories(), this::atRandom);
+        return simplest;
+    }
+
+    /// Plays `count` runs. After a failure, those in progress still finish, because a simpler one shrinks faster.
+    private void play(int count, IntFunction<SimulatedRun> each)
+            throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
+        Iterator<SimulatedRun> runs = new Iterator<>() {
+            private int number;
+
+            @Override
+            public boolean hasNext() {
+                return number < count && simplest.isEmpty() && !tooSlow;
+            }
+
+            @Override
+            public SimulatedRun next() {
+                return each.apply(number++);
+            }
+        };
+        try {
+            program.play(runs, this::ended);
+        } catch (LabProcess.Halted halted) {
+            if (simplest.isEmpty()) { // otherwise, we already know a mistake
+                throw halted;
+            }
+        }
+    }
+
+    private void ended(SimulatedRun run) {
+        if (run.mistake().isPresent()) {
+            simplest = simplest.filter(best -> size(best) <= size(run)).or(() -> Optional.of(run));
+        } else if (simplest.isEmpty()) {
+            if (passed < CALM) {
+                run.actionCounts().forEach((kind, times) -> habits.merge(kind, (double) times / CALM, Double::sum));
+            }
+            undecided += run.isUndecided() ? 1 : 0;
+            if (++passed % 16 == 0) {
+                progress.accept(passed);
+                tooSlow = program.cpu().compareTo(CPU_MAX.multipliedBy(1 + plan.total(rules) / 1_000)) > 0;
+            }
+        }
+    }
+
+    private static int size(SimulatedRun run) {
+        return run.story().requests().size() + 2 * run.faults().size();
+    }
+
+    private SimulatedRun calm(int number) {
+        return SimulatedRun.of(rules, rules.story(random(0, number), 2 + number));
+    }
+
+    /// Returns each known story unchanged, and then variations. Half of them get one or two more faults.
+    private SimulatedRun varied(int number) {
+        Story known = plan.known().get(number % plan.known().size());
+        int round = number / plan.known().size();
+        Random random = random(1, number);
+        Story story = round == 0 ? known : StoryMutator.of(known, random);
+        return round % 2 == 0
+                ? SimulatedRun.of(rules, story)
+                : SimulatedRun.of(rules, story, new RandomFaultInjector(rules, random, 1 + random.nextInt(2), habits));
+    }
+
+    private SimulatedRun atRandom(int number) {
+        Random random = random(2, number);
+        Story story = rules.story(random, 2 + number % 12);
+        Optional<Consumer<StoryScript>> director = rules.director(random);
+        if (director.isPresent()) {
+            var little = new RandomFaultInjector(rules, random, random.nextInt(3) == 0 ? 2 : 0, habits);
+            return SimulatedRun.directed(rules, story.servers(), story.seed(), little, director.get());
+        }
+        var chaos = new RandomFaultInjector(rules, random, 1 + random.nextInt(8), habits);
+        return SimulatedRun.of(rules, chaos.prepared(story), chaos);
+    }
+
+    /// Scrambles the seed, because adjacent seeds give nearly the same first numbers.
+    private Random random(int part, int number) {
+        return new Random(((plan.order() * 3 + part) * 1_000_003 + number) * 0x9E3779B97F4A7C15L >>> 16);
+    }
+}

@@ -1,0 +1,70 @@
+package onsite.labs.world;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/// The faults of one run, and the time at which they all heal.
+final class FaultSchedule {
+    private final List<Fault> all = new ArrayList<>();
+    private final List<Fault> view = Collections.unmodifiableList(all);
+    private int calmSince = Fault.FOREVER;
+
+    void add(Fault fault) {
+        all.add(fault);
+    }
+
+    /// Ends a fault early, or removes it if it wouldn't have begun by then.
+    void shorten(Fault fault, int until) {
+        int place = all.indexOf(fault);
+        if (place >= 0 && until <= fault.at()) {
+            all.remove(place);
+        } else if (place >= 0 && until < fault.until()) {
+            all.set(place, fault.during(fault.at(), until));
+        }
+    }
+
+    List<Fault> all() {
+        return view;
+    }
+
+    int calmSince() {
+        return calmSince;
+    }
+
+    void calmDown(int now) {
+        calmSince = now;
+    }
+
+    boolean isActive(Fault fault, int now) {
+        return fault.lasts(now) && (now < calmSince || fault.until() == Fault.FOREVER);
+    }
+
+    /// Returns the time by which every fault has begun, and every temporary crash or pause has ended.
+    int quiet() {
+        int quiet = 0;
+        for (Fault fault : all) {
+            boolean stops = fault.kind() == Fault.Kind.CRASH || fault.kind() == Fault.Kind.PAUSE;
+            quiet = Math.max(quiet, stops && fault.until() != Fault.FOREVER ? fault.until() : fault.at() + 1);
+        }
+        return quiet;
+    }
+
+    /// Sums the amounts of the server's active faults of this kind.
+    int amount(Fault.Kind kind, String server, int now) {
+        int amount = 0;
+        for (Fault fault : all) {
+            amount += fault.hits(kind, server) && isActive(fault, now) ? fault.amount() : 0;
+        }
+        return amount;
+    }
+
+    boolean isLuckShared(int now) {
+        for (Fault fault : all) {
+            if (fault.kind() == Fault.Kind.SAME_LUCK && isActive(fault, now)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,6 +1,0 @@
-package onsite.labs.world;
-
-/// A snapshot of a server's state after a call that the rules [inspect][Rules#inspects].
-///
-/// @param fields the values of its object's fields as JSON, one per line, cut off at a depth of about five levels
-public record Memory(int at, String server, String fields, int diskBytes) {}

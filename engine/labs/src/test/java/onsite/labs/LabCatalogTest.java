@@ -1,0 +1,68 @@
+package onsite.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import onsite.catalog.Diagnostic;
+import onsite.labs.world.Story;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LabCatalogTest {
+    @TempDir
+    private Path root;
+
+    @Test
+    void everyLabLoadsWithHintsAndFairStoriesThatSurviveJson() {
+        assertThat(Fixture.LABS.diagnostics()).isEmpty();
+        assertThat(Fixture.LABS.labs()).isNotEmpty();
+        for (Lab lab : Fixture.LABS.labs().values()) {
+            for (Stage stage : lab.stages()) {
+                String name = lab.slug() + " " + stage.number();
+                assertThat(stage.hints()).as(name).hasSizeGreaterThan(1);
+                assertThat(stage.known()).as(name).hasSameSizeAs(stage.broken()).allMatch(stage.rules()::isFair);
+                for (int seed = 0; seed < 24; seed++) {
+                    Story story = stage.rules().story(new Random(seed), 2 + seed % 12);
+                    assertThat(Story.read(story.json())).as(name).isEqualTo(story);
+                    assertThat(stage.rules().story(new Random(seed), 2 + seed % 12))
+                            .as(name)
+                            .isEqualTo(story);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    stage-2/statement.md           | Now crash.    | the first line is what the interviewer says
+                    stage-1/broken/sends-once.py   | pass          | the first line is a comment
+                    stage-1/broken/sends-once.json | {"servers":0} | this isn't a story
+                    stage-1/broken/notes.txt       | # Later.      | a broken version is in Java, Python or Go
+                    stage-1/solution/measured.json | [1]           | these aren't measurements
+                    """)
+    void anAuthorsMistakeNamesItsFile(String file, String text, String sentence) throws IOException {
+        Path from = Fixture.CONTENT.resolve("labs/like-counter");
+        Path to = Files.createDirectory(root.resolve("labs")).resolve("like-counter");
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path each : files.toList()) {
+                Files.copy(each, to.resolve(from.relativize(each)));
+            }
+        }
+        Files.writeString(to.resolve(file), text);
+
+        LabCatalog read = LabCatalog.read(root);
+
+        assertThat(read.labs()).isEmpty();
+        assertThat(read.diagnostics())
+                .extracting(Diagnostic::file)
+                .isEqualTo(List.of(Path.of("labs/like-counter", file)));
+        assertThat(read.diagnostics().getFirst().message()).startsWith(sentence);
+    }
+}

@@ -1,0 +1,58 @@
+package onsite.listening.questions;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import onsite.exercise.InterviewerNotes.Question;
+import onsite.listening.models.Embedder;
+import onsite.listening.models.Model;
+import onsite.listening.models.ModelStore;
+import onsite.listening.questions.KeywordMatcher.Match;
+import org.jspecify.annotations.Nullable;
+
+/// Matches a typed question to a prepared one: by keywords and embeddings if the model is installed, and by keywords
+/// alone otherwise. Thread-safe.
+public final class QuestionMatcher {
+    private final ModelStore models;
+    private final AtomicBoolean prepared = new AtomicBoolean();
+    private @Nullable IntentClassifier intents;
+
+    public QuestionMatcher(ModelStore models) {
+        this.models = models;
+    }
+
+    public boolean hasEmbeddings() {
+        return models.embedder().isPresent();
+    }
+
+    /// Loads the model in the background, so that the first question needn't wait two seconds.
+    public void prepare() {
+        if (!prepared.get() && models.find(Model.MEANING).isPresent() && !prepared.getAndSet(true)) {
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("preparing-meaning")
+                    .start(() -> models.embedder().ifPresent(this::intents));
+        }
+    }
+
+    /// @param questions by their numbers; may include [StatementQuotes]
+    public Match match(String typed, Map<Integer, Question> questions) {
+        return clues(typed, questions)
+                .map(clues -> MatchDecision.of(typed, questions, FeatureWeights.FITTED.chances(clues)))
+                .orElseGet(() -> KeywordMatcher.match(typed, questions));
+    }
+
+    /// The features of each question, by its number. Empty without the model, or without anything to compare.
+    public Optional<Map<Integer, Map<MatchFeature, Double>>> clues(String typed, Map<Integer, Question> questions) {
+        return models.embedder()
+                .filter(_ -> !questions.isEmpty() && typed.chars().anyMatch(Character::isLetter))
+                .map(embedder -> new FeatureExtractor(embedder, intents(embedder), typed, questions).all());
+    }
+
+    private synchronized IntentClassifier intents(Embedder embedder) {
+        if (intents == null) {
+            intents = new IntentClassifier(embedder);
+        }
+        return intents;
+    }
+}

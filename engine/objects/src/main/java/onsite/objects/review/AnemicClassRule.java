@@ -1,0 +1,108 @@
+package onsite.objects.review;
+
+import com.sun.source.tree.AssignmentTree;
+import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ReturnTree;
+import com.sun.source.tree.StatementTree;
+import com.sun.source.util.TreeScanner;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Flags classes that only hold data, while another class changes it through their setters. Records and other immutable
+/// values are fine.
+final class AnemicClassRule implements Rule {
+    private static final int FIELDS_MIN = 2;
+    private static final Set<String> OF_EVERY_OBJECT = Set.of("toString", "equals", "hashCode");
+
+    @Override
+    public List<Finding> findings(ParsedProgram program) {
+        var findings = new ArrayList<Finding>();
+        for (SourceType type : program.own()) {
+            if (type.isClass()
+                    && type.fields().size() >= FIELDS_MIN
+                    && type.methods().stream().allMatch(AnemicClassRule::isAccessor)) {
+                Set<String> setters = type.methods().stream()
+                        .filter(AnemicClassRule::isSetter)
+                        .map(method -> method.getName().toString())
+                        .collect(Collectors.toSet());
+                changer(program, type, setters).ifPresent(other -> findings.add(finding(program, type, other)));
+            }
+        }
+        return findings;
+    }
+
+    private static Finding finding(ParsedProgram program, SourceType type, SourceType other) {
+        return program.finding(
+                type,
+                type.tree(),
+                Principle.BEHAVIOR,
+                type.name()
+                        + " only holds data, and "
+                        + other.name()
+                        + " changes it. Move the code that does so to methods of "
+                        + type.name()
+                        + ".");
+    }
+
+    private static boolean isAccessor(MethodTree method) {
+        if (OF_EVERY_OBJECT.contains(method.getName().toString()) || isSetter(method)) {
+            return true;
+        }
+        return only(method) instanceof ReturnTree result
+                && result.getExpression() != null
+                && FieldMutations.field(result.getExpression(), FieldMutations.locals(method))
+                        .isPresent();
+    }
+
+    private static boolean isSetter(MethodTree method) {
+        return method.getParameters().size() == 1
+                && only(method) instanceof ExpressionStatementTree statement
+                && statement.getExpression() instanceof AssignmentTree assignment
+                && assignment
+                        .getExpression()
+                        .toString()
+                        .contentEquals(method.getParameters().getFirst().getName());
+    }
+
+    private static @Nullable StatementTree only(MethodTree method) {
+        return method.getBody() != null && method.getBody().getStatements().size() == 1
+                ? method.getBody().getStatements().getFirst()
+                : null;
+    }
+
+    /// Another class that calls a setter. Empty if a second type has a method of that name.
+    @SuppressWarnings("ReferenceEquality") // each type is read once
+    private static Optional<SourceType> changer(ParsedProgram program, SourceType type, Set<String> setters) {
+        var unique = new HashSet<>(setters);
+        program.own().stream()
+                .filter(other -> other != type)
+                .flatMap(other -> other.methods().stream())
+                .forEach(method -> unique.remove(method.getName().toString()));
+        return program.own().stream()
+                .filter(other -> other != type)
+                .filter(other -> calls(other).stream().anyMatch(unique::contains))
+                .findFirst();
+    }
+
+    private static Set<String> calls(SourceType type) {
+        var calls = new HashSet<String>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void nothing) {
+                if (tree.getMethodSelect() instanceof MemberSelectTree method) {
+                    calls.add(method.getIdentifier().toString());
+                }
+                return super.visitMethodInvocation(tree, null);
+            }
+        }.scan(type.tree(), null);
+        return calls;
+    }
+}

@@ -1,0 +1,109 @@
+package onsite.objects.review;
+
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreeScanner;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Flags fields with a concrete type, although one of the candidate's interfaces has every method called on them.
+final class ConcreteTypeRule implements Rule {
+
+    @Override
+    public List<Finding> findings(ParsedProgram program) {
+        var findings = new ArrayList<Finding>();
+        for (SourceType user : program.own()) {
+            for (VariableTree field : user.fields()) {
+                if (field.getType() != null) {
+                    program.own(ParsedProgram.simpleName(field.getType()))
+                            .filter(SourceType::isClass)
+                            .flatMap(concrete -> abstraction(program, user, field, concrete))
+                            .map(wanted -> finding(program, user, field, wanted))
+                            .ifPresent(findings::add);
+                }
+            }
+        }
+        return findings;
+    }
+
+    private static Finding finding(ParsedProgram program, SourceType user, VariableTree field, SourceType wanted) {
+        return program.finding(
+                user,
+                field,
+                Principle.DEPENDENCY_INVERSION,
+                "%s only calls methods of %s, but depends on %s. Declare %s as %s."
+                        .formatted(user.name(), wanted.name(), field.getType(), field.getName(), wanted.name()));
+    }
+
+    private static Optional<SourceType> abstraction(
+            ParsedProgram program, SourceType user, VariableTree field, SourceType concrete) {
+        var uses = new Uses(field.getName().toString());
+        user.methods().forEach(method -> uses.scan(method, null));
+        return concrete.supertypes().stream()
+                .flatMap(name -> program.own(name).stream())
+                .filter(SourceType::isInterface)
+                .filter(each -> !each.name().equals(user.name()))
+                .filter(each -> {
+                    Set<String> promised = each.methods().stream()
+                            .map(MethodTree::getName)
+                            .map(Object::toString)
+                            .collect(Collectors.toSet());
+                    return !uses.called.isEmpty() && !uses.isPassedOn() && promised.containsAll(uses.called);
+                })
+                .findFirst();
+    }
+
+    /// Collects a class's uses of one of its fields.
+    private static final class Uses extends TreeScanner<@Nullable Void, @Nullable Void> {
+        private final String field;
+        private final Set<String> called = new HashSet<>();
+        private int mentions;
+        private int calls;
+
+        Uses(String field) {
+            this.field = field;
+        }
+
+        /// Whether the field escapes to other code, which may need the concrete type.
+        boolean isPassedOn() {
+            return mentions > calls;
+        }
+
+        @Override
+        public @Nullable Void visitMemberSelect(MemberSelectTree tree, @Nullable Void nothing) {
+            String owner = tree.getExpression().toString();
+            if (owner.equals(field) || owner.equals("this." + field)) {
+                called.add(tree.getIdentifier().toString());
+                calls++;
+            } else if (tree.toString().equals("this." + field)) {
+                mentions++;
+            }
+            return super.visitMemberSelect(tree, null);
+        }
+
+        @Override
+        public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void nothing) {
+            if (tree.getQualifierExpression().toString().equals(field)) {
+                called.add(tree.getName().toString());
+                calls++;
+            }
+            return super.visitMemberReference(tree, null);
+        }
+
+        @Override
+        public @Nullable Void visitIdentifier(IdentifierTree tree, @Nullable Void nothing) {
+            if (tree.getName().contentEquals(field)) {
+                mentions++;
+            }
+            return null;
+        }
+    }
+}

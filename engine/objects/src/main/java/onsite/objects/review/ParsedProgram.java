@@ -1,0 +1,159 @@
+package onsite.objects.review;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ModifiersTree;
+import com.sun.source.tree.ParameterizedTypeTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.SourcePositions;
+import com.sun.source.util.TreeScanner;
+import com.sun.source.util.Trees;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
+
+/// The syntax trees of a candidate's classes and the interviewer's. Nothing is resolved: types are
+/// known by their simple names.
+///
+/// @param own types that the candidate declared, including nested ones
+/// @param given types of the interviewer
+record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositions positions) {
+
+    /// @return empty if the code has syntax errors
+    static Optional<ParsedProgram> parse(Map<String, String> files, Map<String, String> given) {
+        try {
+            var javac = ToolProvider.getSystemJavaCompiler();
+            var complaints = new DiagnosticCollector<JavaFileObject>();
+            var sources = Stream.concat(
+                            files.entrySet().stream()
+                                    .filter(file -> !given.containsKey(file.getKey()))
+                                    .map(Source::new),
+                            given.entrySet().stream().map(Source::new))
+                    .toList();
+            var task = (JavacTask)
+                    javac.getTask(new StringWriter(), null, complaints, List.of("-proc:none"), null, sources);
+            var own = new ArrayList<SourceType>();
+            var theirs = new ArrayList<SourceType>();
+            for (CompilationUnitTree unit : task.parse()) {
+                String file = unit.getSourceFile().toUri().getPath().substring(1);
+                new Types(file, unit, given.containsKey(file) ? theirs : own).scan(unit, null);
+            }
+            return complaints.getDiagnostics().isEmpty()
+                    ? Optional.of(
+                            new ParsedProgram(own, theirs, Trees.instance(task).getSourcePositions()))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // the sources are in memory
+        }
+    }
+
+    private static final class Source extends SimpleJavaFileObject {
+        private final String text;
+
+        Source(Map.Entry<String, String> file) {
+            super(URI.create("string:///" + file.getKey()), Kind.SOURCE);
+            this.text = file.getValue();
+        }
+
+        @Override
+        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+            return text;
+        }
+    }
+
+    private static final class Types extends TreeScanner<@Nullable Void, @Nullable Void> {
+        private final String file;
+        private final CompilationUnitTree unit;
+        private final List<SourceType> types;
+        private int depth;
+
+        Types(String file, CompilationUnitTree unit, List<SourceType> types) {
+            this.file = file;
+            this.unit = unit;
+            this.types = types;
+        }
+
+        @Override
+        public @Nullable Void visitClass(ClassTree tree, @Nullable Void nothing) {
+            if (!tree.getSimpleName().isEmpty()) {
+                types.add(new SourceType(file, unit, tree, depth > 0));
+            }
+            depth++;
+            super.visitClass(tree, null);
+            depth--;
+            return null;
+        }
+    }
+
+    Stream<SourceType> all() {
+        return Stream.concat(own.stream(), given.stream());
+    }
+
+    /// A type that the candidate declared.
+    Optional<SourceType> own(String name) {
+        return own.stream().filter(type -> type.name().equals(name)).findFirst();
+    }
+
+    /// Types of the candidate that extend or implement this one directly.
+    List<SourceType> subtypes(SourceType type) {
+        return own.stream()
+                .filter(each -> each.supertypes().contains(type.name()))
+                .toList();
+    }
+
+    Finding finding(SourceType type, Tree place, Principle principle, String advice) {
+        return new Finding(type.file(), line(type, place), principle, advice);
+    }
+
+    /// A declaration starts at its name or type, after annotations and modifiers.
+    private int line(SourceType type, Tree place) {
+        Tree start = switch (place) {
+            case MethodTree method when method.getReturnType() != null -> method.getReturnType();
+            case VariableTree variable when variable.getType() != null -> variable.getType();
+            default -> place;
+        };
+        long at = positions.getStartPosition(type.unit(), start);
+        return (int) type.unit().getLineMap().getLineNumber(Math.max(0, at));
+    }
+
+    static boolean has(ModifiersTree modifiers, Modifier modifier) {
+        return modifiers.getFlags().contains(modifier);
+    }
+
+    /// `List` for `java.util.List<Spot>`. Empty for `var`.
+    static String simpleName(@Nullable Tree type) {
+        String name = switch (type) {
+            case null -> "";
+            case ParameterizedTypeTree generic -> generic.getType().toString();
+            default -> type.toString();
+        };
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    /// Such as `park()`.
+    static String name(MethodTree method) {
+        return method.getName().contentEquals("<init>") ? "the constructor" : method.getName() + "()";
+    }
+
+    /// Such as `borrow, giveBack and hold`.
+    static String list(List<String> names) {
+        return names.size() < 2
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
+    }
+}

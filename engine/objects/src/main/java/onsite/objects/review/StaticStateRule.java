@@ -1,0 +1,35 @@
+package onsite.objects.review;
+
+import com.sun.source.tree.VariableTree;
+import java.util.List;
+import java.util.Set;
+import javax.lang.model.element.Modifier;
+
+/// Flags mutable static fields, which every object and every test shares. Constants are fine.
+final class StaticStateRule implements Rule {
+    @Override
+    public List<Finding> findings(ParsedProgram program) {
+        return program.own().stream()
+                .filter(SourceType::isClass)
+                .flatMap(type -> {
+                    Set<String> filled = FieldMutations.filled(type);
+                    return type.statics().stream()
+                            .filter(field -> !ParsedProgram.has(field.getModifiers(), Modifier.FINAL)
+                                    || filled.contains(field.getName().toString()))
+                            .limit(1)
+                            .map(field -> finding(program, type, field));
+                })
+                .toList();
+    }
+
+    private static Finding finding(ParsedProgram program, SourceType type, VariableTree field) {
+        return program.finding(
+                type,
+                field,
+                Principle.STATIC_STATE,
+                field.getName()
+                        + " is static, so a second "
+                        + type.name()
+                        + " would share it. Make it a field of each object.");
+    }
+}

@@ -1,0 +1,43 @@
+package onsite.objects.review;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Flags a design with many more types than the requirements need.
+///
+/// @param enough how many types a good solution has
+record TooManyTypesRule(int enough) implements Rule {
+    private static final int TYPES_MIN = 12;
+    private static final double TIMES_ENOUGH = 2.5;
+
+    @Override
+    public List<Finding> findings(ParsedProgram program) {
+        int types = program.own().size();
+        if (enough == 0 || types < TYPES_MIN || types < TIMES_ENOUGH * enough) {
+            return List.of();
+        }
+        Optional<SourceType> needless = program.own().stream()
+                .filter(SourceType::isInterface)
+                .filter(type -> implementations(program, type) == 1)
+                .findFirst();
+        SourceType place = needless.orElse(program.own().getFirst());
+        return List.of(program.finding(
+                place,
+                place.tree(),
+                Principle.SIMPLICITY,
+                "You wrote "
+                        + types
+                        + " types where "
+                        + enough
+                        + " are enough."
+                        + needless.map(type -> " For example, only one class implements " + type.name() + ".")
+                                .orElse("")
+                        + " Merge those that do little on their own."));
+    }
+
+    private static long implementations(ParsedProgram program, SourceType type) {
+        return program.own().stream()
+                .filter(other -> other.supertypes().contains(type.name()))
+                .count();
+    }
+}

@@ -1,0 +1,27 @@
+package onsite.simulation.design;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// One step of a component's downstream calls, after its own work.
+public sealed interface CallStep permits Call, CallStep.Choice {
+    /// Every call that this step can make.
+    List<Call> calls();
+
+    /// The same step with each of its calls changed.
+    default CallStep map(UnaryOperator<Call> change) {
+        return switch (this) {
+            case Call call -> change.apply(call);
+            case Choice choice -> new Choice(choice.calls().stream().map(change).toList(), choice.leastBusy());
+        };
+    }
+
+    /// Exactly one of several calls.
+    ///
+    /// @param leastBusy choose the component with the fewest requests, instead of by `share`
+    record Choice(List<Call> calls, boolean leastBusy) implements CallStep {
+        public Choice {
+            calls = List.copyOf(calls);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package onsite.simulation.design;
+
+import java.util.Locale;
+
+/// A component's type, which sets its price and its default speed. All numbers are round ones for practice.
+public enum ComponentKind {
+    BALANCER(2, 50, 0.1),
+    SERVICE(4, 75, 2),
+    /// Holds the open connections of clients.
+    SOCKETS(4, 75, 1),
+    WORKER(4, 75, 5),
+    QUEUE(4, 150, 0.1),
+    CACHE(1, 250, 0.2),
+    /// A cache inside each server of a service.
+    MEMORY(1, 0, 0.02),
+    CDN(16, 100, 5),
+    DATABASE(32, 1000, 5),
+    /// A search index, or a geospatial one.
+    INDEX(8, 250, 20),
+    STORAGE(32, 500, 30),
+    /// Connections or threads, which cost nothing.
+    POOL(1, 0, 0),
+    /// A third-party service.
+    EXTERNAL(1, 0, 50);
+
+    private final int slots;
+    private final double dollars;
+    private final double millis;
+
+    ComponentKind(int slots, double dollars, double millis) {
+        this.slots = slots;
+        this.dollars = dollars;
+        this.millis = millis;
+    }
+
+    /// The default number of requests that one machine serves at once.
+    public int slots() {
+        return slots;
+    }
+
+    /// The monthly price of one machine.
+    public double dollars() {
+        return dollars;
+    }
+
+    /// The default service time.
+    public Distribution service() {
+        return millis == 0 ? Distribution.Constant.ZERO : new Distribution.Exponential(millis / 1_000);
+    }
+
+    /// Its name in a design file.
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,6 +1,0 @@
-package onsite.simulation.run;
-
-/// A callback for the end of a call.
-interface Caller {
-    void ended(boolean ok);
-}

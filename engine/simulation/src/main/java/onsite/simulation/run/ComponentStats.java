@@ -1,0 +1,76 @@
+package onsite.simulation.run;
+
+import java.util.List;
+
+/// One component's statistics: throughput, utilization, waits and failures.
+public final class ComponentStats {
+    private final List<VisitCounts> parts;
+    private final double seconds;
+    private final VisitCounts all = new VisitCounts();
+
+    /// @param parts one for each window
+    ComponentStats(List<VisitCounts> parts, double seconds) {
+        this.parts = List.copyOf(parts);
+        this.seconds = seconds;
+        for (VisitCounts part : parts) {
+            all.arrived += part.arrived;
+            all.started += part.started;
+            all.rejected += part.rejected;
+            all.failed += part.failed;
+            all.timedOut += part.timedOut;
+            all.waitSeconds += part.waitSeconds;
+            all.busySeconds += part.busySeconds;
+            all.serverSeconds += part.serverSeconds;
+        }
+    }
+
+    /// Requests per second, including those that were rejected.
+    public double arrivalRate() {
+        return all.arrived / seconds;
+    }
+
+    /// Requests per second that got a server.
+    public double throughput() {
+        return all.started / seconds;
+    }
+
+    /// The share of its servers that were busy, from 0 to 1.
+    public double utilization() {
+        return all.serverSeconds == 0 ? 1 : all.busySeconds / all.serverSeconds;
+    }
+
+    /// Requests that were rejected, because the queue was full or they had waited too long.
+    public long rejected() {
+        return all.rejected;
+    }
+
+    /// Requests per second that failed here, from errors or rejections.
+    public double refused() {
+        return (all.rejected + all.failed) / seconds;
+    }
+
+    /// Calls per second that timed out.
+    public double timedOut() {
+        return all.timedOut / seconds;
+    }
+
+    /// How much the queue grew.
+    long piledUp() {
+        return Math.max(0, all.arrived - all.started - all.rejected - all.failed);
+    }
+
+    /// The share of requests that were rejected.
+    public Estimate rejectedShare() {
+        return Estimate.ratio(parts, part -> part.rejected, part -> part.arrived);
+    }
+
+    /// Seconds until a request got a server.
+    public Estimate meanWait() {
+        return Estimate.ratio(parts, part -> part.waitSeconds, part -> part.started);
+    }
+
+    /// Seconds from the arrival until the server was free again.
+    public Estimate meanSojourn() {
+        return Estimate.ratio(parts, part -> part.waitSeconds + part.busySeconds, part -> part.started);
+    }
+}

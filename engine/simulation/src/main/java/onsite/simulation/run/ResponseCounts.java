@@ -1,0 +1,58 @@
+package onsite.simulation.run;
+
+import java.util.List;
+
+/// Client-side counters and latency histograms for one time window.
+final class ResponseCounts {
+    long sent;
+    long failed;
+
+    /// Successful requests within the objective's latency.
+    long good;
+
+    /// The latency of successful requests.
+    final Histogram latency;
+
+    /// The time until all work of a successful request has ended. The same object as `latency` if there are no
+    /// asynchronous calls.
+    final Histogram done;
+
+    /// Requests that succeeded, but whose asynchronous work failed.
+    long lost;
+
+    static ResponseCounts start(boolean background) {
+        var latency = new Histogram();
+        return new ResponseCounts(latency, background ? new Histogram() : latency);
+    }
+
+    private ResponseCounts(Histogram latency, Histogram done) {
+        this.latency = latency;
+        this.done = done;
+    }
+
+    ResponseCounts compact() {
+        Histogram small = latency.compact();
+        var copy = new ResponseCounts(small, done == latency ? small : done.compact());
+        copy.sent = sent;
+        copy.failed = failed;
+        copy.good = good;
+        copy.lost = lost;
+        return copy;
+    }
+
+    static ResponseCounts merged(List<ResponseCounts> parts) {
+        if (parts.size() == 1) {
+            return parts.getFirst();
+        }
+        var all = new ResponseCounts(
+                Histogram.merged(parts.stream().map(part -> part.latency).toList()),
+                Histogram.merged(parts.stream().map(part -> part.done).toList()));
+        for (ResponseCounts part : parts) {
+            all.sent += part.sent;
+            all.failed += part.failed;
+            all.good += part.good;
+            all.lost += part.lost;
+        }
+        return all;
+    }
+}

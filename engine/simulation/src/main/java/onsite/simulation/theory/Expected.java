@@ -1,8 +1,0 @@
-package onsite.simulation.theory;
-
-/// Queueing theory's prediction for a component.
-///
-/// @param model such as `M/M/4`
-/// @param meanWait seconds until a request gets a server
-/// @param rejected the share of requests that are rejected
-public record Expected(String model, double meanWait, double rejected) {}

@@ -1,0 +1,200 @@
+package onsite.workshop;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import onsite.exercise.JudgingListener;
+import onsite.exercise.Language;
+import onsite.workshop.language.CompileWorkers;
+import onsite.workshop.language.GoSupport;
+import onsite.workshop.language.JavaSupport;
+import onsite.workshop.language.JavaToolchain;
+import onsite.workshop.language.LanguageSupport;
+import onsite.workshop.language.PythonSupport;
+import onsite.workshop.language.StdioLanguages;
+import onsite.workshop.language.Toolchain;
+import onsite.workshop.run.StdioRunner;
+import onsite.workshop.sandbox.HostFailure;
+import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.Sandboxes;
+import onsite.workshop.sandbox.SharedLibraries;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Schedules and runs all untrusted programs: [#acquire] waits for a slot. All kinds of exercises share one queue.
+///
+/// At most one timed program runs per worker. Separate bounded pools run slow untimed programs
+/// ([Slot#moveToUntimedPool]) and explanations of verdicts ([Slot#explain]), so neither delays anyone else's verdict.
+/// Owns the warm processes. Thread-safe.
+public final class ProgramRunner implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ProgramRunner.class);
+
+    /// Untimed programs per worker. They also wait for compilers and process starts, so one alone doesn't keep a
+    /// core busy.
+    private static final int UNTIMED_PER_WORKER = 2;
+
+    private final Path cache;
+    private final Sandbox sandbox;
+    private final List<String> warnings;
+    private final JavaToolchain jdk;
+    private final CompileWorkers compiler;
+    private final JavaSupport java;
+    private final PythonSupport python;
+    private final GoSupport go;
+    private final Slot.Tools tools;
+    private final WorkerPermits verdicts;
+    private final ExecutorService warming = Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("warming-", 1).factory());
+
+    private ProgramRunner(
+            ProgramRunnerSettings settings, Sandbox sandbox, SharedLibraries libraries, List<String> warnings)
+            throws IOException {
+        this.cache = settings.cacheDir();
+        this.sandbox = sandbox;
+        this.warnings = warnings;
+        Path toolchains = settings.toolchains();
+        int warm = settings.only().isPresent() ? 0 : settings.workers();
+        this.jdk = new JavaToolchain(sandbox, libraries, toolchains);
+        jdk.train();
+        this.compiler = new CompileWorkers(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
+        this.java = new JavaSupport(jdk, compiler, warm);
+        this.python = new PythonSupport(sandbox, libraries, toolchains, warm);
+        this.go = new GoSupport(sandbox, libraries, toolchains, cache, settings.go());
+        this.tools = new Slot.Tools(
+                new StdioLanguages(jdk, compiler, python, go, sandbox, libraries, cache),
+                new StdioRunner(sandbox, libraries),
+                sandbox,
+                cache,
+                toolchains,
+                new WorkerPermits(UNTIMED_PER_WORKER * settings.workers(), new FairQueue<>()),
+                new WorkerPermits(settings.workers(), new FairQueue<>()));
+        this.verdicts = new WorkerPermits(settings.workers(), new FairQueue<>());
+    }
+
+    /// Finds the toolchains and a sandbox, and starts warming them up.
+    ///
+    /// @throws IOException if the cache folder can't be used
+    public static ProgramRunner open(ProgramRunnerSettings settings) throws IOException {
+        Files.createDirectories(settings.cacheDir());
+        var libraries = new SharedLibraries(settings.toolchains());
+        List<String> warnings = Collections.synchronizedList(new ArrayList<>());
+        Sandbox sandbox = Sandboxes.open(settings.toolchains(), libraries, warnings);
+        var programRunner = new ProgramRunner(settings, sandbox, libraries, warnings);
+        programRunner.warm(settings.only());
+        return programRunner;
+    }
+
+    private void warm(Optional<Language> only) {
+        if (only.orElse(Language.JAVA) == Language.JAVA) {
+            warming.execute(() -> warmed("javac", compiler::warmUp));
+        }
+        for (LanguageSupport language : languages()) {
+            if (only.orElse(language.language()) == language.language()) {
+                warming.execute(() -> warmed(language.language().label(), language::warmUp));
+            }
+        }
+    }
+
+    private interface WarmUp {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private void warmed(String name, WarmUp warmUp) {
+        try {
+            warmUp.run();
+        } catch (IOException | RuntimeException e) {
+            if (warming.isShutdown()) {
+                return; // what was being started has been ended
+            }
+            log.warn("{} could not be warmed up: {}", name, e.getMessage());
+            warnings.add(name + " could not be warmed up: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Waits for a free slot. Users are served round-robin, however many programs each has queued.
+    public Slot acquire(JudgingListener progress) throws InterruptedException {
+        verdicts.acquire(progress.owner(), progress::queued);
+        return new Slot(tools, progress, Optional.of(verdicts));
+    }
+
+    /// Returns a slot for background work once a worker is idle. It holds no permit, so ask for a new one before
+    /// each step.
+    public Slot awaitIdleSlot() throws InterruptedException {
+        verdicts.awaitIdle();
+        return new Slot(tools, JudgingListener.NONE, Optional.empty());
+    }
+
+    /// Whether anything is queued for a verdict or an explanation.
+    public boolean someoneWaits() {
+        return verdicts.someoneWaits()
+                || tools.patient().someoneWaits()
+                || tools.explaining().someoneWaits();
+    }
+
+    /// The sandbox's description, such as `bubblewrap+cgroup1`.
+    public String sandbox() {
+        return sandbox.description();
+    }
+
+    /// The program runner's own cache folder.
+    public Path cache() {
+        return cache;
+    }
+
+    public JavaToolchain jdk() {
+        return jdk;
+    }
+
+    public CompileWorkers compiler() {
+        return compiler;
+    }
+
+    public JavaSupport java() {
+        return java;
+    }
+
+    /// The languages for function-style submissions. [Slot#languages] has those for programs that read standard
+    /// input.
+    public List<LanguageSupport> languages() {
+        return List.of(java, python, go);
+    }
+
+    public Toolchain toolchain(Language language) {
+        return switch (language) {
+            case JAVA -> java.toolchain();
+            case PYTHON -> python.toolchain();
+            case GO -> go.toolchain();
+        };
+    }
+
+    /// Detects every language, which can take a moment the first time.
+    public JudgeEnvironment environment() {
+        return new JudgeEnvironment(
+                sandbox.description(),
+                sandbox.isolates(),
+                languages().stream().map(LanguageSupport::toolchain).toList(),
+                Stream.concat(
+                                List.copyOf(warnings).stream(),
+                                Stream.of(cache, tools.toolchains())
+                                        .distinct()
+                                        .flatMap(folder -> HostFailure.foreseenIn(folder).stream()))
+                        .toList());
+    }
+
+    @Override
+    public void close() {
+        warming.shutdownNow();
+        languages().forEach(LanguageSupport::close);
+        compiler.close();
+        sandbox.close();
+    }
+}

@@ -1,0 +1,41 @@
+package onsite.workshop.language;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// Builds Go programs of `package main`, compiled and linked in the sandbox against the precompiled standard library.
+final class StdioGo implements StdioLanguage {
+    private static final long OVERHEAD_BYTES = 64L << 20;
+
+    private final GoSupport support;
+    private final SandboxedCompiler compiler;
+
+    StdioGo(GoSupport support, SandboxedCompiler compiler) {
+        this.support = support;
+        this.compiler = compiler;
+    }
+
+    @Override
+    public Optional<String> missing() {
+        return support.go().isPresent()
+                ? Optional.empty()
+                : Optional.of(support.toolchain().advice());
+    }
+
+    @Override
+    public Compilation<StdioProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
+            throws IOException, InterruptedException {
+        GoToolchain go = support.go()
+                .orElseThrow(() -> new IOException(support.toolchain().advice()));
+        go.prepare();
+        for (String name : files.keySet()) {
+            if (name.startsWith("_cgo_") && name.endsWith(".go")) {
+                return Compilation.Rejected.because(name, "names that begin with _cgo_ are taken: rename the file");
+            }
+        }
+        return compiler.standard(
+                go.call(files), Map.of("GOMEMLIMIT", memoryBytes + "B", "GOTRACEBACK", "single"), OVERHEAD_BYTES, 16);
+    }
+}

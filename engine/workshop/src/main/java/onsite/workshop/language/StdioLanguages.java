@@ -1,0 +1,53 @@
+package onsite.workshop.language;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import onsite.exercise.Language;
+import onsite.workshop.sandbox.BuildFolder;
+import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SharedLibraries;
+
+/// The languages of programs that read standard input and write standard output.
+public final class StdioLanguages {
+    private final StdioLanguage java;
+    private final StdioLanguage python;
+    private final StdioLanguage go;
+    private final StdioLanguage c;
+    private final StdioLanguage cpp;
+
+    public StdioLanguages(
+            JavaToolchain jdk,
+            CompileWorkers compiler,
+            PythonSupport python,
+            GoSupport go,
+            Sandbox sandbox,
+            SharedLibraries libraries,
+            Path cache)
+            throws IOException {
+        Path builds = BuildFolder.open(cache);
+        this.java = new StdioJava(jdk, compiler, builds);
+        this.python = new StdioPython(python, builds);
+        var confined = new SandboxedCompiler(sandbox, libraries, builds);
+        this.go = new StdioGo(go, confined);
+        this.c = new StdioCpp(StdioCpp.Dialect.C, confined, libraries);
+        this.cpp = new StdioCpp(StdioCpp.Dialect.CPP, confined, libraries);
+    }
+
+    public StdioLanguage of(Language language) {
+        return switch (language) {
+            case JAVA -> java;
+            case PYTHON -> python;
+            case GO -> go;
+        };
+    }
+
+    /// For validators only: no submission is judged in it.
+    public StdioLanguage c() {
+        return c;
+    }
+
+    /// For validators only: no submission is judged in it.
+    public StdioLanguage cpp() {
+        return cpp;
+    }
+}

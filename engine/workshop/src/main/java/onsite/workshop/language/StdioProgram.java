@@ -1,0 +1,37 @@
+package onsite.workshop.language;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import onsite.workshop.sandbox.BuildFolder;
+import onsite.workshop.sandbox.SandboxSpec.Mount;
+
+/// A built program that reads standard input and writes standard output, and can be started any number of times.
+///
+/// @param command without the arguments of a run
+/// @param mounts the host files that it needs
+/// @param home its working directory inside the sandbox, with all its source files, read-only
+/// @param overheadBytes the runtime's memory on top of the program's limit
+/// @param threads the runtime's threads on top of the program's own
+/// @param folder on the host, which [#close()] deletes
+public record StdioProgram(
+        List<String> command,
+        List<Mount> mounts,
+        Path home,
+        Map<String, String> environment,
+        long overheadBytes,
+        int threads,
+        Path folder)
+        implements AutoCloseable {
+
+    public StdioProgram {
+        command = List.copyOf(command);
+        mounts = List.copyOf(mounts);
+        environment = Map.copyOf(environment);
+    }
+
+    @Override
+    public void close() {
+        BuildFolder.discard(folder);
+    }
+}

@@ -1,0 +1,77 @@
+package onsite.workshop.sandbox;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A command to run in the sandbox, with its mounts and resource limits.
+///
+/// @param command its first word is a path inside the sandbox
+/// @param mounts the host files that it can see, read-only
+/// @param writable a folder to mount writable at the same path; empty for none
+/// @param environment the complete environment; nothing is inherited
+/// @param memoryBytes for the whole process group
+/// @param processes including threads
+/// @param fileBytes the largest file that may be written
+/// @param scratchBytes the size of the temporary folder; 0 for none
+/// @param outputApart whether the command gets its standard output as descriptor [#OUTPUT_APART], which no other
+///     process holds open; only then does closing it end the stream
+public record SandboxSpec(
+        List<String> command,
+        List<Mount> mounts,
+        Optional<Path> writable,
+        Map<String, String> environment,
+        long memoryBytes,
+        int processes,
+        long fileBytes,
+        long scratchBytes,
+        boolean outputApart) {
+    public static final int OUTPUT_APART = 8;
+
+    public SandboxSpec(
+            List<String> command,
+            List<Mount> mounts,
+            Optional<Path> writable,
+            Map<String, String> environment,
+            long memoryBytes,
+            int processes,
+            long fileBytes,
+            long scratchBytes) {
+        this(command, mounts, writable, environment, memoryBytes, processes, fileBytes, scratchBytes, false);
+    }
+
+    /// @param source on the host
+    /// @param target inside the sandbox
+    public record Mount(Path source, Path target) {
+        public static Mount same(Path path) {
+            return new Mount(path, path);
+        }
+    }
+
+    public SandboxSpec {
+        command = List.copyOf(command);
+        mounts = List.copyOf(mounts);
+        environment = Map.copyOf(environment);
+    }
+
+    /// Returns a copy with one more mount.
+    SandboxSpec with(Mount mount) {
+        return new SandboxSpec(
+                command,
+                Stream.concat(mounts.stream(), Stream.of(mount)).toList(),
+                writable,
+                environment,
+                memoryBytes,
+                processes,
+                fileBytes,
+                scratchBytes,
+                outputApart);
+    }
+
+    /// The shell redirection for `outputApart`; empty without it.
+    String redirection() {
+        return outputApart ? "exec " + OUTPUT_APART + ">&1 1>&2; " : "";
+    }
+}
