@@ -39,8 +39,7 @@ record ExerciseProgress(
             return submitted.with(id.slug()).state();
         }
         if (remembered.isDone(id)) {
-            // Coming up in a mock round answers a question, but solves nothing else.
-            return id.is(ExerciseId.QUESTION) || remembered.of(id).isPresent() ? State.SOLVED : State.TRIED;
+            return State.SOLVED;
         }
         boolean tried = isRunning(id) || ExerciseStage.ids(id).stream().anyMatch(submitted.exercises()::containsKey);
         return tried ? State.TRIED : State.NEW;

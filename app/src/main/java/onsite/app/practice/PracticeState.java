@@ -69,7 +69,8 @@ public record PracticeState(
                 unsolved.put(id, each.tries());
                 failed.put(id, Collections.max(each.days().keySet()));
             }
-            if (each.asked()) {
+            // Coming up in a mock round answers a question, but solves nothing else.
+            if (each.asked() && id.is(ExerciseId.QUESTION)) {
                 asked.add(id);
             }
         }

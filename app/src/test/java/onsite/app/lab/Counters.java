@@ -27,7 +27,7 @@ import onsite.labs.world.Story;
 /// unless it's 1.
 ///
 /// @param heartbeat how often each server pings the others, in milliseconds; 0 for never
-record Counters(int heartbeat, int clientDistance) implements LabRules {
+record Counters(int heartbeat, int clientLatencyMillis) implements LabRules {
     Counters(int heartbeat) {
         this(heartbeat, 1);
     }
