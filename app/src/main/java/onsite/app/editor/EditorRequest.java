@@ -1,6 +1,7 @@
 package onsite.app.editor;
 
 import io.javalin.http.Context;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
@@ -34,7 +35,7 @@ public record EditorRequest<E>(
 
     /// Memoizes, per request, a view that several parts of the page share.
     public <T> T shared(Class<T> type, Supplier<T> build) {
-        return type.cast(context.attributeOrCompute(type.getName(), _ -> build.get()));
+        return Objects.requireNonNull(context.attributeOrCompute(type.getName(), _ -> build.get()));
     }
 
     /// The code in the editor.

@@ -45,6 +45,7 @@ public final class LabType implements ExerciseType<Lab> {
                         40,
                         ExerciseRegistry.list(ExerciseRegistry.LAB),
                         "Build servers that survive crashes and lost messages.")
+                .alsoCalled("Labs")
                 .inChapters(
                         Exercise::group,
                         LabOrder.CHAPTERS.stream().map(LabOrder.Chapter::name).toList())

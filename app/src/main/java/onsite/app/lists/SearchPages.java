@@ -80,7 +80,7 @@ public final class SearchPages implements Routes {
         List<Exercise> all = new ArrayList<>(pages.of(app.content()));
         Map<String, String> areas = new LinkedHashMap<>();
         for (PracticeArea area : PracticeArea.shown(user.practice().exercises())) {
-            all.add(page(area.name(), "Lists", area.address(), "The whole list", ""));
+            all.add(page(area.name(), area.listing().aliases(), "Lists", area.address(), "The whole list", ""));
             area.listing().links().forEach(link -> all.add(page(link.name(), area.name(), link.address(), "", "")));
             all.addAll(area.exercises());
             area.kinds().forEach(kind -> areas.put(kind, area.name()));
@@ -192,12 +192,17 @@ public final class SearchPages implements Routes {
     }
 
     private static Exercise page(String name, String kind, String address, String about, String text) {
+        return page(name, List.of(), kind, address, about, text);
+    }
+
+    private static Exercise page(
+            String name, List<String> aliases, String kind, String address, String about, String text) {
         String slug =
                 address.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         return new Exercise(
                         new ExerciseId(PAGE, new Slug(slug)),
                         name,
-                        List.of(),
+                        aliases,
                         Difficulty.EASY,
                         kind,
                         List.of(),

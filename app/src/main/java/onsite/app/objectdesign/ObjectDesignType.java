@@ -59,6 +59,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
                         30,
                         "/practice/object",
                         "Design classes while the requirements change.")
+                .alsoCalled("Objects")
                 .inChapters(ObjectDesignType::chapter, List.of(INTERVIEWS, INTERVIEWS + JAVA_ONLY, SOLID, PATTERNS));
     }
 

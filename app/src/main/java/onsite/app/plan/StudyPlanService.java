@@ -154,8 +154,7 @@ public final class StudyPlanService {
     }
 
     private Asked asked(StoredTarget target) {
-        ExerciseRegistry all =
-                practice.exercises().in(target.languages(), id -> practice.now().isDone(id));
+        ExerciseRegistry all = practice.exercises().in(target.languages(), this::isStarted);
         return new Asked(
                 target,
                 all.all()
@@ -163,6 +162,11 @@ public final class StudyPlanService {
                                 || practice.now().isDone(each.id()))
                         .toList(),
                 today());
+    }
+
+    /// A started exercise stays in the plan, whatever its language.
+    private boolean isStarted(ExerciseId id) {
+        return practice.now().isDone(id) || practice.now().unsolved().containsKey(id);
     }
 
     /// The exercises to plan with. Omits topics that the candidate already knows, and questions that only other

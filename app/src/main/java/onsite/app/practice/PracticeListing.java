@@ -18,6 +18,7 @@ import onsite.exercise.Exercise;
 /// @param chapters in learning order; unlisted ones come last
 /// @param order of the exercises in a chapter
 /// @param links to related pages
+/// @param aliases other names under which search finds the list
 public record PracticeListing(
         String area,
         int place,
@@ -26,7 +27,8 @@ public record PracticeListing(
         Function<Exercise, String> chapter,
         List<String> chapters,
         Comparator<Exercise> order,
-        List<Tab> links) {
+        List<Tab> links,
+        List<String> aliases) {
     public static final PracticeListing CODING =
             of("Coding", 10, ProblemQuery.PATH, "Solve algorithm problems in Java, Python or Go.");
     public static final PracticeListing REVIEWS = of(
@@ -34,8 +36,9 @@ public record PracticeListing(
             15,
             ExerciseRegistry.list(ExerciseRegistry.REVIEWS),
             "Review code from a colleague or an AI assistant.");
-    public static final PracticeListing SYSTEMS =
-            of("System design", 50, "/systems", "Design a system, then watch it handle load and failures.");
+    public static final PracticeListing SYSTEMS = of(
+                    "System design", 50, "/systems", "Design a system, then watch it handle load and failures.")
+            .alsoCalled("Systems");
     public static final PracticeListing INCIDENTS =
             of("Incidents", 55, "/incidents", "Fix a live outage, or find the bug in someone's program.");
     public static final PracticeListing QUESTIONS =
@@ -55,6 +58,7 @@ public record PracticeListing(
     public PracticeListing {
         chapters = List.copyOf(chapters);
         links = List.copyOf(links);
+        aliases = List.copyOf(aliases);
     }
 
     /// A list with a chapter for each group of exercises, the easiest first.
@@ -67,15 +71,16 @@ public record PracticeListing(
                 Exercise::group,
                 List.of(),
                 Comparator.comparing(Exercise::difficulty),
+                List.of(),
                 List.of());
     }
 
     public PracticeListing inChapters(Function<Exercise, String> name, List<String> names) {
-        return new PracticeListing(area, place, address, summary, name, names, order, links);
+        return new PracticeListing(area, place, address, summary, name, names, order, links, aliases);
     }
 
     public PracticeListing sorted(Comparator<Exercise> other) {
-        return new PracticeListing(area, place, address, summary, chapter, chapters, other, links);
+        return new PracticeListing(area, place, address, summary, chapter, chapters, other, links, aliases);
     }
 
     public PracticeListing inChapter(String name) {
@@ -83,6 +88,10 @@ public record PracticeListing(
     }
 
     public PracticeListing linking(Tab... pages) {
-        return new PracticeListing(area, place, address, summary, chapter, chapters, order, List.of(pages));
+        return new PracticeListing(area, place, address, summary, chapter, chapters, order, List.of(pages), aliases);
+    }
+
+    public PracticeListing alsoCalled(String... names) {
+        return new PracticeListing(area, place, address, summary, chapter, chapters, order, links, List.of(names));
     }
 }

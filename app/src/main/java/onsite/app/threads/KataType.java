@@ -46,6 +46,7 @@ public final class KataType implements ExerciseType<Kata> {
     public PracticeListing listing() {
         return PracticeListing.of(
                         "Concurrency", 20, "/practice/kata", "Make a class thread-safe, and see what breaks it.")
+                .alsoCalled("Threads")
                 .inChapters(KataType::chapter, List.of(SHARING, TURNS, WAITING, STUCK, POOLS));
     }
 
