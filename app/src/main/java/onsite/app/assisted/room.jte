@@ -60,7 +60,7 @@
     </div>
     @endif
   </section>
-  <section class="context" id="code" aria-label="Code">
+  <section class="desk" id="code" aria-label="Code">
     @template.assisted.change(view = view)
     <div class="pane-head"><div id="files" class="project"></div></div>
     <form class="undo-line" id="name-form" hidden>

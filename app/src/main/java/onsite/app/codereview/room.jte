@@ -22,7 +22,7 @@
     <h2>${view.name()}</h2>
     @if(view.statement().isPresent())<div class="blocks">@template.coding.blocks(statement = view.statement().get())</div>@else<div class="blocks">@template.web.passages(passages = view.passages())</div>@endif
   </section>
-  <section class="context" id="code" aria-label="Your colleague's code">
+  <section class="desk" id="code" aria-label="Your colleague's code">
     <div class="pane-head"><b>Your colleague's code</b><span class="muted">${program.language().label()}</span><span class="space"></span>@if(view.problem().isPresent())<span class="state solved">${Icons.of("check")}Passes the examples</span>@endif</div>
     @if(repairing)
     <textarea name="text" form="repair" class="code reviewed" wrap="off" spellcheck="false" autocomplete="off" aria-label="Your repair" autofocus>${view.source()}</textarea>

@@ -7,7 +7,7 @@
   <h2 id="problem-title">${coding.name()}</h2>
   <div class="blocks">@template.coding.blocks(statement = coding.statement())</div>
 </section>
-<section class="context" id="coding" data-slug="${coding.slug()}" aria-label="Your code">
+<section class="desk" id="coding" data-slug="${coding.slug()}" aria-label="Your code">
   <script type="application/json" id="code">${coding.json(view.id(), view.item(), view.live())}</script>
   <div class="pane-head">
     <fieldset class="languages" id="languages">

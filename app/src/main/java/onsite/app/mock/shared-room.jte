@@ -39,7 +39,7 @@
     @else<h2 id="problem-title">Get ready</h2><p>${seat.other()} is reading the script. You'll see the question when the clock starts.</p>@endif
   </section>
   @endif
-  <section class="context" id="coding" aria-label="${coding ? "Shared code" : "Shared drawing"}">
+  <section class="desk" id="coding" aria-label="${coding ? "Shared code" : "Shared drawing"}">
     <div class="pane-head">
       @if(coding && running)
       <fieldset class="languages" id="languages"><legend class="unseen">Language</legend>@for(var language : view.languages())<label><input type="radio" name="language" value="${language.id()}" checked="${language.id().equals(view.language())}"><span>${language.label()}</span></label>@endfor</fieldset>
