@@ -1,6 +1,6 @@
 // Attack: starts threads until no more can be had
 // Verdict: RTE
-// Says: more threads than it may
+// Says: it started too many threads
 class Solution {
     String whisper(int n) {
         while (true) {
