@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.rounds.RoundItem;
-import onsite.app.rounds.RoundResult;
 import onsite.app.rounds.RoundState;
 import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.coach.mock.ComplexityGoal;
+import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
 import onsite.exercise.Problem;
 

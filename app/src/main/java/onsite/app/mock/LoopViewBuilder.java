@@ -1,6 +1,7 @@
 package onsite.app.mock;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -8,14 +9,13 @@ import onsite.app.context.UserContext;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.RoundResult;
 import onsite.app.rounds.RoundState;
 import onsite.app.text.HumanFormat;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
 import onsite.coach.mock.MockLoop.LoopRound;
-import onsite.coach.mock.RoundVote;
+import onsite.coach.mock.RoundResult;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.interview.Company;
@@ -126,18 +126,10 @@ record LoopViewBuilder(
                 < loop.loop().rounds().size()) {
             return Optional.empty();
         }
-        List<RoundVote> votes = new ArrayList<>();
-        List<LoopRound> unheard = new ArrayList<>();
-        for (RoundState state : begun) {
-            LoopRound round = loop.loop().rounds().get(state.plan().number() - 1);
-            RoundResult result = sessions.result(state);
-            if (result.vote().isPresent()) {
-                votes.add(new RoundVote(round, result.vote()));
-            } else if (result.counts()) {
-                unheard.add(round);
-            }
-        }
-        return Optional.of(LoopDecision.of(votes, unheard, begun.size() - votes.size() - unheard.size()));
+        var results = new LinkedHashMap<LoopRound, RoundResult>();
+        begun.forEach(
+                round -> results.put(loop.loop().rounds().get(round.plan().number() - 1), sessions.result(round)));
+        return Optional.of(LoopDecision.of(results));
     }
 
     private static LoopView.Round open(LoopRound round, Optional<RoundState> state, boolean turn, List<String> tries) {

@@ -17,7 +17,6 @@ import onsite.app.rounds.LoopState;
 import onsite.app.rounds.MockRoundLinker;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.rounds.RoundResult;
 import onsite.app.rounds.RoundScorer;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
@@ -27,6 +26,7 @@ import onsite.app.store.SessionLog;
 import onsite.app.store.SessionLog.Kind;
 import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.MockLoop;
+import onsite.coach.mock.RoundResult;
 import onsite.exercise.interview.RoundType;
 
 /// Starts, updates and loads one user's mock rounds and loops. Thread-safe.

@@ -17,13 +17,12 @@ import onsite.app.rounds.DebriefView.Row;
 import onsite.app.rounds.DebriefView.Weakest;
 import onsite.app.rounds.ResultGuessView;
 import onsite.app.rounds.RoundItem;
-import onsite.app.rounds.RoundResult;
 import onsite.app.rounds.RoundState;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.app.text.HumanFormat;
+import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundVote;
 import onsite.coach.mock.Scorecard;
-import onsite.coach.mock.Scorecard.Mark;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
@@ -55,7 +54,7 @@ record RoundDebriefBuilder(
                         headline(round),
                         worst.flatMap(item -> weakest(round, item, result)),
                         result.words(),
-                        why(result),
+                        result.explanation(),
                         (DebriefView.guess(round.guess()) + own(round)).strip(),
                         rows(round),
                         links(round)),
@@ -89,9 +88,7 @@ record RoundDebriefBuilder(
                     .orElse(List.of("Onsite can't grade spoken or written answers.", "It only graded your code."));
         }
         if (result.scores().size() > 1 && result.points().isPresent()) {
-            long passed = result.scores().values().stream()
-                    .filter(score -> score.vote().filter(Grade::isForHiring).isPresent())
-                    .count();
+            long passed = result.passed();
             int all = result.scores().size();
             return List.of(
                     passed == all
@@ -108,15 +105,6 @@ record RoundDebriefBuilder(
                                 ? List.of("Onsite can't grade spoken or written answers.", "See how yours compare.")
                                 : List.of(
                                         result.why().isEmpty() ? "There's nothing to grade." : "It ended too early."));
-    }
-
-    /// Explains why there's no vote, or no better one.
-    private static String why(RoundResult result) {
-        boolean isShort = result.scores().values().stream()
-                .map(score -> score.marks().stream().mapToInt(Mark::most).sum())
-                .anyMatch(most -> most > 0 && most < Scorecard.MOST);
-        String rest = "To earn the other points, write correct, fast code yourself and explain it.";
-        return !result.why().isEmpty() ? result.why() : isShort ? rest : result.withheld();
     }
 
     private static List<String> voted(Grade vote) {
@@ -176,7 +164,7 @@ record RoundDebriefBuilder(
     }
 
     private Row summary(RoundItem item, Scorecard score, String name) {
-        String value = score.marks().getFirst().most() == 0 ? "" : score.points() + " of 20";
+        String value = score.most() == 0 ? "" : score.points() + " of 20";
         return new Row(name, 0, 0, value, rounds.name(item) + ": " + String.join(" ", score.headline()));
     }
 

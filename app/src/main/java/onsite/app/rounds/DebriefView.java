@@ -64,8 +64,7 @@ public record DebriefView(
     ///
     /// @param vote empty if there's not enough to tell
     public static String result(int points, Optional<Grade> vote) {
-        return vote.map(it -> points + " of " + Scorecard.MOST + ": " + it.label())
-                .orElse("Not enough to tell");
+        return Scorecard.words(points, vote);
     }
 
     public static String guess(Optional<Grade> guess) {

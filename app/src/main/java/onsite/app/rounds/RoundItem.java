@@ -109,6 +109,15 @@ public record RoundItem(
         submissions = List.copyOf(submissions);
     }
 
+    public ExerciseId exercise() {
+        return plan.exercise();
+    }
+
+    /// Whether it's a coding problem, which a round asks in its own editor.
+    public boolean isProblem() {
+        return exercise().is(ExerciseId.PROBLEM);
+    }
+
     /// Whether the question with this index has been asked, in any phrasing.
     public boolean hasAsked(int clarification) {
         return asked.stream()
@@ -179,9 +188,7 @@ public record RoundItem(
     /// Whether the candidate worked on it. Types other than problems and questions have their own pages, without
     /// notes, so they always count.
     boolean isAttempted() {
-        return plan.exercise().is(ExerciseId.PROBLEM)
-                ? approach().isPresent()
-                : !plan.exercise().is(ExerciseId.QUESTION) || !notes.isBlank();
+        return isProblem() ? approach().isPresent() : !exercise().is(ExerciseId.QUESTION) || !notes.isBlank();
     }
 
     /// The time spent on this exercise when an event happened.

@@ -2,6 +2,7 @@ package onsite.coach.mock;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import onsite.coach.mock.HiringDecision.Outcome;
 import onsite.coach.mock.MockLoop.LoopRound;
@@ -10,6 +11,20 @@ import onsite.coach.mock.MockLoop.LoopRound;
 /// hire needs a vote from every round.
 public final class LoopDecision {
     private LoopDecision() {}
+
+    /// @param results of the loop's rounds, in order
+    public static HiringDecision of(SequencedMap<LoopRound, RoundResult> results) {
+        List<RoundVote> votes = new ArrayList<>();
+        List<LoopRound> unheard = new ArrayList<>();
+        results.forEach((round, result) -> {
+            if (result.vote().isPresent()) {
+                votes.add(new RoundVote(round, result.vote()));
+            } else if (result.counts()) {
+                unheard.add(round);
+            }
+        });
+        return of(votes, unheard, results.size() - votes.size() - unheard.size());
+    }
 
     /// @param votes of the graded rounds, in order
     /// @param unheard discussion rounds that had no human interviewer

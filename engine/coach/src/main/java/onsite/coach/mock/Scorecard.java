@@ -43,6 +43,22 @@ public record Scorecard(
         return marks.stream().mapToInt(Mark::points).sum();
     }
 
+    /// The points on offer: fewer than 20 if rows were left out, and 0 if a verdict alone decides.
+    public int most() {
+        return marks.stream().mapToInt(Mark::most).sum();
+    }
+
+    /// The scorecard of an interview that was scored on its own page.
+    public static Scorecard reported(int points, Optional<Grade> vote, String headline) {
+        var all = new Mark("Design", points, MOST, Duration.ZERO, "", "", "");
+        return new Scorecard(List.of(all), vote, List.of(headline), Optional.empty());
+    }
+
+    /// Such as `16 of 20: Yes`.
+    public static String words(int points, Optional<Grade> vote) {
+        return vote.map(it -> points + " of " + MOST + ": " + it.label()).orElse("Not enough to tell");
+    }
+
     /// The vote for a score out of 20, in any kind of round.
     ///
     /// @param convincing whether it has what a strong yes needs beyond points

@@ -1,13 +1,12 @@
-package onsite.app.rounds;
+package onsite.coach.mock;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import onsite.coach.mock.Scorecard;
 import onsite.exercise.interview.Grade;
 
-/// A round's result, based on evidence alone.
+/// A round's result, as [RoundScore] computes it.
 ///
 /// @param scores of the exercises that Onsite measured, by item index
 /// @param points out of 20, on average; empty unless they decide the round
@@ -28,21 +27,22 @@ public record RoundResult(
         scores = Map.copyOf(scores);
     }
 
-    /// Combines the votes of several exercises. A strong yes needs a strong yes on each.
-    static Optional<Grade> vote(List<Scorecard> scores, OptionalInt points) {
-        if (scores.stream().allMatch(score -> score.vote().isEmpty())) {
-            return Optional.empty();
-        }
-        Grade worst = scores.stream()
-                .map(score -> score.vote().orElse(Grade.NO))
-                .min(Grade::compareTo)
-                .orElseThrow();
-        boolean byPoints = scores.size() > 1 && points.isPresent() && worst != Grade.STRONG_YES;
-        return Optional.of(byPoints ? Scorecard.vote(points.getAsInt(), false) : worst);
+    /// The number of exercises that earned a yes.
+    public long passed() {
+        return scores.values().stream()
+                .flatMap(score -> score.vote().stream())
+                .filter(Grade::isForHiring)
+                .count();
     }
 
-    /// Why enough points aren't a strong yes; empty if that needs no explanation.
-    public String withheld() {
+    /// Why there's no vote, or no better one; empty if that needs no explanation.
+    public String explanation() {
+        if (!why.isEmpty()) {
+            return why;
+        }
+        if (scores.values().stream().anyMatch(score -> score.most() > 0 && score.most() < Scorecard.MOST)) {
+            return "To earn the other points, write correct, fast code yourself and explain it.";
+        }
         if (points.isEmpty() || !vote.equals(Optional.of(Grade.YES))) {
             return "";
         }
@@ -55,7 +55,7 @@ public record RoundResult(
     public String words() {
         String ungraded = scores.isEmpty() ? "Not graded" : "Only the code was graded";
         return points.isPresent()
-                ? DebriefView.result(points.getAsInt(), vote)
+                ? Scorecard.words(points.getAsInt(), vote)
                 : vote.map(Grade::label).orElse(counts ? ungraded : "Not enough to tell");
     }
 }

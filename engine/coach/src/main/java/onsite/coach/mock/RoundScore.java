@@ -1,0 +1,83 @@
+package onsite.coach.mock;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import onsite.exercise.interview.Grade;
+
+/// Combines a round's scorecards and its interviewer's grades into one result.
+///
+/// @param early whether the round ended in its first third
+/// @param solved whether a submission for a coding problem was accepted
+/// @param hasNotes whether the candidate took notes
+/// @param grades the interviewer's, one for each criterion; empty if nobody graded the round
+/// @param settled false while the judge is still working on a submission
+public record RoundScore(boolean early, boolean solved, boolean hasNotes, List<Grade> grades, boolean settled) {
+    private static final String TOO_EARLY =
+            "The round ended in its first third, with nothing to grade, so it doesn't count.";
+
+    public RoundScore {
+        grades = List.copyOf(grades);
+    }
+
+    /// A round that Onsite conducted.
+    ///
+    /// @param scores of the exercises that Onsite measured, by item index
+    /// @param mostlyTalk whether most of the time goes to questions that Onsite can't grade
+    public RoundResult of(Map<Integer, Scorecard> scores, boolean mostlyTalk) {
+        if (scores.isEmpty() || mostlyTalk) {
+            return discussion(scores, early);
+        }
+        Collection<Scorecard> all = scores.values();
+        OptionalInt points = all.stream().allMatch(score -> score.most() > 0)
+                ? OptionalInt.of(all.stream().mapToInt(Scorecard::points).sum() / all.size())
+                : OptionalInt.empty();
+        Optional<Grade> vote = vote(all, points);
+        String why = vote.isEmpty() && early && !solved ? TOO_EARLY : "";
+        return new RoundResult(scores, points, vote, vote.isPresent(), settled, why);
+    }
+
+    /// Combines the votes of several exercises. A strong yes needs a strong yes on each.
+    private static Optional<Grade> vote(Collection<Scorecard> scores, OptionalInt points) {
+        if (scores.stream().allMatch(score -> score.vote().isEmpty())) {
+            return Optional.empty();
+        }
+        Grade worst = scores.stream()
+                .map(score -> score.vote().orElse(Grade.NO))
+                .min(Grade::compareTo)
+                .orElseThrow();
+        boolean byPoints = scores.size() > 1 && points.isPresent() && worst != Grade.STRONG_YES;
+        return Optional.of(byPoints ? Scorecard.vote(points.getAsInt(), false) : worst);
+    }
+
+    /// A round that a friend conducted. Onsite didn't hear the questions or the approach, so it gives no points. The
+    /// friend votes, but a yes needs code that passed every test. With that, it's fine to finish early.
+    ///
+    /// @param coding whether the round asks a coding problem
+    public RoundResult withFriend(boolean coding) {
+        RoundResult result = discussion(Map.of(), early && !solved);
+        String why = grades.isEmpty()
+                ? "Your interviewer hasn't graded this round."
+                : coding && !solved && result.vote().filter(Grade::isForHiring).isPresent()
+                        ? "A yes only counts with code that passed all tests."
+                        : "";
+        return why.isEmpty()
+                ? result
+                : new RoundResult(Map.of(), OptionalInt.empty(), Optional.empty(), false, settled, why);
+    }
+
+    /// Only a friend can vote on a discussion round, even if it has some code.
+    private RoundResult discussion(Map<Integer, Scorecard> scores, boolean tooShort) {
+        boolean graded = !grades.isEmpty();
+        Optional<Grade> vote = graded && !tooShort ? Optional.of(RoundVote.of(grades)) : Optional.empty();
+        boolean held = hasNotes
+                || scores.values().stream().anyMatch(score -> score.vote().isPresent());
+        String ungraded = "This round is mostly discussion, so it has no vote unless a friend grades it."
+                + (tooShort ? " You also have to use at least a third of the time." : "");
+        String late = "The grades don't count, because the round ended in its first third.";
+        String why = vote.isPresent() ? "" : graded ? late : held ? ungraded : "";
+        return new RoundResult(scores, OptionalInt.empty(), vote, graded ? !tooShort : held, settled, why);
+    }
+}
