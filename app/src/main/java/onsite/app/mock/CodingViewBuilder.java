@@ -5,30 +5,21 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.context.AppContext;
-import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
-import onsite.app.store.DraftKey;
 import onsite.app.store.StoredSubmission;
-import onsite.app.store.SubmissionId;
 import onsite.app.submissions.EditorCode;
 import onsite.app.submissions.InputHelp;
 import onsite.app.submissions.ProblemStatement;
-import onsite.app.submissions.ResultViewBuilder;
 import onsite.app.submissions.VerdictBadge;
-import onsite.catalog.Catalog;
 import onsite.catalog.InputNotation;
 import onsite.coach.mock.ComplexityGoal;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -36,40 +27,15 @@ import onsite.exercise.interview.RoundType;
 import onsite.workshop.language.StarterCode;
 
 /// Builds the [CodingView] of a problem in a round.
-public final class CodingViewBuilder {
-    private final Catalog catalog;
-    private final MockSessionService sessions;
-    private final Function<SubmissionId, Optional<StoredSubmission>> submissions;
-    private final Predicate<Language> available;
-    private final ResultViewBuilder results;
-    private final Supplier<Optional<Language>> usual;
-
-    public CodingViewBuilder(
-            AppContext app, UserContext user, MockSessionService sessions, Predicate<Language> available) {
-        this.catalog = app.catalog();
-        this.sessions = sessions;
-        this.submissions = user.journal().history()::find;
-        this.available = available;
-        this.results = app.results();
-        this.usual = user::usualLanguage;
-    }
-
+record CodingViewBuilder(MockUserContext mock) {
     /// @return empty if the item isn't a coding problem, or is no longer in the catalog
     Optional<CodingView> view(RoundState round, RoundItem item) {
-        return problem(item).map(problem -> view(round, item, problem));
-    }
-
-    Optional<Problem> problem(RoundItem item) {
-        return Optional.of(item.plan().exercise())
-                .filter(exercise -> exercise.is(ExerciseId.PROBLEM))
-                .flatMap(problem -> catalog.problem(problem.slug()));
+        return mock.problem(item).map(problem -> view(round, item, problem));
     }
 
     private CodingView view(RoundState round, RoundItem item, Problem problem) {
         boolean debugging = item.plan().type() == RoundType.DEBUGGING;
-        List<Draft> drafts = sessions.codes(round.id()).stream()
-                .filter(draft -> draft.editor() instanceof DraftKey.OfRound editor && editor.item() == item.index())
-                .toList();
+        List<Draft> drafts = mock.sessions().codes(round, item);
         List<EditorCode> codes = codes(problem, drafts, debugging);
         List<StoredSubmission> runs = runs(item);
         return new CodingView(
@@ -86,23 +52,27 @@ public final class CodingViewBuilder {
                                 InputNotation.showInput(problem.signature(), test.input()), test.expected()))
                         .toList(),
                 InputHelp.of(problem.signature()),
-                problem.examples().isEmpty()
-                        ? ""
-                        : InputNotation.showInput(
-                                problem.signature(),
-                                problem.examples().getFirst().input()),
+                sampleInput(problem),
                 problem.complexity().sizeMeans(),
                 ComplexityGoal.of(problem).perCall(),
                 codes,
                 language(drafts, codes),
                 runs.stream().map(this::run).toList(),
-                runs.stream().findFirst().map(r -> results.view(r, Optional.of(problem))));
+                runs.stream().findFirst().map(r -> mock.app().results().view(r, Optional.of(problem))));
+    }
+
+    /// The first example's input; empty without one.
+    static String sampleInput(Problem problem) {
+        return problem.examples().isEmpty()
+                ? ""
+                : InputNotation.showInput(
+                        problem.signature(), problem.examples().getFirst().input());
     }
 
     private List<StoredSubmission> runs(RoundItem item) {
-        return Stream.concat(item.runs().stream(), item.submissions().stream())
-                .flatMap(sent -> submissions.apply(sent.id()).stream())
-                .sorted(java.util.Comparator.comparing(StoredSubmission::at).reversed())
+        return item.sent()
+                .flatMap(sent -> mock.user().journal().history().find(sent.id()).stream())
+                .sorted(Comparator.comparing(StoredSubmission::at).reversed())
                 .toList();
     }
 
@@ -119,7 +89,7 @@ public final class CodingViewBuilder {
             Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
             codes.add(EditorCode.of(
                     language,
-                    available.test(language),
+                    mock.mocks().available().test(language),
                     broken.orElseGet(() -> StarterCode.of(problem.signature(), language)),
                     drafts.stream()
                             .filter(draft -> draft.editor().language() == language)
@@ -155,7 +125,10 @@ public final class CodingViewBuilder {
         return drafts.stream()
                 .findFirst()
                 .map(draft -> draft.editor().language().id())
-                .or(() -> usual.get().filter(available).map(Language::id))
+                .or(() -> mock.user()
+                        .usualLanguage()
+                        .filter(mock.mocks().available())
+                        .map(Language::id))
                 .or(() -> codes.stream()
                         .filter(EditorCode::available)
                         .map(EditorCode::language)

@@ -7,37 +7,30 @@ import java.util.stream.Collectors;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.text.HumanFormat;
-import onsite.app.web.Html;
-import onsite.app.web.Markdown;
 import onsite.coach.mock.ComplexityGoal;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 
 /// Builds the debrief's section for each exercise: the candidate's answer beside a strong one, the follow-up questions,
 /// and the conversation.
-record DebriefSectionBuilder(SessionViewBuilder rounds, CodingViewBuilder coding, StoryMatcher stories) {
+record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
 
-    RoundDebrief.Part of(RoundState round, RoundItem item, RoundResult result) {
+    RoundDebrief.Part of(RoundItem item, RoundResult result) {
         Optional<Scorecard> score = Optional.ofNullable(result.scores().get(item.index()));
-        Optional<Problem> problem = coding.problem(item);
-        QuestionView question = rounds.question(item, true);
+        InterviewerNotes notes = mock.notes(item);
         return new RoundDebrief.Part(
-                rounds.name(item),
+                mock.name(item),
                 score.filter(_ -> round.items().size() > 1)
                         .map(RoundDebriefBuilder::rows)
                         .orElse(List.of()),
                 yours(item),
-                problem.map(DebriefSectionBuilder::strong).orElse(question.touches()),
-                stories.of(item),
-                problem.map(each -> each.interview().followUps().stream()
-                                .map(q -> answer(q.question(), Markdown.render(q.answer())))
-                                .toList())
-                        .orElseGet(() -> question.followUps().stream()
-                                .map(q -> answer(q, Html.NONE))
-                                .toList()),
-                rounds.conversation(round, item).lines(),
-                stages(round, item),
+                mock.problem(item).map(DebriefSectionBuilder::strong).orElse(notes.signals()),
+                mock.stories().of(item),
+                notes.followUps(),
+                new ModelInterviewer(mock, round, item).conversation().lines(),
+                stages(item),
                 score.isEmpty() && (item.index() == 0 || !item.notes().isBlank()));
     }
 
@@ -50,10 +43,6 @@ record DebriefSectionBuilder(SessionViewBuilder rounds, CodingViewBuilder coding
                         .filter(text -> !text.isBlank())
                         .distinct()
                         .collect(Collectors.joining("\n\n"));
-    }
-
-    private static InterviewerView.Answer answer(String question, Html answer) {
-        return new InterviewerView.Answer(question, answer, false);
     }
 
     /// Describes a strong answer: the last hint, which gives away the whole approach, and the expected complexity.
@@ -72,8 +61,10 @@ record DebriefSectionBuilder(SessionViewBuilder rounds, CodingViewBuilder coding
         return strong;
     }
 
-    private String stages(RoundState round, RoundItem item) {
-        return rounds.stages(round, item, round.endedAt().orElse(round.startedAt())).stream()
+    private String stages(RoundItem item) {
+        return SessionViewBuilder.stages(
+                        mock.mocks(), round, item, round.endedAt().orElse(round.startedAt()))
+                .stream()
                 .filter(stage -> stage.usedSeconds() > 0)
                 .map(stage -> stage.name() + " " + SessionView.clock(stage.usedSeconds()))
                 .collect(Collectors.joining(", "));

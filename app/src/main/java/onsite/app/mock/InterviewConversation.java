@@ -108,18 +108,26 @@ public record InterviewConversation(
 
     /// The dialogue for an exercise without an editor. The interviewer asks the question, and follows up once the
     /// notes contain an answer.
-    static InterviewConversation of(QuestionView question, RoundState round, RoundItem item) {
+    static InterviewConversation of(MockUserContext mock, RoundState round, RoundItem item) {
+        QuestionView question = QuestionView.of(mock, item);
+        List<String> followUps =
+                mock.notes(item).followUps().stream().map(Question::question).toList();
         List<Line> lines = new ArrayList<>(announcement(round, item));
         Html asks = question.address().isEmpty()
                 ? Html.escaped(question.asks())
                 : Markdown.render(question.asks().strip().split("\n\\s*\n", 2)[0]);
         lines.add(new Line(0, "opening", false, asks, List.of()));
         lines.addAll(said(item));
-        if (!question.followUps().isEmpty() && item.notes().strip().split("\\s+", -1).length >= ANSWER_WORDS) {
+        if (!followUps.isEmpty() && isAnswered(item)) {
             String more = "When you're done, I have more questions. Add your answers to your notes.\n\n- ";
-            lines.add(Line.theirs(0, "follow-ups", more + String.join("\n- ", question.followUps())));
+            lines.add(Line.theirs(0, "follow-ups", more + String.join("\n- ", followUps)));
         }
         return new InterviewConversation(lines, List.of(), false);
+    }
+
+    /// Whether the notes are long enough for a follow-up.
+    static boolean isAnswered(RoundItem item) {
+        return item.wordsOfNotes() >= ANSWER_WORDS;
     }
 
     static InterviewConversation of(Problem problem, RoundState round, RoundItem item, MockSessionService sessions) {
@@ -265,17 +273,12 @@ public record InterviewConversation(
                 .findFirst()
                 .map(next -> "One more question: " + next.question())
                 .orElse(onward(round, item));
+        String stated = "My code takes " + InterviewerReplies.costs(costs);
         String reply = accepted.filter(code -> code.at().compareTo(item.at(seq)) <= 0)
                 .map(code -> reactions.doubt(costs, code).orElse("Thanks. " + followUp))
                 .orElse("Okay. Let's see whether it passes the tests.");
         return List.of(
-                new Line(
-                        seq,
-                        "restated",
-                        true,
-                        Html.escaped("My code takes " + InterviewerReplies.costs(costs)),
-                        List.of()),
-                Line.theirs(seq, "follow-up", reply));
+                new Line(seq, "restated", true, Html.escaped(stated), List.of()), Line.theirs(seq, "follow-up", reply));
     }
 
     private static List<Line> said(RoundItem item) {

@@ -6,7 +6,6 @@ import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.context.AppContext;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
@@ -14,14 +13,13 @@ import onsite.app.store.RoundLinkStore;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
-import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 
 /// Routes for a single mock interview: its start page, and the page on which a round runs.
-public final class InterviewPages implements Routes {
+public record InterviewPages(MockContext mocks) implements Routes {
     /// How long the debrief waits for complexity measurements. After that, it warns that its result may change.
     private static final Duration MEASURING_MAX = Duration.ofSeconds(15);
 
@@ -29,15 +27,12 @@ public final class InterviewPages implements Routes {
     private static final int LOOKED_AT = 100;
     private static final int MINUTES_USUAL = 45;
 
-    private final MockContext mocks;
-    private final AppContext app;
-    private final InterviewContent content;
-
-    public InterviewPages(MockContext mocks) {
-        this.mocks = mocks;
-        this.app = mocks.app();
-        this.content = mocks.app().interview();
-    }
+    /// The page before an interview.
+    ///
+    /// @param minutes the total duration, such as `34–45`
+    /// @param earlier sessions on the same problem, newest first
+    public record StartView(
+            String slug, String name, String minutes, List<RoundOutline.Stage> stages, List<MocksView.Past> earlier) {}
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -49,21 +44,22 @@ public final class InterviewPages implements Routes {
     private void start(Context context) {
         MockUserContext mock = mocks.user(context);
         Problem problem = mock.user().lookup().problem(context);
-        Optional<RoundOutline> frame = Optional.ofNullable(content.frames().get(RoundType.CODING));
-        var view = new InterviewStartView(
+        Optional<RoundOutline> frame = mocks.outline(RoundType.CODING);
+        var view = new StartView(
                 problem.slug().text(),
                 problem.name(),
                 frame.map(f -> f.minutes().toString()).orElse("" + MINUTES_USUAL),
-                frame.map(RoundOutline::stages).orElse(List.of()).stream()
-                        .map(s -> new InterviewStartView.Stage(
-                                s.name(), s.minutes().toString(), s.does()))
-                        .toList(),
+                frame.map(RoundOutline::stages).orElse(List.of()),
                 mock.sessions().singles(LOOKED_AT).stream()
                         .filter(round -> isAbout(round, problem))
                         .limit(EARLIER)
-                        .map(round -> MockPages.past(mock, app, round))
+                        .map(round -> MockPages.past(mock, round))
                         .toList());
-        app.show(context, "mock/interview-start", "Interview: " + problem.name(), PageLayout.Section.MOCK, view);
+        show(context, "interview-start", "Interview: " + problem.name(), view);
+    }
+
+    private void show(Context context, String template, String title, Object view) {
+        mocks.app().show(context, "mock/" + template, title, PageLayout.Section.MOCK, view);
     }
 
     private static boolean isAbout(RoundState round, Problem problem) {
@@ -74,7 +70,7 @@ public final class InterviewPages implements Routes {
     private void begin(Context context) {
         MockUserContext mock = mocks.user(context);
         Problem problem = mock.user().lookup().problem(context);
-        int minutes = Optional.ofNullable(content.frames().get(RoundType.CODING))
+        int minutes = mocks.outline(RoundType.CODING)
                 .map(frame -> frame.minutes().most())
                 .orElse(MINUTES_USUAL);
         context.redirect(
@@ -84,30 +80,31 @@ public final class InterviewPages implements Routes {
 
     private void session(Context context) {
         MockUserContext mock = mocks.user(context);
-        RoundState round = mock.find().round(context);
+        RoundState round = mock.round(context);
         Optional<String> room = round.plan().shared()
-                ? new RoundLinkStore(app.store()).find(round.id()).map(link -> SharedRound.HOST + link.id())
+                ? new RoundLinkStore(mocks.app().store()).find(round.id()).map(link -> SharedRound.HOST + link.id())
                 : room(round);
-        PageLayout.Section section = PageLayout.Section.MOCK;
         if (room.isPresent()) {
             context.redirect(room.get(), HttpStatus.SEE_OTHER);
         } else if (!round.ended()) {
-            SessionView view = mock.rounds().view(round, mock.draws().level());
+            SessionView view = new SessionViewBuilder(mock, round).view();
             RequestGuard.allowRecording(context);
-            app.show(context, "mock/session", view.title(), section, view);
+            show(context, "session", view.title(), view);
         } else if (!round.isRevealed()) {
-            app.show(
+            show(
                     context,
-                    "mock/guess",
+                    "guess",
                     "Your guess",
-                    section,
-                    mock.debriefs().guess(round));
+                    RoundDebriefBuilder.of(mock, round).guess());
         } else {
             round.items().stream()
                     .flatMap(item -> item.submissions().stream())
-                    .forEach(sent -> app.submissions().awaitExplanation(sent.id(), MEASURING_MAX));
-            app.show(
-                    context, "mock/debrief", "Debrief", section, mock.debriefs().view(round));
+                    .forEach(sent -> mocks.app().submissions().awaitExplanation(sent.id(), MEASURING_MAX));
+            show(
+                    context,
+                    "debrief",
+                    "Debrief",
+                    RoundDebriefBuilder.of(mock, round).view());
         }
     }
 

@@ -42,7 +42,7 @@ final class InterviewerBriefs {
     }
 
     Brief of(SharedRound shared) {
-        return find(shared.item().plan().exercise())
+        return find(shared.item().exercise())
                 .orElseThrow(
                         () -> new HttpErrorException(410, "No such exercise", "This exercise is no longer in Onsite."));
     }

@@ -1,24 +1,21 @@
 package onsite.app.mock;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import onsite.app.rounds.DebriefView;
-import onsite.app.web.Html;
-import onsite.exercise.interview.Grade;
+import onsite.app.rounds.LoopState;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
+import onsite.app.store.Draft;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.interview.Rubric;
 
 /// The view model of the interviewer's page.
 ///
 /// @param round the round shown: the latest one started, unless another was chosen; empty before the first
 public record InterviewerView(
-        String token,
-        String company,
-        String level,
-        boolean candidateThere,
-        List<String> style,
-        List<Tab> rounds,
-        Optional<Round> round) {
+        LoopState loop, boolean candidateThere, List<String> style, List<Tab> rounds, Optional<Round> round) {
 
     /// The tab of a round that has started.
     ///
@@ -29,49 +26,36 @@ public record InterviewerView(
     /// @param code the latest text in the candidate's editor
     /// @param effect explains how the saved grades affect the result
     public record Round(
-            int number,
-            String title,
-            String state,
-            boolean over,
-            String used,
-            int minutes,
-            boolean ticking,
-            long usedSeconds,
+            RoundState state,
+            Duration used,
             String stage,
             List<String> lookedFor,
             List<Script> scripts,
-            String code,
-            String codeLanguage,
+            Optional<Draft> code,
             Optional<Rubric> rubric,
-            Map<String, Grade> grades,
             List<DebriefView.Row> measured,
-            String remark,
             String effect) {}
 
-    /// @param clarifications with their answers
-    /// @param typed questions in the candidate's own words
+    /// @param asks Markdown
+    /// @param code for the candidate to read; may be empty
     public record Script(
-            int item,
+            RoundItem item,
             String type,
             String name,
-            boolean current,
-            Html asks,
+            String asks,
             String code,
-            List<Answer> clarifications,
-            List<String> typed,
-            List<Hint> hints,
-            List<Answer> followUps,
-            List<String> touches,
-            Optional<CodingView> coding,
-            String notes,
-            List<String> said) {}
+            InterviewerNotes notes,
+            Optional<CodingView> coding) {
+        /// The candidate's messages that matched no prepared question.
+        public List<String> typed() {
+            return item.asked().stream()
+                    .filter(it -> it.index().isEmpty())
+                    .map(RoundItem.Asked::text)
+                    .toList();
+        }
+    }
 
-    public record Answer(String question, Html answer, boolean asked) {}
-
-    public record Hint(int index, Html text, boolean out) {}
-
-    public InterviewerView {
-        style = List.copyOf(style);
-        rounds = List.copyOf(rounds);
+    public String token() {
+        return loop.link().text();
     }
 }

@@ -6,7 +6,6 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.app.context.AppContext;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.store.Member;
 import onsite.app.store.RoundLink;
@@ -35,19 +34,15 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         routes.post(PATH, this::invite);
     }
 
-    private AppContext house() {
-        return rounds.house();
-    }
-
     private void form(Context context) {
-        List<RoundLink> links = rounds.links().of(house().people().apply(context), LISTED);
+        List<RoundLink> links = rounds.links().of(rounds.app().people().apply(context), LISTED);
         Optional<Problem> problem = problem(context.queryParam("problem"));
         var view = new SharedRoundView.New(
                 links.stream().map(RoundLink::hostName).findFirst().orElseGet(() -> memberName(context)),
                 problem.map(it -> it.slug().text()).orElse(""),
                 problem.map(Problem::name).orElse(""),
                 links.stream().map(link -> past(rounds.read(link, true))).toList());
-        house().show(context, "mock/shared-new", "Practice with a friend", PageLayout.Section.MOCK, view);
+        rounds.app().show(context, "mock/shared-new", "Practice with a friend", PageLayout.Section.MOCK, view);
     }
 
     private MocksView.Past past(SharedRound shared) {
@@ -55,8 +50,8 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
                 shared.address(),
                 shared.other().isEmpty() ? "Nobody has joined" : shared.title(),
                 shared.round().plan().name(),
-                house().results().moment(shared.link().at()),
-                switch (shared.phase(house().now())) {
+                rounds.app().results().moment(shared.link().at()),
+                switch (shared.phase(rounds.app().now())) {
                     case INVITED -> "Waiting";
                     case READY, RUNNING -> "In progress";
                     case OVER -> "Ended";
@@ -72,7 +67,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         }
         return Optional.of(Optional.of(slug)
                 .filter(Slug::isSlug)
-                .flatMap(it -> house().catalog().problem(new Slug(it)))
+                .flatMap(it -> rounds.app().catalog().problem(new Slug(it)))
                 .orElseThrow(
                         () -> new HttpErrorException(404, "No such problem", "Onsite has no problem with this name.")));
     }
@@ -105,7 +100,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
         RoundPlan plan = problem(context.formParam("problem"))
                 .map(problem -> RoundPlan.single(problem.slug(), MINUTES))
                 .orElseGet(() -> mock.draws().withFriend(design));
-        SessionId id = SessionId.next(house().random());
+        SessionId id = SessionId.next(rounds.app().random());
         rounds.links()
                 .add(
                         id,
@@ -119,7 +114,7 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
                                         .usualLanguage()
                                         .orElse(Language.JAVA)
                                         .id(),
-                        house().now());
+                        rounds.app().now());
         context.redirect(SharedRound.HOST + id, HttpStatus.SEE_OTHER);
     }
 

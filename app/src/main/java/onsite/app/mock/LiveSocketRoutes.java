@@ -10,9 +10,8 @@ import io.javalin.websocket.WsContext;
 import io.javalin.websocket.WsMessageContext;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import onsite.app.mock.LiveRooms.Side;
-import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.DraftKey;
 import onsite.app.store.SessionId;
@@ -22,7 +21,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 
 /// The WebSocket endpoints of the candidate and the interviewer.
-public final class LiveSocketRoutes implements Routes {
+public record LiveSocketRoutes(MockContext mocks) implements Routes {
     /// WebSocket close codes (RFC 6455 §7.4.1).
     private static final int POLICY_VIOLATION = 1008;
 
@@ -31,70 +30,58 @@ public final class LiveSocketRoutes implements Routes {
     private static final String CANDIDATE = "/interview/session/{id}/live";
     private static final String INTERVIEWER = "/interviewer/{id}/live";
 
-    private static final String SESSIONS = "sessions";
+    private static final String SEAT = "seat";
 
-    private final MockContext mocks;
-    private final LiveRooms rooms;
-
-    public LiveSocketRoutes(MockContext mocks) {
-        this.mocks = mocks;
-        this.rooms = mocks.live();
-    }
+    /// A connection's loop, which is resolved before the upgrade.
+    ///
+    /// @param round the number of the candidate's round; 0 for the interviewer
+    private record Seat(MockSessionService sessions, SessionId loop, int round) {}
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.wsBeforeUpgrade(
-                CANDIDATE, context -> admit(context, mocks.user(context).sessions(), LiveSocketRoutes::ofRound));
-        routes.wsBeforeUpgrade(
-                INTERVIEWER,
-                context -> admit(context, mocks.interviewer(context).sessions(), LiveSocketRoutes::ofLink));
+        routes.wsBeforeUpgrade(CANDIDATE, context -> {
+            MockSessionService sessions = mocks.user(context).sessions();
+            admit(
+                    context,
+                    id -> sessions.round(id)
+                            .map(RoundState::plan)
+                            .flatMap(plan -> plan.loop().map(loop -> new Seat(sessions, loop, plan.number()))));
+        });
+        routes.wsBeforeUpgrade(INTERVIEWER, context -> {
+            MockSessionService sessions = mocks.interviewer(context).sessions();
+            admit(context, id -> sessions.behind(id).map(loop -> new Seat(sessions, loop.id(), 0)));
+        });
         routes.ws(CANDIDATE, ws -> {
-            serve(ws, Side.CANDIDATE, LiveSocketRoutes::ofRound);
+            serve(ws, Side.CANDIDATE);
             ws.onMessage(this::typed);
         });
         routes.ws(INTERVIEWER, ws -> {
-            serve(ws, Side.INTERVIEWER, LiveSocketRoutes::ofLink);
+            serve(ws, Side.INTERVIEWER);
             ws.onMessage(context -> {
                 // An interviewer's page only sends keep-alives.
             });
         });
     }
 
-    /// Rejects an unknown session, and otherwise attaches the candidate's sessions to the connection.
-    private static void admit(
-            Context context,
-            MockSessionService sessions,
-            BiFunction<MockSessionService, String, Optional<SessionId>> loopOf) {
-        if (loopOf.apply(sessions, context.pathParam("id")).isEmpty()) {
-            throw new HttpErrorException(404, "No such session", "There's no interview at this address.");
-        }
-        context.attribute(SESSIONS, sessions);
+    private static void admit(Context context, Function<SessionId, Optional<Seat>> find) {
+        Seat seat = SessionId.of(context.pathParam("id"))
+                .flatMap(find)
+                .orElseThrow(
+                        () -> new HttpErrorException(404, "No such session", "There's no interview at this address."));
+        context.attribute(SEAT, seat);
     }
 
-    private static MockSessionService sessions(WsContext context) {
-        return Objects.requireNonNull(context.<MockSessionService>attribute(SESSIONS));
+    private static Seat seat(WsContext context) {
+        return Objects.requireNonNull(context.<Seat>attribute(SEAT));
     }
 
-    private static Optional<SessionId> ofRound(MockSessionService sessions, String id) {
-        return SessionId.of(id)
-                .flatMap(sessions::round)
-                .flatMap(round -> round.plan().loop());
-    }
-
-    private static Optional<SessionId> ofLink(MockSessionService sessions, String id) {
-        return SessionId.of(id).flatMap(sessions::behind).map(LoopState::id);
-    }
-
-    private void serve(WsConfig ws, Side side, BiFunction<MockSessionService, String, Optional<SessionId>> loopOf) {
-        ws.onConnect(context -> loopOf.apply(sessions(context), context.pathParam("id"))
-                .ifPresent(loop -> rooms.join(
-                        loop,
-                        side,
-                        context.sessionId(),
-                        context::send,
-                        kept(sessions(context), loop).orElse(null))));
-        ws.onClose(context -> loopOf.apply(sessions(context), context.pathParam("id"))
-                .ifPresent(loop -> rooms.leave(loop, context.sessionId())));
+    private void serve(WsConfig ws, Side side) {
+        ws.onConnect(context -> {
+            Seat seat = seat(context);
+            String code = kept(seat.sessions(), seat.loop()).orElse(null);
+            mocks.live().join(seat.loop(), side, context.sessionId(), context::send, code);
+        });
+        ws.onClose(context -> mocks.live().leave(seat(context).loop(), context.sessionId()));
     }
 
     /// The latest stored draft of the most recently started round.
@@ -119,29 +106,22 @@ public final class LiveSocketRoutes implements Routes {
         try {
             json = Objects.requireNonNull(JSON.readTree(message));
         } catch (JsonProcessingException e) {
-            refuse(context, POLICY_VIOLATION, "not JSON");
+            context.closeSession(POLICY_VIOLATION, "not JSON");
             return;
         }
         Optional<Language> language = Language.of(json.path("language").asText());
         String text = json.path("text").asText();
         if (!json.path("text").isTextual() || !json.path("item").isInt() || language.isEmpty()) {
-            refuse(context, POLICY_VIOLATION, "a message has text, language and item");
+            context.closeSession(POLICY_VIOLATION, "a message has text, language and item");
         } else if (text.length() > Submission.SOURCE_BYTES_MAX) {
-            refuse(context, TOO_BIG, "the text is too long");
+            context.closeSession(TOO_BIG, "the text is too long");
         } else {
             int item = json.path("item").intValue();
-            SessionId.of(context.pathParam("id"))
-                    .flatMap(sessions(context)::round)
-                    .map(RoundState::plan)
-                    .ifPresent(round -> round.loop()
-                            .ifPresent(loop -> rooms.typed(
-                                    loop,
-                                    LiveRooms.code(
-                                            round.number(), item, language.get().id(), text))));
+            Seat seat = seat(context);
+            mocks.live()
+                    .typed(
+                            seat.loop(),
+                            LiveRooms.code(seat.round(), item, language.get().id(), text));
         }
-    }
-
-    private static void refuse(WsContext context, int status, String reason) {
-        context.closeSession(status, reason);
     }
 }

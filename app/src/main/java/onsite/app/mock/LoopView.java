@@ -3,6 +3,7 @@ package onsite.app.mock;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.NextStep;
+import onsite.app.rounds.LoopState;
 import onsite.exercise.interview.Question;
 
 /// The view model of a mock interview loop: its rounds and its result.
@@ -14,10 +15,7 @@ import onsite.exercise.interview.Question;
 /// @param step the recommendation once it's over
 /// @param withoutStory questions that none of the candidate's stories fits
 public record LoopView(
-        String id,
-        String company,
-        String level,
-        String seed,
+        LoopState loop,
         String length,
         String link,
         boolean interviewerThere,

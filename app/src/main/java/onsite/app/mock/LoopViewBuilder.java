@@ -5,36 +5,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.context.UserContext;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.text.HumanFormat;
-import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.coach.mock.RoundResult;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Round;
 
 /// Builds the [LoopView] of a loop. A round's result stays hidden until the candidate has guessed it.
-record LoopViewBuilder(
-        InterviewContent content,
-        UserContext user,
-        MockSessionService sessions,
-        LiveRooms rooms,
-        RoundDebriefBuilder debriefs) {
+record LoopViewBuilder(MockUserContext mock, LoopState loop, List<RoundState> begun) {
+    static LoopViewBuilder of(MockUserContext mock, LoopState loop) {
+        return new LoopViewBuilder(mock, loop, mock.sessions().rounds(loop));
+    }
 
     /// @param site the server's address, such as `http://localhost:8080`
-    LoopView view(LoopState loop, String site) {
-        List<RoundState> begun = sessions.rounds(loop);
+    LoopView view(String site) {
         List<LoopView.Round> rounds = new ArrayList<>();
-        List<RoundState> replaced = sessions.replaced(loop);
+        List<RoundState> replaced = mock.sessions().replaced(loop);
         boolean turn = true;
         for (LoopRound round : loop.loop().rounds()) {
             Optional<RoundState> state = begun.stream()
@@ -48,28 +42,29 @@ record LoopViewBuilder(
             turn = turn && state.filter(LoopViewBuilder::isDone).isPresent();
         }
         return new LoopView(
-                loop.id().text(),
-                loop.company(),
-                loop.loop().level().label(),
-                String.valueOf(loop.loop().seed()),
+                loop,
                 HumanFormat.minutes(loop.loop().duration().toMinutes()),
                 site + "/interviewer/" + loop.link(),
-                rooms.has(loop.id(), LiveRooms.Side.INTERVIEWER),
-                state(loop, begun),
+                mock.mocks().live().has(loop.id(), LiveRooms.Side.INTERVIEWER),
+                state(),
                 rounds,
-                decision(loop, begun).map(HiringDecision::reasons).orElse(List.of()),
-                turn ? "" : friend(loop),
-                turn ? user.next().now() : Optional.empty(),
+                decision().map(HiringDecision::reasons).orElse(List.of()),
+                turn ? "" : friend(),
+                turn ? mock.user().next().now() : Optional.empty(),
                 begun.stream()
                         .filter(LoopViewBuilder::isDone)
-                        .flatMap(round -> debriefs.stories().without(round).stream())
+                        .flatMap(round -> mock.stories().without(round).stream())
                         .distinct()
                         .toList(),
-                content.company(loop.loop().company()).map(Company::tips).orElse(List.of()));
+                mock.app()
+                        .interview()
+                        .company(loop.loop().company())
+                        .map(Company::tips)
+                        .orElse(List.of()));
     }
 
     /// Which rounds need a friend; empty if none does.
-    private static String friend(LoopState loop) {
+    private String friend() {
         String talks = loop.loop().rounds().stream()
                 .filter(round -> RoundPlan.of(loop.id(), round).isMostlyTalk())
                 .map(LoopRound::title)
@@ -90,7 +85,9 @@ record LoopViewBuilder(
             return List.of();
         }
         String count = earlier.size() == 1 ? "Second try" : "Try " + (earlier.size() + 1);
-        return List.of(count + ". Last time: " + String.join(" ", debriefs.headline(earlier.getLast())));
+        return List.of(count + ". Last time: "
+                + String.join(
+                        " ", RoundDebriefBuilder.of(mock, earlier.getLast()).headline()));
     }
 
     private static boolean isDone(RoundState round) {
@@ -98,16 +95,16 @@ record LoopViewBuilder(
     }
 
     /// Whether any rounds remain.
-    static boolean isOpen(LoopState loop, List<RoundState> begun) {
+    boolean isOpen() {
         return begun.stream().filter(RoundState::ended).count()
                 < loop.loop().rounds().size();
     }
 
     /// A loop's status, in a few words.
-    String state(LoopState loop, List<RoundState> begun) {
+    String state() {
         long over = begun.stream().filter(RoundState::ended).count();
         int all = loop.loop().rounds().size();
-        return decision(loop, begun)
+        return decision()
                 .map(decision -> decision.outcome().label())
                 .orElse(
                         begun.isEmpty()
@@ -121,14 +118,15 @@ record LoopViewBuilder(
         return phase.equals(round.name()) ? "" : phase;
     }
 
-    private Optional<HiringDecision> decision(LoopState loop, List<RoundState> begun) {
+    private Optional<HiringDecision> decision() {
         if (begun.stream().filter(LoopViewBuilder::isDone).count()
                 < loop.loop().rounds().size()) {
             return Optional.empty();
         }
         var results = new LinkedHashMap<LoopRound, RoundResult>();
-        begun.forEach(
-                round -> results.put(loop.loop().rounds().get(round.plan().number() - 1), sessions.result(round)));
+        begun.forEach(round -> results.put(
+                loop.loop().rounds().get(round.plan().number() - 1),
+                mock.sessions().result(round)));
         return Optional.of(LoopDecision.of(results));
     }
 
@@ -146,18 +144,17 @@ record LoopViewBuilder(
                 round.round().name(),
                 round.round().minutes(),
                 lines,
-                state.map(s -> ended ? "Ended" : s.paused() ? "Paused" : "In progress")
-                        .orElse(round.round().minutes() + " min"),
+                state.map(RoundState::status).orElse(round.round().minutes() + " min"),
                 !turn ? "" : state.isEmpty() ? "Start" : ended ? "See how it went" : "Continue",
                 false,
                 false);
     }
 
     private LoopView.Round done(LoopRound round, RoundState state, List<String> tries) {
-        RoundResult result = sessions.result(state);
+        RoundResult result = mock.sessions().result(state);
         List<String> lines = new ArrayList<>();
         if (result.why().isEmpty() && (result.scores().size() == 1 || !result.counts())) {
-            lines.add(String.join(" ", debriefs.headline(state)));
+            lines.add(String.join(" ", new RoundDebriefBuilder(mock, state, result).headline()));
         }
         if (!result.why().isEmpty()) {
             lines.add(result.why());
@@ -184,11 +181,10 @@ record LoopViewBuilder(
 
     private Optional<String> verdict(RoundItem item) {
         return item.submissions().reversed().stream()
-                .flatMap(sent -> sessions.scores().judgement(sent.id()).stream())
+                .flatMap(sent -> mock.sessions().scores().judgement(sent.id()).stream())
                 .findFirst()
                 .map(Judgement::label)
-                .or(() -> Optional.of("Not submitted")
-                        .filter(_ -> item.plan().exercise().is(ExerciseId.PROBLEM)))
-                .map(label -> debriefs.rounds().name(item) + ": " + label);
+                .or(() -> Optional.of("Not submitted").filter(_ -> item.isProblem()))
+                .map(label -> mock.name(item) + ": " + label);
     }
 }

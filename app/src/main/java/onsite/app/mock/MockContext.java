@@ -1,13 +1,21 @@
 package onsite.app.mock;
 
 import io.javalin.http.Context;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
-import onsite.app.store.EntryKind;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
+import onsite.app.store.SubmissionId;
+import onsite.app.submissions.SubmissionEvent;
 import onsite.exercise.Language;
+import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.interview.RoundType;
+import onsite.exercise.interview.Rubric;
 
 /// The services that all users share in mock interviews.
 ///
@@ -15,7 +23,6 @@ import onsite.exercise.Language;
 public record MockContext(
         AppContext app, PerPersonCache<MockSessionService> sessions, LiveRooms live, Predicate<Language> available) {
 
-    /// Call once per candidate request.
     MockUserContext user(Context context) {
         return user(app.user(context));
     }
@@ -29,19 +36,33 @@ public record MockContext(
     }
 
     private MockUserContext user(UserContext user) {
-        MockSessionService own = sessions.of(user);
-        var coding = new CodingViewBuilder(app, user, own, available);
-        var rounds = new SessionViewBuilder(app, user, own, live, coding);
-        var stories = new StoryMatcher(app.interview(), user.journal().entries(EntryKind.STORY));
-        var debriefs = new RoundDebriefBuilder(app, user, own, rounds, coding, stories);
-        return new MockUserContext(
-                user,
-                own,
-                new SessionLookup(own),
-                new RoundExercisePicker(app.interview(), user, app.random()),
-                coding,
-                rounds,
-                debriefs,
-                new LoopViewBuilder(app.interview(), user, own, live, debriefs));
+        app.understanding().prepare();
+        return new MockUserContext(this, user, sessions.of(user));
+    }
+
+    Optional<RoundOutline> outline(RoundType type) {
+        return Optional.ofNullable(app.interview().frames().get(type));
+    }
+
+    List<RoundOutline.Stage> stages(RoundItem item) {
+        return outline(item.plan().type()).map(RoundOutline::stages).orElse(List.of());
+    }
+
+    /// Empty past the last stage.
+    Optional<RoundOutline.Stage> currentStage(RoundItem item) {
+        return stages(item).stream().skip(item.stage()).findFirst();
+    }
+
+    Optional<Rubric> rubric(RoundState round) {
+        return Optional.ofNullable(app.interview().rubrics().get(round.plan().type()));
+    }
+
+    /// Runs an action on a submission's verdict, and again once it's explained.
+    void onVerdict(SubmissionId id, Runnable action) {
+        app.submissions().listen(id, event -> {
+            if (event.last() || event instanceof SubmissionEvent.Explaining) {
+                action.run();
+            }
+        });
     }
 }

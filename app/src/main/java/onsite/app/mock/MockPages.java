@@ -9,22 +9,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import onsite.app.context.AppContext;
+import java.util.stream.IntStream;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
-import onsite.app.submissions.ResultViewBuilder;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.Routes;
-import onsite.app.web.Templates;
-import onsite.catalog.Catalog;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
@@ -35,25 +30,9 @@ import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
 /// Routes for mock interview loops: the company list, starting a loop, and the loop's page.
-public final class MockPages implements Routes {
+public record MockPages(MockContext mocks) implements Routes {
     private static final int LOOPS = 20;
     private static final int SINGLES = 100;
-
-    private final MockContext mocks;
-    private final Catalog catalog;
-    private final InterviewContent content;
-    private final ResultViewBuilder results;
-    private final Templates templates;
-    private final RandomGenerator random;
-
-    public MockPages(MockContext mocks) {
-        this.mocks = mocks;
-        this.catalog = mocks.app().catalog();
-        this.content = mocks.app().interview();
-        this.results = mocks.app().results();
-        this.templates = mocks.app().templates();
-        this.random = mocks.app().random();
-    }
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -69,18 +48,18 @@ public final class MockPages implements Routes {
         List<MocksView.Past> past = new ArrayList<>();
         Optional<MocksView.Past> open = Optional.empty();
         for (LoopState loop : mock.sessions().loops(LOOPS)) {
-            List<RoundState> begun = mock.sessions().rounds(loop);
+            var builder = LoopViewBuilder.of(mock, loop);
             past.add(new MocksView.Past(
                     "/mocks/" + loop.id(),
                     loop.company(),
                     loop.loop().level().label(),
-                    results.moment(loop.startedAt()),
-                    mock.loops().state(loop, begun)));
-            if (open.isEmpty() && LoopViewBuilder.isOpen(loop, begun)) {
+                    mocks.app().results().moment(loop.startedAt()),
+                    builder.state()));
+            if (open.isEmpty() && builder.isOpen()) {
                 open = Optional.of(past.getLast());
             }
         }
-        mock.sessions().singles(SINGLES).forEach(each -> past.add(past(mock, mocks.app(), each)));
+        mock.sessions().singles(SINGLES).forEach(each -> past.add(past(mock, each)));
         past.sort(Comparator.comparing(
                         (MocksView.Past each) -> Instant.parse(each.at().iso()))
                 .reversed());
@@ -88,22 +67,24 @@ public final class MockPages implements Routes {
                 open,
                 mock.draws().company().map(this::company),
                 mock.draws().level().id(),
-                content.companies().values().stream().map(this::company).toList(),
+                mocks.app().interview().companies().values().stream()
+                        .map(this::company)
+                        .toList(),
                 List.of(Level.values()),
-                String.valueOf(random.nextInt(RoundExercisePicker.SEEDS)),
+                String.valueOf(mocks.app().random().nextInt(RoundExercisePicker.SEEDS)),
                 past);
-        templates.show(context, "mock/mocks", "Mock interviews", PageLayout.Section.MOCK, view);
+        mocks.app().show(context, "mock/mocks", "Mock interviews", PageLayout.Section.MOCK, view);
     }
 
-    static MocksView.Past past(MockUserContext mock, AppContext app, RoundState round) {
+    static MocksView.Past past(MockUserContext mock, RoundState round) {
         return new MocksView.Past(
                 round.address(),
-                round.current().map(mock.rounds()::name).orElse(round.plan().name()),
+                round.current().map(mock::name).orElse(round.plan().name()),
                 round.plan().name(),
-                app.results().moment(round.startedAt()),
-                !round.ended()
-                        ? round.paused() ? "Paused" : "In progress"
-                        : round.isRevealed() ? mock.sessions().result(round).words() : "Ended");
+                mock.app().results().moment(round.startedAt()),
+                round.ended() && round.isRevealed()
+                        ? mock.sessions().result(round).words()
+                        : round.status());
     }
 
     /// Starts a timed round with one exercise.
@@ -127,7 +108,7 @@ public final class MockPages implements Routes {
     private static void enter(MockUserContext mock, Context context, SessionId id) {
         mock.sessions()
                 .round(id)
-                .flatMap(round -> mock.rounds().entrance(round, mock.draws().level()))
+                .flatMap(round -> new SessionViewBuilder(mock, round).entrance())
                 .ifPresentOrElse(
                         room -> context.redirect(room, HttpStatus.TEMPORARY_REDIRECT),
                         () -> context.redirect("/interview/session/" + id, HttpStatus.SEE_OTHER));
@@ -139,7 +120,7 @@ public final class MockPages implements Routes {
                 company.rounds().stream().map(MockPages::round).toList(),
                 company.typical().problems().stream()
                         .sorted()
-                        .flatMap(slug -> catalog.problem(slug).stream())
+                        .flatMap(slug -> mocks.app().catalog().problem(slug).stream())
                         .map(p -> new MocksView.Link("/problems/" + p.slug(), p.name()))
                         .toList(),
                 new LoopRequest(company, Level.SENIOR, false, 0).rounds().size());
@@ -159,6 +140,7 @@ public final class MockPages implements Routes {
 
     private void start(Context context) {
         MockUserContext mock = mocks.user(context);
+        InterviewContent content = mocks.app().interview();
         String name = SessionForms.text(context, "company");
         Company company = (Slug.isSlug(name) ? content.company(new Slug(name)) : Optional.<Company>empty())
                 .orElseThrow(() -> new HttpErrorException(
@@ -194,18 +176,14 @@ public final class MockPages implements Routes {
 
     private void loop(Context context) {
         MockUserContext mock = mocks.user(context);
-        LoopState loop = mock.find().loop(context);
-        templates.show(
-                context,
-                "mock/mock",
-                "Mock loop: " + loop.company(),
-                PageLayout.Section.MOCK,
-                mock.loops().view(loop, RequestIdentity.link(context, "")));
+        LoopState loop = mock.loop(context);
+        LoopView view = LoopViewBuilder.of(mock, loop).view(RequestIdentity.link(context, ""));
+        mocks.app().show(context, "mock/mock", "Mock loop: " + loop.company(), PageLayout.Section.MOCK, view);
     }
 
     private void begin(Context context) {
         MockUserContext mock = mocks.user(context);
-        LoopState loop = mock.find().loop(context);
+        LoopState loop = mock.loop(context);
         int rounds = loop.loop().rounds().size();
         String text = context.pathParam("number");
         int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
@@ -213,9 +191,9 @@ public final class MockPages implements Routes {
             throw new HttpErrorException(404, "No such round", "This interview has rounds 1 to " + rounds + ".");
         }
         boolean earlierOpen = !loop.rounds().containsKey(number)
-                && Stream.iterate(1, n -> n < number, n -> n + 1)
-                        .anyMatch(n -> Optional.ofNullable(loop.rounds().get(n))
-                                .flatMap(mock.sessions()::round)
+                && IntStream.range(1, number)
+                        .anyMatch(n -> mock.sessions()
+                                .round(loop, n)
                                 .filter(RoundState::ended)
                                 .isEmpty());
         if (earlierOpen) {

@@ -1,10 +1,6 @@
 package onsite.app.mock;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Clock;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +8,17 @@ import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import onsite.app.rounds.LoopJson;
+import onsite.app.rounds.LoopPlan;
 import onsite.app.rounds.LoopState;
+import onsite.app.rounds.MockEvent;
+import onsite.app.rounds.MockEventCodec;
 import onsite.app.rounds.MockRoundLinker;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundScorer;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
+import onsite.app.store.DraftKey;
 import onsite.app.store.Journal;
 import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog;
@@ -58,12 +57,13 @@ public final class MockSessionService {
         this.changed = changed;
     }
 
-    public Instant now() {
-        return clock.instant();
-    }
-
     public Optional<RoundState> round(SessionId id) {
         return RoundState.of(log.of(id));
+    }
+
+    /// The latest attempt at a round of a loop.
+    Optional<RoundState> round(LoopState loop, int number) {
+        return Optional.ofNullable(loop.rounds().get(number)).flatMap(this::round);
     }
 
     public Optional<LoopState> loop(SessionId id) {
@@ -75,19 +75,17 @@ public final class MockSessionService {
         return log.of(link).stream()
                 .filter(event -> event.kind() == Kind.LINK)
                 .findFirst()
-                .flatMap(event -> SessionId.of(event.body().path("loop").asText()))
-                .flatMap(this::loop);
+                .flatMap(event -> MockEventCodec.read(event, MockEvent.Link.class))
+                .flatMap(it -> loop(it.loop()));
     }
 
     /// A loop's started rounds, in order.
     public List<RoundState> rounds(LoopState loop) {
-        List<RoundState> rounds = new ArrayList<>();
-        loop.rounds().entrySet().stream()
-                .sorted(java.util.Map.Entry.comparingByKey())
-                .forEach(entry -> round(entry.getValue())
-                        .filter(round -> round.plan().number() == entry.getKey())
-                        .ifPresent(rounds::add));
-        return rounds;
+        return loop.rounds().keySet().stream()
+                .sorted()
+                .flatMap(number ->
+                        round(loop, number).filter(round -> round.plan().number() == number).stream())
+                .toList();
     }
 
     /// The earlier attempts at a loop's rounds, oldest first.
@@ -102,23 +100,23 @@ public final class MockSessionService {
 
     /// The rounds that belong to no loop, newest first.
     public List<RoundState> singles(int limit) {
-        return log.rounds().reversed().stream()
-                .filter(events -> !events.getFirst().body().has("loop"))
+        return log.startingWith(Kind.ROUND).reversed().stream()
+                .filter(events -> !MockEventCodec.namesLoop(events.getFirst()))
                 .limit(limit)
                 .flatMap(events -> RoundState.of(events).stream())
                 .toList();
     }
 
     public List<LoopState> loops(int limit) {
-        return log.starts(Kind.LOOP, limit).stream()
-                .flatMap(event -> loop(event.session()).stream())
+        return log.startingWith(Kind.LOOP).reversed().stream()
+                .limit(limit)
+                .flatMap(events -> LoopState.of(events).stream())
                 .toList();
     }
 
     public SessionId begin(RoundPlan plan) {
         SessionId id = SessionId.next(random);
-        Instant now = clock.instant();
-        log.append(id, Kind.ROUND, plan.foreseeing(foreseen.apply(plan.type())).json(), now);
+        append(id, plan.foreseeing(foreseen.apply(plan.type())));
         return id;
     }
 
@@ -126,9 +124,8 @@ public final class MockSessionService {
     public SessionId begin(MockLoop loop, String name) {
         SessionId id = SessionId.next(random);
         SessionId link = SessionId.next(random);
-        Instant now = clock.instant();
-        log.append(id, Kind.LOOP, LoopJson.write(loop).put("name", name).put("link", link.text()), now);
-        log.append(link, Kind.LINK, JsonNodeFactory.instance.objectNode().put("loop", id.text()), now);
+        append(id, LoopPlan.of(loop, name, link));
+        append(link, new MockEvent.Link(id));
         return id;
     }
 
@@ -144,15 +141,7 @@ public final class MockSessionService {
     private SessionId begin(LoopState loop, MockLoop.LoopRound round, boolean again) {
         int number = round.number();
         SessionId id = begin(RoundPlan.of(loop.id(), round));
-        log.append(
-                loop.id(),
-                Kind.BEGUN,
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("number", number)
-                        .put("session", id.text())
-                        .put("again", again),
-                clock.instant());
+        append(loop.id(), new MockEvent.Begun(number, id, again));
         changed.accept(loop.id());
         // If two were started concurrently, the first one wins.
         return loop(loop.id()).map(now -> now.rounds().getOrDefault(number, id)).orElse(id);
@@ -183,15 +172,18 @@ public final class MockSessionService {
     /// @param anew the round with other exercises
     public SessionId repeat(LoopState loop, MockLoop.LoopRound anew) {
         int number = anew.number();
-        Optional<RoundState> before = Optional.ofNullable(loop.rounds().get(number))
-                .flatMap(this::round)
+        Optional<RoundState> before = round(loop, number)
                 .filter(round -> round.ended() && result(round).vote().isEmpty());
         return before.isPresent() ? begin(loop, anew, true) : begin(loop, number);
     }
 
-    public void add(RoundState round, Kind kind, JsonNode body) {
-        log.append(round.id(), kind, body, clock.instant());
+    void add(RoundState round, MockEvent event) {
+        append(round.id(), event);
         changed(round);
+    }
+
+    private void append(SessionId session, MockEvent event) {
+        MockEventCodec.append(log, session, event, clock.instant());
     }
 
     /// Notifies the loop's viewers of a change, such as a new verdict.
@@ -202,5 +194,11 @@ public final class MockSessionService {
     /// The drafts of a round, most recently edited first.
     public List<Draft> codes(SessionId round) {
         return journal.drafts().of(round);
+    }
+
+    List<Draft> codes(RoundState round, RoundItem item) {
+        return codes(round.id()).stream()
+                .filter(draft -> draft.editor() instanceof DraftKey.OfRound editor && editor.item() == item.index())
+                .toList();
     }
 }

@@ -1,15 +1,98 @@
 package onsite.app.mock;
 
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.rounds.LoopState;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
+import onsite.app.store.EntryKind;
+import onsite.app.store.SessionId;
+import onsite.app.web.HttpErrorException;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Problem;
+import onsite.exercise.interview.Question;
 
-/// The per-request services for mock interviews: a [UserContext], its sessions and the view builders. [MockContext]
-/// creates it.
-record MockUserContext(
-        UserContext user,
-        MockSessionService sessions,
-        SessionLookup find,
-        RoundExercisePicker draws,
-        CodingViewBuilder coding,
-        SessionViewBuilder rounds,
-        RoundDebriefBuilder debriefs,
-        LoopViewBuilder loops) {}
+/// One candidate's mock interviews: their sessions, and the content that their rounds ask.
+record MockUserContext(MockContext mocks, UserContext user, MockSessionService sessions) {
+    AppContext app() {
+        return mocks.app();
+    }
+
+    RoundExercisePicker draws() {
+        return new RoundExercisePicker(app().interview(), user, app().random());
+    }
+
+    StoryMatcher stories() {
+        return new StoryMatcher(this, user.journal().entries(EntryKind.STORY));
+    }
+
+    RoundState round(Context context) {
+        return find(context, sessions::round);
+    }
+
+    LoopState loop(Context context) {
+        return find(context, sessions::loop);
+    }
+
+    /// The loop that an interviewer's link points to.
+    LoopState behind(Context context) {
+        return find(context, sessions::behind);
+    }
+
+    /// Resolves the session id in a URL, or throws a 404 that reveals nothing.
+    private static <T> T find(Context context, Function<SessionId, Optional<T>> session) {
+        return SessionId.of(context.pathParam("id"))
+                .flatMap(session)
+                .orElseThrow(() -> new HttpErrorException(
+                        404, "No such session", "There's no interview at this address. The Mock page lists yours."));
+    }
+
+    /// Whether a person is connected as the interviewer of the round's loop.
+    boolean hasInterviewer(RoundState round) {
+        return round.plan()
+                .loop()
+                .filter(id -> mocks.live().has(id, LiveRooms.Side.INTERVIEWER))
+                .isPresent();
+    }
+
+    Optional<Exercise> exercise(RoundItem item) {
+        return user.practice().exercises().find(item.exercise());
+    }
+
+    String name(RoundItem item) {
+        return exercise(item).map(Exercise::name).orElse(item.exercise().slug().text());
+    }
+
+    /// Empty if the item isn't a coding problem, or is no longer in the catalog.
+    Optional<Problem> problem(RoundItem item) {
+        return item.isProblem() ? app().catalog().problem(item.exercise().slug()) : Optional.empty();
+    }
+
+    /// Empty unless the item is in the question bank.
+    Optional<Question> question(RoundItem item) {
+        return Optional.of(item.exercise())
+                .filter(id -> id.is(ExerciseId.QUESTION))
+                .map(id -> app().interview().questions().questions().get(id.slug()));
+    }
+
+    /// The interviewer's notes on a problem or a question; empty lists for other exercises.
+    InterviewerNotes notes(RoundItem item) {
+        Optional<Question> question = question(item);
+        return problem(item)
+                .map(Problem::interview)
+                .orElseGet(() -> new InterviewerNotes(
+                        List.of(),
+                        List.of(),
+                        question.stream()
+                                .flatMap(it -> it.followUps().stream())
+                                .map(text -> new InterviewerNotes.Question(text, "", List.of()))
+                                .toList(),
+                        question.map(Question::touches).orElse(List.of())));
+    }
+}

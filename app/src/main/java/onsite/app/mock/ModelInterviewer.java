@@ -8,15 +8,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.context.AppContext;
-import onsite.app.context.UserContext;
 import onsite.app.mock.InterviewConversation.Line;
 import onsite.app.models.InterviewerPrompt;
 import onsite.app.models.InterviewerPrompt.Task;
 import onsite.app.models.InterviewerRemarks;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.DraftKey;
 import onsite.app.web.Html;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
@@ -28,23 +25,16 @@ import onsite.listening.questions.StatementQuotes;
 ///
 /// It never sees the editorial or a hint that the candidate hasn't taken. It only elaborates on a hint right after one
 /// was taken, so its help is always reflected in the score.
-record ModelInterviewer(
-        AppContext app,
-        UserContext user,
-        MockSessionService sessions,
-        RoundState round,
-        RoundItem item,
-        Optional<Problem> problem) {
-    private static final int ANSWER_WORDS = 20;
-
+record ModelInterviewer(MockUserContext mock, RoundState round, RoundItem item) {
     /// @param number the event that the model replies to; for notes, their length
     /// @param work the candidate's work that the transcript lacks, such as code
     private record Turn(int number, Task task, Supplier<String> work) {}
 
-    /// Merges the model's remarks into the scripted conversation, including a pending one.
-    ///
-    /// @param alone whether no person plays the interviewer
-    InterviewConversation added(InterviewConversation script, boolean alone) {
+    /// The scripted conversation with the model's remarks merged in, including a pending one.
+    InterviewConversation conversation() {
+        Optional<Problem> problem = mock.problem(item);
+        InterviewConversation script = problem.map(it -> InterviewConversation.of(it, round, item, mock.sessions()))
+                .orElseGet(() -> InterviewConversation.of(mock, round, item));
         InterviewerRemarks remarks = remarks();
         List<Line> lines = new ArrayList<>(script.lines());
         for (InterviewerRemarks.Remark remark : remarks.said()) {
@@ -59,9 +49,10 @@ record ModelInterviewer(
         }
         String action = round.address() + "/remark";
         String button = problem.isPresent() ? "" : "Ask me about my answer";
-        Optional<InterviewerRemarks.PendingRemark> awaited = app.ownModel()
+        Optional<InterviewerRemarks.PendingRemark> awaited = mock.app()
+                .ownModel()
                 .name()
-                .filter(_ -> alone && !round.ended())
+                .filter(_ -> !mock.hasInterviewer(round) && !round.ended())
                 .flatMap(_ -> turn(script))
                 .flatMap(turn -> remarks.awaited(turn.number(), action, button));
         return new InterviewConversation(lines, script.open(), script.browsing(), awaited);
@@ -77,7 +68,8 @@ record ModelInterviewer(
     }
 
     /// Generates the pending remark, if there is one. Blocks until the model replies.
-    void reply(InterviewConversation conversation) {
+    void reply() {
+        InterviewConversation conversation = conversation();
         conversation
                 .awaited()
                 .flatMap(_ -> turn(conversation))
@@ -85,14 +77,13 @@ record ModelInterviewer(
     }
 
     private InterviewerRemarks remarks() {
-        return app.remarks(user, "round/" + round.id() + "/" + item.index());
+        return mock.app().remarks(mock.user(), "round/" + round.id() + "/" + item.index());
     }
 
     /// The model's next turn. Only the candidate's latest action gets a reply.
     private Optional<Turn> turn(InterviewConversation conversation) {
-        if (problem.isEmpty()) {
-            boolean answered = item.plan().exercise().is(ExerciseId.QUESTION)
-                    && item.notes().strip().split("\\s+", -1).length >= ANSWER_WORDS;
+        if (mock.problem(item).isEmpty()) {
+            boolean answered = item.exercise().is(ExerciseId.QUESTION) && InterviewConversation.isAnswered(item);
             return Optional.of(new Turn(item.notes().length(), Task.FOLLOW_UP, () -> ""))
                     .filter(_ -> answered);
         }
@@ -128,7 +119,8 @@ record ModelInterviewer(
     }
 
     private Optional<Turn> turn(RoundItem.Sent sent) {
-        return user.journal()
+        return mock.user()
+                .journal()
                 .history()
                 .find(sent.id())
                 .filter(stored -> stored.judgement()
@@ -142,8 +134,7 @@ record ModelInterviewer(
     }
 
     private String draft() {
-        return sessions.codes(round.id()).stream()
-                .filter(draft -> draft.editor() instanceof DraftKey.OfRound editor && editor.item() == item.index())
+        return mock.sessions().codes(round, item).stream()
                 .findFirst()
                 .map(draft -> code(draft.text().source()))
                 .orElse("");
@@ -154,6 +145,7 @@ record ModelInterviewer(
     }
 
     private InterviewerPrompt brief(Turn turn, InterviewConversation conversation) {
+        Optional<Problem> problem = mock.problem(item);
         List<String> transcript = new ArrayList<>();
         conversation
                 .lines()

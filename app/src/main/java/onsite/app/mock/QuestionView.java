@@ -1,22 +1,24 @@
 package onsite.app.mock;
 
-import java.util.List;
+import java.util.Optional;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.rounds.RoundItem;
+import onsite.exercise.Exercise;
+import onsite.exercise.interview.Question;
 
 /// The view model of a round's exercise that isn't a coding problem.
 ///
-/// @param touches the points that a good answer covers
 /// @param address the URL of its own page; empty if it's answered here
 /// @param code for the candidate to read; may be empty
-public record QuestionView(
-        String name,
-        String asks,
-        String address,
-        String code,
-        List<String> followUps,
-        List<String> touches,
-        String notes) {
-    public QuestionView {
-        followUps = List.copyOf(followUps);
-        touches = List.copyOf(touches);
+public record QuestionView(String name, String asks, String address, String code, String notes) {
+    static QuestionView of(MockUserContext mock, RoundItem item) {
+        Optional<Exercise> exercise = mock.exercise(item);
+        Optional<Question> question = mock.question(item);
+        return new QuestionView(
+                mock.name(item),
+                exercise.map(Exercise::text).orElse("This question is no longer in Onsite."),
+                exercise.isEmpty() || question.isPresent() ? "" : ExerciseRegistry.address(item.exercise()),
+                question.flatMap(Question::code).orElse(""),
+                item.notes());
     }
 }

@@ -7,6 +7,7 @@ import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.ResultGuessView;
 import onsite.app.submissions.SubmissionResultView;
+import onsite.exercise.InterviewerNotes;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 
@@ -52,7 +53,7 @@ public record RoundDebrief(
             String yours,
             List<String> strong,
             String stories,
-            List<InterviewerView.Answer> followUps,
+            List<InterviewerNotes.Question> followUps,
             List<InterviewConversation.Line> lines,
             String stages,
             boolean open) {}

@@ -1,20 +1,20 @@
 package onsite.app.mock;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import onsite.app.context.UserContext;
+import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.DraftKey;
-import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.DraftRequestHandler;
-import onsite.app.submissions.SubmissionEvent;
-import onsite.app.submissions.SubmissionService;
-import onsite.app.text.HumanFormat;
+import onsite.app.text.RecordJson;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
@@ -27,40 +27,24 @@ import onsite.exercise.interview.RoundType;
 import org.jspecify.annotations.Nullable;
 
 /// Routes that save a round's code, run it on the candidate's own tests, and submit it.
-public final class SessionCodeRoutes implements Routes {
-    private static final String PATH = "/interview/session/{id}/";
-
-    private final MockContext mocks;
-    private final SubmissionService submissions;
-    private final LiveRooms live;
-
-    public SessionCodeRoutes(MockContext mocks) {
-        this.mocks = mocks;
-        this.live = mocks.live();
-        this.submissions = mocks.app().submissions();
-    }
-
+public record SessionCodeRoutes(MockContext mocks) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.put(PATH + "code", this::keep);
-        routes.get(PATH + "code", this::code);
-        routes.get(PATH + "code/earlier", this::earlier);
-        routes.post(PATH + "run", context -> run(mocks.user(context), context, true));
-        routes.post(PATH + "submit", context -> run(mocks.user(context), context, false));
+        routes.put(SessionActions.PATH + "code", this::keep);
+        routes.get(SessionActions.PATH + "code", this::code);
+        routes.get(SessionActions.PATH + "code/earlier", this::earlier);
+        routes.post(SessionActions.PATH + "run", context -> run(context, true));
+        routes.post(SessionActions.PATH + "submit", context -> run(context, false));
     }
 
-    private record Typed(RoundState round, RoundItem item, Language language, String source, ObjectNode body) {
-        DraftKey editor() {
-            return new DraftKey.OfRound(round.id(), item.index(), language);
-        }
-    }
-
-    private Typed typed(MockUserContext mock, Context context, ObjectNode body) {
-        RoundState round = mock.find().round(context);
-        RoundItem item = SessionLookup.item(
-                round, body.path("item").isInt() ? body.path("item").intValue() : -1);
-        Language language = language(RequestBody.text(body, "language"));
-        return new Typed(round, item, language, RequestBody.text(body, "source"), body);
+    /// The request whose JSON body has an `item`.
+    private ItemRequest request(Context context, ObjectNode body) {
+        MockUserContext mock = mocks.user(context);
+        return ItemRequest.of(
+                context,
+                mock,
+                mock.round(context),
+                body.path("item").isInt() ? body.path("item").intValue() : -1);
     }
 
     private static Language language(@Nullable String id) {
@@ -70,22 +54,25 @@ public final class SessionCodeRoutes implements Routes {
     }
 
     private void keep(Context context) {
-        MockUserContext mock = mocks.user(context);
-        Typed typed = typed(mock, context, DraftRequestHandler.body(context));
-        mock.user().drafts().put(context, typed.editor(), typed.body());
-        submissions.prepare(
-                mock.user().person(), typed.item().plan().exercise().slug(), typed.language(), typed.source());
+        ObjectNode body = DraftRequestHandler.body(context);
+        ItemRequest request = request(context, body);
+        Language language = language(RequestBody.text(body, "language"));
+        String source = RequestBody.text(body, "source");
+        UserContext user = request.mock().user();
+        user.drafts().put(context, new DraftKey.OfRound(request.round().id(), request.index(), language), body);
+        mocks.app()
+                .submissions()
+                .prepare(user.person(), request.item().exercise().slug(), language, source);
         // A fallback: the candidate's WebSocket to the interviewer is faster, but may be down.
-        RoundPlan plan = typed.round().plan();
-        String code = LiveRooms.code(
-                plan.number(), typed.item().index(), typed.language().id(), typed.source());
-        plan.loop().ifPresent(loop -> live.typed(loop, code));
+        RoundPlan plan = request.round().plan();
+        String code = LiveRooms.code(plan.number(), request.index(), language.id(), source);
+        plan.loop().ifPresent(loop -> mocks.live().typed(loop, code));
     }
 
     /// The draft key from the query, such as `?item=0&language=java`.
     private DraftKey.OfRound editor(MockUserContext mock, Context context) {
         return new DraftKey.OfRound(
-                mock.find().round(context).id(),
+                mock.round(context).id(),
                 SessionForms.number(context.queryParam("item"), "item"),
                 language(context.queryParam("language")));
     }
@@ -98,84 +85,58 @@ public final class SessionCodeRoutes implements Routes {
     private void earlier(Context context) {
         MockUserContext mock = mocks.user(context);
         DraftKey.OfRound editor = editor(mock, context);
-        RoundItem item = SessionLookup.item(mock.find().round(context), editor.item());
-        mock.user().drafts().earlier(context, editor, item.plan().exercise());
+        var request = ItemRequest.of(context, mock, mock.round(context), editor.item());
+        mock.user().drafts().earlier(context, editor, request.item().exercise());
     }
 
-    private void run(MockUserContext mock, Context context, boolean ownTests) {
-        Typed typed = typed(mock, context, RequestBody.json(context));
-        if (typed.round().paused()) {
+    private void run(Context context, boolean ownTests) {
+        ObjectNode body = RequestBody.json(context);
+        ItemRequest request = request(context, body);
+        Language language = language(RequestBody.text(body, "language"));
+        String source = RequestBody.text(body, "source");
+        RoundItem item = request.item();
+        if (request.round().paused()) {
             throw new HttpErrorException(409, "Paused", "Resume the round before you run your code.");
         }
-        if (typed.item().approach().isEmpty()) {
+        if (item.approach().isEmpty()) {
             throw new HttpErrorException(
                     409, "No approach yet", "Before you run your code, tell the interviewer how it works.");
         }
-        if (!typed.item().mayRun()) {
+        if (!item.mayRun()) {
             throw new HttpErrorException(
                     409, "No test yet", "Before you run your code, add a test with the answer you expect.");
         }
-        TestScope scope = ownTests
-                ? new TestScope.Custom(typed.item().tests().stream()
-                        .map(RoundItem.OwnTest::input)
-                        .distinct()
-                        .toList())
-                : new TestScope.All();
+        List<String> inputs =
+                item.tests().stream().map(RoundItem.OwnTest::input).distinct().toList();
+        TestScope scope = ownTests ? new TestScope.Custom(inputs) : new TestScope.All();
+        MockUserContext mock = request.mock();
         // The judge would mistake a time per call for the total.
-        boolean perCall = mock.coding()
-                .problem(typed.item())
+        boolean perCall = mock.problem(item)
                 .filter(each -> ComplexityGoal.of(each).perCall())
                 .isPresent();
-        Optional<Growth> stated = typed.item().stated().filter(_ -> !perCall).flatMap(costs -> Growth.of(costs.time()));
-        SubmissionId id = submissions.submit(mock.user().person(), submission(typed, stated), scope);
-        submissions.keepMeasuring(id); // the score depends on it
-        ObjectNode body = JsonNodeFactory.instance
-                .objectNode()
-                .put("item", typed.item().index())
-                .put("submission", id.text());
-        mock.sessions().add(typed.round(), ownTests ? Kind.RUN : Kind.SUBMITTED, body);
-        submissions.listen(id, event -> tell(mock, typed, event));
-        context.status(202)
-                .contentType("application/json")
-                .result(JsonNodeFactory.instance
-                        .objectNode()
-                        .put("id", id.text())
-                        .toString());
-    }
-
-    /// Notifies everyone in the round of the verdict, and again once it is explained.
-    private void tell(MockUserContext mock, Typed typed, SubmissionEvent event) {
-        if (event.last() || event instanceof SubmissionEvent.Explaining) {
-            mock.sessions().round(typed.round().id()).ifPresent(now -> askForComplexity(mock, now, typed.item()));
-            mock.sessions().changed(typed.round());
-        }
+        Optional<Growth> stated = item.stated().filter(_ -> !perCall).flatMap(costs -> Growth.of(costs.time()));
+        Submission code = SessionForms.submission(item, language, source).withStatedTime(stated);
+        SubmissionId id = mocks.app().submissions().submit(mock.user().person(), code, scope);
+        mocks.app().submissions().keepMeasuring(id); // the score depends on it
+        request.add(
+                ownTests
+                        ? new MockEvent.Run(item.index(), Optional.of(id))
+                        : new MockEvent.Submitted(item.index(), Optional.of(id)));
+        mocks.onVerdict(id, () -> {
+            mock.sessions().round(request.round().id()).ifPresent(now -> askForComplexity(mock, now, item.index()));
+            mock.sessions().changed(request.round());
+        });
+        context.status(202).contentType("application/json").result(RecordJson.write(Map.of("id", id.text())));
     }
 
     /// Once the code is accepted, the interviewer moves on.
-    private void askForComplexity(MockUserContext mock, RoundState now, RoundItem typed) {
-        RoundItem item = now.items().get(typed.index());
-        if (!now.ended()
+    private static void askForComplexity(MockUserContext mock, RoundState round, int index) {
+        RoundItem item = round.items().get(index);
+        if (!round.ended()
                 && item.plan().type() == RoundType.CODING
                 && item.stage() < InterviewConversation.COMPLEXITY
                 && mock.sessions().accepted(item).isPresent()) {
-            mock.sessions()
-                    .add(
-                            now,
-                            Kind.STAGE,
-                            JsonNodeFactory.instance
-                                    .objectNode()
-                                    .put("item", item.index())
-                                    .put("stage", InterviewConversation.COMPLEXITY));
-        }
-    }
-
-    private static Submission submission(Typed typed, Optional<Growth> stated) {
-        try {
-            return Submission.of(typed.item().plan().exercise().slug(), typed.language(), typed.source())
-                    .withStatedTime(stated);
-        } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(
-                    422, "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
+            mock.sessions().add(round, new MockEvent.Stage(index, InterviewConversation.COMPLEXITY));
         }
     }
 }

@@ -4,8 +4,15 @@ import io.javalin.http.Context;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.rounds.MockEvent;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
+import onsite.app.text.HumanFormat;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
+import onsite.exercise.Growth;
+import onsite.exercise.Language;
+import onsite.exercise.Submission;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Rubric.Criterion;
@@ -49,8 +56,40 @@ final class SessionForms {
                         422, "Not a number", "The field '" + name + "' must be a whole number."));
     }
 
-    /// One grade for each criterion.
-    static Map<String, Grade> grades(Context context, Rubric rubric) {
+    /// A complexity, in submission notation.
+    static String growth(Context context, String name) {
+        return Growth.of(text(context, name))
+                .map(Growth::notation)
+                .orElseThrow(() -> new HttpErrorException(
+                        422, "Unknown complexity", "Choose a " + name + " complexity: " + Growth.notations() + "."));
+    }
+
+    static Submission submission(RoundItem item, Language language, String source) {
+        try {
+            return Submission.of(item.exercise().slug(), language, source);
+        } catch (IllegalArgumentException e) {
+            throw new HttpErrorException(
+                    422, "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
+        }
+    }
+
+    /// The grades and comment of a loop's interviewer, or of a friend.
+    static MockEvent interviewerGrades(Context context, MockContext mocks, RoundState round) {
+        if (!round.ended()) {
+            throw new HttpErrorException(409, "Not now", "You can grade a round when it's over.");
+        }
+        return new MockEvent.Graded(
+                grades(context, mocks, round), MockEvent.Graded.INTERVIEWER, Optional.of(text(context, "remark")));
+    }
+
+    /// One grade for each criterion of the round's rubric.
+    static Map<String, Grade> grades(Context context, MockContext mocks, RoundState round) {
+        String type = round.plan().type().id();
+        Rubric rubric = mocks.rubric(round)
+                .orElseThrow(() -> new HttpErrorException(
+                        409,
+                        "No rubric",
+                        "The content folder has no grading criteria for this type of round: " + type + "."));
         Map<String, Grade> grades = new LinkedHashMap<>();
         for (Criterion criterion : rubric.criteria()) {
             grades.put(

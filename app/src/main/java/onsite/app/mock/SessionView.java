@@ -3,30 +3,20 @@ package onsite.app.mock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundState;
 import onsite.app.text.HumanFormat;
 
 /// The view model of a mock round in progress.
 ///
-/// @param back the URL of the loop, or of the Mock page if the round belongs to none
-/// @param live whether an interviewer can join
 /// @param usedSeconds of the whole round
 /// @param counts whether the round would count if it ended now
-/// @param items the number of exercises
-/// @param unseen the first exercise that the candidate hasn't reached
 /// @param room the POST URL that starts the exercise on its own page; empty if it has none
 public record SessionView(
-        String id,
-        String title,
-        boolean paused,
-        String back,
-        boolean live,
+        RoundState round,
         boolean interviewerThere,
         long usedSeconds,
-        int minutes,
         boolean counts,
-        int items,
-        int item,
-        Optional<Integer> unseen,
         List<Stage> stages,
         String room,
         Optional<CodingView> coding,
@@ -49,16 +39,35 @@ public record SessionView(
     }
 
     public String address() {
-        return "/interview/session/" + id;
+        return round.address();
+    }
+
+    /// Whether an interviewer can join, which needs a loop.
+    public boolean live() {
+        return round.plan().loop().isPresent();
+    }
+
+    public String title() {
+        return live() ? round.plan().title() : "Mock round";
+    }
+
+    /// The first exercise that the candidate hasn't reached.
+    public Optional<Integer> unseen() {
+        return round.items().stream()
+                .filter(item -> item.index() != round.item()
+                        && item.millisByStage().isEmpty()
+                        && item.room().isEmpty())
+                .map(RoundItem::index)
+                .findFirst();
     }
 
     /// The time remaining, or the overtime.
     public String clock() {
-        return clock(Math.abs(60L * minutes - usedSeconds));
+        return clock(Math.abs(60L * round.plan().minutes() - usedSeconds));
     }
 
     public boolean late() {
-        return usedSeconds > 60L * minutes;
+        return usedSeconds > 60L * round.plan().minutes();
     }
 
     public static String clock(long seconds) {
@@ -66,10 +75,10 @@ public record SessionView(
     }
 
     public int stageIndex() {
-        return stage().map(Stage::index).orElse(0);
-    }
-
-    public Optional<Stage> stage() {
-        return stages.stream().filter(Stage::current).findFirst();
+        return stages.stream()
+                .filter(Stage::current)
+                .map(Stage::index)
+                .findFirst()
+                .orElse(0);
     }
 }

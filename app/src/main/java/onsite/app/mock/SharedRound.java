@@ -10,7 +10,6 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.RoundLink;
 import onsite.app.store.SessionId;
 import onsite.app.store.StoredSubmission;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.Identified;
 import onsite.exercise.Language;
 
@@ -66,7 +65,7 @@ record SharedRound(RoundLink link, boolean host, RoundState round, int events, O
     }
 
     boolean isCoding() {
-        return item().plan().exercise().is(ExerciseId.PROBLEM);
+        return item().isProblem();
     }
 
     Phase phase(Instant now) {

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
@@ -27,16 +26,16 @@ record SharedRoundAccess(MockContext mocks) {
     static final String COOKIE = "onsite-seat";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    AppContext house() {
+    AppContext app() {
         return mocks.app();
     }
 
     RoundLinkStore links() {
-        return new RoundLinkStore(house().store());
+        return new RoundLinkStore(app().store());
     }
 
     SharedText text(SessionId round, String name) {
-        return new SharedText(house().store(), round, name);
+        return new SharedText(app().store(), round, name);
     }
 
     /// The candidate's sessions.
@@ -47,7 +46,7 @@ record SharedRoundAccess(MockContext mocks) {
     /// Authorizes the host, who sent the link.
     SharedRound ofHost(Context context) {
         return find(context)
-                .filter(link -> link.host().equals(house().people().apply(context)))
+                .filter(link -> link.host().equals(app().people().apply(context)))
                 .map(link -> read(link, true))
                 .orElseThrow(SharedRoundAccess::unknown);
     }
@@ -76,7 +75,7 @@ record SharedRoundAccess(MockContext mocks) {
         if (link.withdrawn()) {
             throw new HttpErrorException(410, "This link was withdrawn", askAgain(link));
         }
-        if (house().now().isAfter(link.isTaken() ? link.keptUntil() : link.invitesUntil())) {
+        if (app().now().isAfter(link.isTaken() ? link.keptUntil() : link.invitesUntil())) {
             throw expired(link);
         }
         return link;
@@ -91,7 +90,7 @@ record SharedRoundAccess(MockContext mocks) {
     }
 
     SharedRound read(RoundLink link, boolean host) {
-        Journal journal = house().store().journal(link.candidate());
+        Journal journal = app().store().journal(link.candidate());
         List<Event> events = journal.sessions().of(link.id());
         RoundState round = RoundState.of(events.isEmpty() ? unbegun(link) : events)
                 .filter(each -> each.items().size() == 1)
@@ -102,7 +101,7 @@ record SharedRoundAccess(MockContext mocks) {
                 host,
                 round,
                 events.size(),
-                Stream.concat(item.runs().stream(), item.submissions().stream())
+                item.sent()
                         .max(Comparator.comparingInt(RoundItem.Sent::seq))
                         .flatMap(sent -> journal.history().find(sent.id())));
     }

@@ -1,6 +1,5 @@
 package onsite.app.mock;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
@@ -11,16 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import onsite.app.context.AppContext;
 import onsite.app.mock.SharedRound.Phase;
+import onsite.app.rounds.MockEvent;
 import onsite.app.store.Draft;
 import onsite.app.store.DraftKey;
-import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.SubmissionEvent;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.SandboxStatus;
@@ -29,7 +26,6 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
-import onsite.exercise.interview.Rubric;
 import onsite.workshop.language.StarterCode;
 
 /// Routes for both participants' actions in a round with a friend, other than typing. Each is a form, and stores the
@@ -40,11 +36,17 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
     private static final int INPUTS_MAX = 10;
     private static final int EVENTS_MAX = 1000;
 
+    /// The index of the only exercise.
+    private static final int ITEM = 0;
+
     void addTo(RoutesConfig routes, String path, RouteRole... access) {
         Map<String, BiConsumer<Context, SharedRound>> actions = new LinkedHashMap<>();
         actions.put("/begin", interviewer((_, shared) -> begin(shared)));
-        actions.put("/pause", interviewer(running((_, shared) -> add(shared, Kind.PAUSED))));
-        actions.put("/resume", interviewer(running((_, shared) -> add(shared, Kind.RESUMED))));
+        actions.put(
+                "/pause", interviewer(running((_, shared) -> add(shared, new MockEvent.Paused(OptionalInt.of(ITEM))))));
+        actions.put(
+                "/resume",
+                interviewer(running((_, shared) -> add(shared, new MockEvent.Resumed(OptionalInt.of(ITEM))))));
         actions.put("/stage", interviewer(running(this::stage)));
         actions.put("/show", interviewer(running(this::show)));
         actions.put("/grade", interviewer(this::grade));
@@ -72,7 +74,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
 
     private BiConsumer<Context, SharedRound> running(BiConsumer<Context, SharedRound> action) {
         return (context, shared) -> {
-            Instant now = house().now();
+            Instant now = rounds.app().now();
             if (shared.phase(now) != Phase.RUNNING) {
                 throw new HttpErrorException(
                         409,
@@ -97,31 +99,19 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
         }
     }
 
-    private AppContext house() {
-        return rounds.house();
-    }
-
-    private static ObjectNode body(SharedRound shared) {
-        return SessionActions.body(shared.item());
-    }
-
-    private void add(SharedRound shared, Kind kind) {
-        add(shared, kind, body(shared));
-    }
-
-    private void add(SharedRound shared, Kind kind, ObjectNode body) {
-        rounds.sessions(shared).add(shared.round(), kind, body);
+    private void add(SharedRound shared, MockEvent event) {
+        rounds.sessions(shared).add(shared.round(), event);
     }
 
     /// Starts the round. Idempotent, even across servers.
     private void begin(SharedRound before) {
         Optional<Problem> problem = briefs.of(before).problem();
-        house().store().inTransaction(() -> {
+        rounds.app().store().inTransaction(() -> {
             SharedRound shared = rounds.again(before);
             if (shared.events() > 0) {
                 return;
             }
-            if (shared.phase(house().now()) != Phase.READY) {
+            if (shared.phase(rounds.app().now()) != Phase.READY) {
                 throw new HttpErrorException(409, "Not now", "There's nobody to interview.");
             }
             if (problem.isEmpty()) {
@@ -131,20 +121,17 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
                 problem.map(each -> StarterCode.of(each.signature(), language))
                         .ifPresent(rounds.text(shared.id(), language.id())::startWith);
             }
-            add(shared, Kind.ROUND, shared.round().plan().json());
+            add(shared, shared.round().plan());
         });
     }
 
     private void stage(Context context, SharedRound shared) {
         int stage = SessionForms.number(context, "stage");
-        int stages = Optional.ofNullable(
-                        house().interview().frames().get(shared.item().plan().type()))
-                .map(frame -> frame.stages().size())
-                .orElse(0);
+        int stages = rounds.mocks().stages(shared.item()).size();
         if (stage >= stages) {
             throw new HttpErrorException(404, "No such stage", "This round has " + stages + " stages.");
         }
-        add(shared, Kind.STAGE, body(shared).put("stage", stage));
+        add(shared, new MockEvent.Stage(ITEM, stage));
     }
 
     /// Shows the candidate a hint, answer or follow-up. Only prepared texts are allowed, so that nobody sends a
@@ -169,9 +156,9 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
             throw new HttpErrorException(404, "Not found", "There's no such hint, answer or follow-up.");
         }
         if (what.equals("hint")) {
-            add(shared, Kind.HINT, body(shared).put("hint", index).put("given", true));
+            add(shared, new MockEvent.Hint(ITEM, OptionalInt.of(index), true));
         } else if (!isShown(shared, texts.get(index))) {
-            add(shared, Kind.SAID, body(shared).put("text", texts.get(index)));
+            add(shared, new MockEvent.Said(ITEM, texts.get(index)));
         }
     }
 
@@ -198,12 +185,13 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
     /// Runs all tests if asked to. Otherwise it runs the typed `input`, or the examples.
     private void run(Context context, SharedRound shared) {
         Language language = language(context, shared);
-        if (!shared.host() && house().templates().protection() == SandboxStatus.WAIVED) {
+        if (!shared.host() && rounds.app().templates().protection() == SandboxStatus.WAIVED) {
             throw new HttpErrorException(
                     403, "No sandbox", "This computer has no sandbox, so only " + shared.other() + " can run code.");
         }
         if (shared.run()
-                .filter(run -> run.judged().isEmpty() && house().submissions().awaited(run.id()))
+                .filter(run ->
+                        run.judged().isEmpty() && rounds.app().submissions().awaited(run.id()))
                 .isPresent()) {
             throw new HttpErrorException(409, "Still running", "Wait for the result of the last run.");
         }
@@ -214,24 +202,11 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
                 ? new TestScope.All()
                 : input.isEmpty()
                         ? new TestScope.Samples()
-                        : new TestScope.Custom(house().inputCheck().inputs(problem, input, INPUTS_MAX));
-        SubmissionId id =
-                house().submissions().submit(shared.link().candidate(), submission(shared, problem, language), scope);
-        add(shared, all ? Kind.SUBMITTED : Kind.RUN, body(shared).put("submission", id.text()));
-        house().submissions().listen(id, event -> {
-            if (event.last() || event instanceof SubmissionEvent.Explaining) {
-                rounds.mocks().live().changed(shared.id());
-            }
-        });
-    }
-
-    private Submission submission(SharedRound shared, Problem problem, Language language) {
-        try {
-            return Submission.of(problem.slug(), language, text(shared, language.id()));
-        } catch (IllegalArgumentException e) {
-            throw new HttpErrorException(
-                    422, "Invalid code", HumanFormat.capitalize(String.valueOf(e.getMessage())) + ".");
-        }
+                        : new TestScope.Custom(rounds.app().inputCheck().inputs(problem, input, INPUTS_MAX));
+        Submission code = SessionForms.submission(shared.item(), language, text(shared, language.id()));
+        SubmissionId id = rounds.app().submissions().submit(shared.link().candidate(), code, scope);
+        add(shared, all ? new MockEvent.Submitted(ITEM, Optional.of(id)) : new MockEvent.Run(ITEM, Optional.of(id)));
+        rounds.mocks().onVerdict(id, () -> rounds.mocks().live().changed(shared.id()));
     }
 
     /// A shared text, with the characters that databases can't store replaced: NUL and unpaired surrogates.
@@ -242,22 +217,23 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
 
     /// Ends the round, and copies the code or the diagram into the candidate's journal, which outlives the link.
     void end(SharedRound before) {
-        house().store().inTransaction(() -> {
+        rounds.app().store().inTransaction(() -> {
             SharedRound shared = rounds.again(before);
-            if (shared.phase(house().now()) != Phase.RUNNING) {
+            if (shared.phase(rounds.app().now()) != Phase.RUNNING) {
                 return;
             }
             String text = text(shared, shared.link().language());
             Language.of(shared.link().language())
                     .ifPresentOrElse(
                             language -> keep(shared, language, text),
-                            () -> add(shared, Kind.NOTES, body(shared).put("text", text)));
-            add(shared, Kind.ENDED);
+                            () -> add(shared, new MockEvent.Notes(ITEM, text)));
+            add(shared, new MockEvent.Ended(OptionalInt.of(ITEM)));
         });
     }
 
     private void keep(SharedRound shared, Language language, String code) {
-        house().store()
+        rounds.app()
+                .store()
                 .journal(shared.link().candidate())
                 .drafts()
                 .save(
@@ -266,20 +242,14 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
                         Draft.Origin.UNKNOWN,
                         0,
                         List.of(),
-                        house().now());
+                        rounds.app().now());
     }
 
     private void grade(Context context, SharedRound shared) {
-        if (!shared.round().ended()) {
-            throw new HttpErrorException(409, "Not now", "You can grade a round when it's over.");
-        }
         requireRoom(shared);
-        Rubric rubric = Optional.ofNullable(
-                        house().interview().rubrics().get(shared.round().plan().type()))
-                .orElseThrow(() -> SessionActions.noRubric(shared.round()));
-        ObjectNode grades = InterviewerPages.grades(context, rubric);
-        house().store().inTransaction(() -> {
-            add(shared, Kind.GRADED, grades);
+        MockEvent grades = SessionForms.interviewerGrades(context, rounds.mocks(), shared.round());
+        rounds.app().store().inTransaction(() -> {
+            add(shared, grades);
             rounds.links().shareNotes(shared.id(), context.formParam("share") != null);
         });
     }

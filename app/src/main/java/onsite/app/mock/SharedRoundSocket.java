@@ -223,7 +223,7 @@ final class SharedRoundSocket {
         if (!id.matches("[0-9a-z]{1,32}")) {
             throw new IllegalArgumentException("An edit needs an id.");
         }
-        SharedRoundActions.requireRecent(shared, rounds.house().now());
+        SharedRoundActions.requireRecent(shared, rounds.app().now());
         var edit = new Edit(id, shared.side().id(), TextChangeSet.of(json.path("changes")));
         if (rounds.text(shared.id(), name).add(whole(json, "n"), edit)) {
             rooms.tell(

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.context.AppContext;
 import onsite.app.drawing.DesignCanvas;
 import onsite.app.mock.InterviewerBriefs.Brief;
 import onsite.app.mock.SharedRoundView.Prompt;
@@ -24,7 +23,6 @@ import onsite.app.submissions.ProblemStatement;
 import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
-import onsite.catalog.InputNotation;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundVote;
 import onsite.design.DiagramShapes;
@@ -35,14 +33,9 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundOutline;
-import onsite.exercise.interview.Rubric;
 
 /// Builds each participant's view of a round with a friend.
 record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs) {
-    private AppContext house() {
-        return rounds.house();
-    }
-
     SharedRoundView.Seat seat(SharedRound shared) {
         return new SharedRoundView.Seat(
                 shared.address(),
@@ -51,7 +44,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 shared.host(),
                 shared.other(),
                 rounds.mocks().live().has(shared.id(), shared.side().other()),
-                shared.phase(house().now()).id(),
+                shared.phase(rounds.app().now()).id(),
                 shared.stamp());
     }
 
@@ -74,7 +67,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 Stream.of(Language.values()).filter(_ -> shared.isCoding()).toList(),
                 shared.link().language(),
                 shown(shared.item(), brief.secrets()),
-                shared.run().map(run -> house().results().view(run, brief.problem())),
+                shared.run().map(run -> rounds.app().results().view(run, brief.problem())),
                 Optional.of(brief).filter(_ -> shared.interviews()).map(it -> guide(shared, it)),
                 access);
     }
@@ -85,10 +78,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 brief.name(),
                 problem.map(it -> ProblemStatement.of(it, brief.asks())),
                 problem.isPresent() ? Html.NONE : Markdown.render(brief.asks()),
-                problem.filter(it -> !it.examples().isEmpty())
-                        .map(it -> InputNotation.showInput(
-                                it.signature(), it.examples().getFirst().input()))
-                        .orElse(""));
+                problem.map(CodingViewBuilder::sampleInput).orElse(""));
     }
 
     private static List<Shown> shown(RoundItem item, InterviewerNotes secrets) {
@@ -106,7 +96,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     private SharedRoundView.Guide guide(SharedRound shared, Brief brief) {
         RoundState round = shared.round();
         RoundItem item = shared.item();
-        Instant now = house().now();
+        Instant now = rounds.app().now();
         InterviewerNotes secrets = brief.secrets();
         Duration used = round.used(now);
         return new SharedRoundView.Guide(
@@ -114,12 +104,11 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 round.plan().minutes(),
                 HumanFormat.clock(
                         Duration.ofMinutes(round.plan().minutes()).minus(used).abs()),
-                SessionViewBuilder.stages(house().interview(), round, item, now),
+                SessionViewBuilder.stages(rounds.mocks(), round, item, now),
                 item.stage(),
-                Optional.ofNullable(house().interview().frames().get(item.plan().type()))
-                        .map(RoundOutline::stages)
-                        .filter(stages -> item.stage() < stages.size())
-                        .map(stages -> stages.get(item.stage()).lookedFor())
+                rounds.mocks()
+                        .currentStage(item)
+                        .map(RoundOutline.Stage::lookedFor)
                         .orElse(List.of()),
                 prompts(shared, secrets.clarifications(), SharedRoundActions::answer),
                 IntStream.range(0, secrets.hints().size())
@@ -129,7 +118,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 prompts(shared, secrets.followUps(), Question::question),
                 secrets.signals(),
                 picture(brief.reference()),
-                rubric(round));
+                rounds.mocks().rubric(round));
     }
 
     /// @param written the text that the candidate sees for a question
@@ -156,11 +145,6 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 .map(_ -> DesignCanvas.of(text, "", Map.of()));
     }
 
-    private Optional<Rubric> rubric(RoundState round) {
-        return Optional.ofNullable(
-                house().interview().rubrics().get(round.plan().type()));
-    }
-
     SharedRoundView.Debrief debrief(SharedRound shared, SharedRoundView.Access access) {
         Brief brief = briefs.of(shared);
         RoundState round = shared.round();
@@ -183,7 +167,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                         ? rounds.text(shared.id(), SharedRound.NOTES).now()
                         : "",
                 shared.link().notesShared(),
-                rubric(round).filter(_ -> shared.interviews()),
+                rounds.mocks().rubric(round).filter(_ -> shared.interviews()),
                 round.interviewer(),
                 access);
     }
@@ -205,20 +189,12 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     private List<Row> rows(SharedRound shared) {
         RoundState round = shared.round();
         RoundItem item = shared.item();
-        List<Row> rows = new ArrayList<>();
-        rubric(round).stream()
-                .flatMap(rubric -> rubric.criteria().stream())
-                .forEach(criterion ->
-                        RoundDebriefBuilder.graded(round, criterion).ifPresent(rows::add));
+        List<Row> rows = new ArrayList<>(RoundDebriefBuilder.graded(rounds.mocks(), round));
         if (shared.isCoding()) {
             List<String> runs = new ArrayList<>();
             for (RoundItem.Sent sent : item.submissions()) {
-                runs.add(rounds.sessions(shared)
-                                .scores()
-                                .judgement(sent.id())
-                                .map(Judgement::label)
-                                .orElse("No verdict yet")
-                        + " at "
+                Optional<Judgement> judgement = rounds.sessions(shared).scores().judgement(sent.id());
+                runs.add(judgement.map(Judgement::label).orElse("No verdict yet") + " at "
                         + HumanFormat.clock(item.at(sent.seq())));
             }
             String tests = runs.isEmpty() ? "Nobody ran all tests." : String.join("\n", runs);
@@ -226,7 +202,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
             int hints = item.hints().size();
             rows.add(new Row("Hints", 0, 0, "", hints == 0 ? "None" : hints + " in writing"));
         }
-        String time = HumanFormat.clock(round.used(house().now()));
+        String time = HumanFormat.clock(round.used(rounds.app().now()));
         rows.add(new Row("Time", 0, 0, "", time + " of " + round.plan().minutes() + " minutes"));
         return rows;
     }

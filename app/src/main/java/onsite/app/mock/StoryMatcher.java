@@ -8,12 +8,10 @@ import onsite.app.rounds.RoundState;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
 import onsite.career.story.Story;
-import onsite.catalog.interview.InterviewContent;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Question;
 
 /// Matches the candidate's behavioral stories to a round's questions.
-record StoryMatcher(InterviewContent content, JournalEntries<Story> stories) {
+record StoryMatcher(MockUserContext mock, JournalEntries<Story> stories) {
 
     /// A sentence that lists the matching stories; empty if the question doesn't ask for a story.
     String of(RoundItem item) {
@@ -30,10 +28,7 @@ record StoryMatcher(InterviewContent content, JournalEntries<Story> stories) {
     }
 
     private Optional<Question> question(RoundItem item) {
-        ExerciseId id = item.plan().exercise();
-        return Optional.ofNullable(content.questions().questions().get(id.slug()))
-                .filter(_ -> id.is(ExerciseId.QUESTION))
-                .filter(Story::isAskedFor);
+        return mock.question(item).filter(Story::isAskedFor);
     }
 
     /// Stories on the question's theme may need a new angle, so they only count if there's none for the question
@@ -42,7 +37,7 @@ record StoryMatcher(InterviewContent content, JournalEntries<Story> stories) {
         List<Story> all = stories.current().stream().map(JournalEntry::body).toList();
         String exact = titles(all, question.slug().text());
         String similar = titles(all, question.theme());
-        String theme = content.questions().theme(question);
+        String theme = mock.app().interview().questions().theme(question);
         return !exact.isEmpty()
                 ? "Your stories for this question: " + exact + "."
                 : !similar.isEmpty()

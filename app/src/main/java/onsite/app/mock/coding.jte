@@ -8,7 +8,7 @@
   <div class="blocks">@template.coding.blocks(statement = coding.statement())</div>
 </section>
 <section class="desk" id="coding" data-slug="${coding.slug()}" aria-label="Your code">
-  <script type="application/json" id="code">${coding.json(view.id(), view.item(), view.live())}</script>
+  <script type="application/json" id="code">${coding.json(view.round().id().text(), view.round().item(), view.live())}</script>
   <div class="pane-head">
     <fieldset class="languages" id="languages">
       <legend class="unseen">Language</legend>
@@ -39,7 +39,7 @@
       </table></div>
       @endif
       <form method="post" action="${view.address()}/test" class="stack" data-parts="own-tests talk-log" data-focus="test-input">
-        <input type="hidden" name="item" value="${view.item()}">
+        <input type="hidden" name="item" value="${view.round().item()}">
         <label for="test-input">Input</label>
         @if(!coding.sampleInput().isEmpty())
         <div class="hint-line" id="test-format"><p>${coding.inputHelp()} For example:</p><pre class="value">${coding.sampleInput()}</pre></div>

@@ -17,7 +17,7 @@
     @if(!part.stories().isEmpty())<p>${part.stories()} <a href="/stories">Your stories</a></p>@endif
     @if(!part.followUps().isEmpty())
     <h3>Follow-up questions</h3>
-    <ul class="plain-list">@for(var each : part.followUps())<li>${each.question()}<div class="prose muted">${each.answer()}</div></li>@endfor</ul>
+    <ul class="plain-list">@for(var each : part.followUps())<li>${each.question()}<div class="prose muted">${onsite.app.web.Markdown.render(each.answer())}</div></li>@endfor</ul>
     @endif
   `)
   @endfor

@@ -6,8 +6,8 @@
 <div class="session-page" id="interviewer" data-token="${view.token()}">
   <header class="session-head">
     <div class="row">
-      <h1>Interviewing for ${view.company()}</h1>
-      <span class="muted">${view.level()}</span>
+      <h1>Interviewing for ${view.loop().company()}</h1>
+      <span class="muted">${view.loop().loop().level().label()}</span>
       <span class="presence" id="presence" role="status" data-there="${view.candidateThere() ? "true" : "false"}">${view.candidateThere() ? "The candidate is here" : "The candidate is away"}</span>
     </div>
     <div id="rounds">
@@ -19,7 +19,7 @@
     <details class="more"><summary>How this company interviews</summary><ul class="plain-list">@for(String line : view.style())<li>${line}</li>@endfor</ul></details>
     @endif
   </header>
-  <div id="round" data-number="${view.round().isPresent() ? view.round().get().number() : 0}" data-over="${view.round().isPresent() && view.round().get().over() ? "true" : null}">
+  <div id="round" data-number="${view.round().isPresent() ? view.round().get().state().plan().number() : 0}" data-over="${view.round().isPresent() && view.round().get().state().ended() ? "true" : null}">
   @if(view.round().isEmpty())
   <div class="empty"><strong>No round yet</strong><p>You'll see the script here when the candidate starts a round.</p></div>
   @else

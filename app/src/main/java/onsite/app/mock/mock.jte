@@ -6,12 +6,12 @@
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside debrief">
   <section aria-labelledby="state">
-    <p class="muted">${view.company()} mock interview, ${view.level()}, ${view.length()}</p>
-    <h1 id="state">${view.rounds().getFirst().address().isEmpty() ? view.company() : view.state()}</h1>
+    <p class="muted">${view.loop().company()} mock interview, ${view.loop().loop().level().label()}, ${view.length()}</p>
+    <h1 id="state">${view.rounds().getFirst().address().isEmpty() ? view.loop().company() : view.state()}</h1>
     @if(!view.reasons().isEmpty())<p class="lead" id="reasons">${String.join(" ", view.reasons())}</p>@endif
     @if(view.next().isPresent())
     !{var next = view.next().get();}
-    @template.web.panel(eyebrow = "Up next", note = next.minutes() + " min", size = "low", title = next.name(), sketch = onsite.app.web.ExerciseThumbnail.named("mock"), text = next.action().equals("Start") ? "The clock starts right away." : "", actions = @`<form method="post" action="/mocks/${view.id()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
+    @template.web.panel(eyebrow = "Up next", note = next.minutes() + " min", size = "low", title = next.name(), sketch = onsite.app.web.ExerciseThumbnail.named("mock"), text = next.action().equals("Start") ? "The clock starts right away." : "", actions = @`<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${next.number()}"><button class="primary big" aria-label="${next.action()}: round ${next.number()}">${next.action()}</button></form>`)
     @elseif(view.step().isPresent())
     @template.practice.next(next = view.step().get(), size = "low")
     @endif
@@ -20,7 +20,7 @@
         ${Icons.of(round.icon())}
         <p><span class="name">@if(round.address().isEmpty())${round.name()}@else<a href="${round.address()}">${round.name()}</a>@endif</span> @for(String line : round.lines())<span class="hint-line">${line}</span> @endfor</p>
         <span class="time">${round.state()}</span>
-        @if(round.again())<form method="post" action="/mocks/${view.id()}/rounds/${round.number()}"><button class="small" name="again" value="yes" aria-label="Try again: round ${round.number()}">Try again</button></form>@endif
+        @if(round.again())<form method="post" action="/mocks/${view.loop().id().text()}/rounds/${round.number()}"><button class="small" name="again" value="yes" aria-label="Try again: round ${round.number()}">Try again</button></form>@endif
       </div></li>
     @endfor</ol>
   </section>
@@ -38,11 +38,11 @@
       <div class="row"><button type="button" class="small" data-copy="link">${Icons.of("copy")}<span class="words">Copy</span></button><a href="${view.link()}" target="_blank" rel="noopener">Open</a></div>
     </details>
     @if(!view.tips().isEmpty())
-    <details class="more"><summary>Tips for ${view.company()}</summary><ul class="plain-list">@for(String line : view.tips())<li>${line}</li>@endfor</ul></details>
+    <details class="more"><summary>Tips for ${view.loop().company()}</summary><ul class="plain-list">@for(String line : view.tips())<li>${line}</li>@endfor</ul></details>
     @endif
     <details class="more"><summary>How Onsite decides</summary>
       <p>Code and system designs are graded by what was measured. A discussion round only gets a vote if a friend grades it and you use at least a third of the time. Companies don't publish how they decide, so the rules are our own.</p>
-      <p class="hint-line">To get the same questions again, use seed ${view.seed()}.</p>
+      <p class="hint-line">To get the same questions again, use seed ${view.loop().loop().seed()}.</p>
     </details>
     </section>
   </aside>

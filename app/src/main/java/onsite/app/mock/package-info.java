@@ -13,7 +13,7 @@
 /// [ModelInterviewer] adds remarks from the candidate's own language model.
 ///
 /// `onsite.app.rounds` computes a round's state and result from its events. `onsite.coach.mock` picks the exercises,
-/// defines the scorecard, and makes the hiring decision.
+/// scores a round, and makes the hiring decision.
 @NullMarked
 package onsite.app.mock;
 

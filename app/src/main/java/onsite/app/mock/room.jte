@@ -1,6 +1,6 @@
 @import onsite.app.mock.SessionView
 @param SessionView view
-@if(view.coding().isPresent() && !view.paused())
+@if(view.coding().isPresent() && !view.round().paused())
 <div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">
   @template.editor.tab(row = "show", id = "problem", label = "Problem", controls = "problem", first = true)
   @template.editor.tab(row = "show", id = "talk", label = "Interviewer", controls = "talk")
@@ -8,9 +8,9 @@
   @template.editor.tab(row = "show", id = "result", label = "Tests", controls = "runs")
 </div>
 @endif
-<div class="panes" id="session" data-id="${view.id()}" data-paused="${view.paused() ? "true" : null}" data-live="${view.live() ? "true" : null}">
-  @if(view.paused())
-  <div class="page narrow">@template.web.panel(eyebrow = "The clock has stopped", title = "Paused", text = "Your work is saved. You'll see the question again when you resume.", actions = @`<form method="post" action="${view.address()}/resume"><button class="primary big">Resume</button></form><a class="or" href="${view.back()}">Come back later</a>`)</div>
+<div class="panes" id="session" data-id="${view.round().id().text()}" data-paused="${view.round().paused() ? "true" : null}" data-live="${view.live() ? "true" : null}">
+  @if(view.round().paused())
+  <div class="page narrow">@template.web.panel(eyebrow = "The clock has stopped", title = "Paused", text = "Your work is saved. You'll see the question again when you resume.", actions = @`<form method="post" action="${view.address()}/resume"><button class="primary big">Resume</button></form><a class="or" href="${view.round().plan().loop().map(id -> "/mocks/" + id).orElse("/mocks")}">Come back later</a>`)</div>
   @elseif(view.coding().isPresent())
   @template.mock.coding(view = view, coding = view.coding().get())
   @elseif(view.room().startsWith("/drill/"))
@@ -28,22 +28,22 @@
   @endif
   <section class="desk notes-desk" aria-labelledby="notes-title">
     <form method="post" action="${view.address()}/notes" class="stack" id="notes-form" data-parts="notes-state talk-log">
-      <input type="hidden" name="item" value="${view.item()}">
+      <input type="hidden" name="item" value="${view.round().item()}">
       <div class="row"><h2 id="notes-title">Your notes</h2><span class="saved" id="notes-state" role="status">${question.notes().isEmpty() ? "" : "Saved"}</span></div>
       <p class="muted" id="notes-help">${question.address().isEmpty() ? "Answer out loud, and jot down what you said. Afterward, you'll see it beside a strong answer." : "Write your code on its own page. What you submit there before the round ends is your result."}</p>
       <textarea id="notes" name="text" rows="9" aria-label="Notes" aria-describedby="notes-help" maxlength="20000">${question.notes()}</textarea>
     </form>
     <div class="row">
-      !{boolean last = view.item() + 1 >= view.items();}
+      !{boolean last = view.round().item() + 1 >= view.round().items().size();}
       @if(!question.address().isEmpty())<a class="button primary big" href="${question.address()}" target="_blank" rel="noopener">Open ${question.name()}</a>@endif
-      <form method="post" action="${view.address()}/${last ? "end" : "item"}" data-ask="${last ? "ending" : null}">@if(!last)<input type="hidden" name="item" value="${view.item() + 1}">@endif<button class="${question.address().isEmpty() ? "primary big" : "big"}">I'm done answering</button></form>
+      <form method="post" action="${view.address()}/${last ? "end" : "item"}" data-ask="${last ? "ending" : null}">@if(!last)<input type="hidden" name="item" value="${view.round().item() + 1}">@endif<button class="${question.address().isEmpty() ? "primary big" : "big"}">I'm done answering</button></form>
       <noscript><button form="notes-form" class="big">Save</button></noscript>
     </div>
   </section>
   @else
   <div class="page narrow">@template.web.empty(title = "Nothing to do here", text = "Onsite had no exercise for this round, or it no longer exists. End the round to continue.")</div>
   @endif
-  @if(view.conversation().isPresent() && !view.paused() && view.room().isEmpty())
+  @if(view.conversation().isPresent() && !view.round().paused() && view.room().isEmpty())
   @template.mock.talk(view = view, conversation = view.conversation().get())
   @endif
 </div>

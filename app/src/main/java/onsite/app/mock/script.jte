@@ -1,13 +1,15 @@
 @import onsite.app.web.Icons
+@import onsite.app.web.Markdown
 @import onsite.app.text.HumanFormat
 @import onsite.app.mock.InterviewerView
 @import onsite.exercise.interview.Grade
 @param InterviewerView view
 @param InterviewerView.Round round
+!{var state = round.state(); var plan = state.plan();}
 <div class="row" id="round-head">
-  <h2>${round.title()}</h2>
-  <span>${round.state()}${round.stage().isEmpty() || round.over() ? "" : ", " + round.stage()}</span>
-  <span class="clock" data-seconds="${round.usedSeconds()}" data-most="${60L * round.minutes()}" data-ticking="${round.ticking() ? "true" : null}"><span class="time">${round.used()}</span> of ${round.minutes()}:00</span>
+  <h2>${plan.title()}</h2>
+  <span>${state.status()}${round.stage().isEmpty() || state.ended() ? "" : ", " + round.stage()}</span>
+  <span class="clock" data-seconds="${round.used().toSeconds()}" data-most="${60L * plan.minutes()}" data-ticking="${state.runningSince().isPresent() ? "true" : null}"><span class="time">${HumanFormat.clock(round.used())}</span> of ${plan.minutes()}:00</span>
 </div>
 @if(!round.lookedFor().isEmpty())
 <p class="hint-line">What to look for: ${String.join(" ", round.lookedFor())}</p>
@@ -15,46 +17,47 @@
 <div class="session-columns">
   <div class="stack wide" id="scripts">
   @for(var script : round.scripts())
-  <details class="script" open="${script.current()}">
+  !{var item = script.item(); var notes = script.notes();}
+  <details class="script" open="${script.item().index() == state.item()}">
     <summary><strong>${script.name()}</strong> <span class="muted">${script.type()}</span></summary>
     <div class="aids">
-      <div class="prose">${script.asks()}</div>
+      <div class="prose">${Markdown.render(script.asks())}</div>
       @if(!script.code().isEmpty())
       <pre class="value" tabindex="0" role="group" aria-label="Code to review">${script.code()}</pre>
       @endif
-      @if(!script.clarifications().isEmpty())
+      @if(!notes.clarifications().isEmpty())
       <h3>If the candidate asks</h3>
-      <ul>@for(var answer : script.clarifications())<li>@if(answer.asked())<span class="state solved">${Icons.of("check")}asked</span> @endif<span>${answer.question()}</span><div class="answer prose">${answer.answer()}</div></li>@endfor</ul>
+      <ul>@for(int i = 0; i < notes.clarifications().size(); i++)!{var answer = notes.clarifications().get(i);}<li>@if(item.hasAsked(i))<span class="state solved">${Icons.of("check")}asked</span> @endif<span>${answer.question()}</span><div class="answer prose">${Markdown.render(answer.answer())}</div></li>@endfor</ul>
       @endif
       @if(!script.typed().isEmpty())
       <h3>In the candidate's own words</h3>
       <ul>@for(String question : script.typed())<li class="asks">${question}</li>@endfor</ul>
       @endif
-      @if(!round.over())
+      @if(!state.ended())
       <form method="post" action="/interviewer/${view.token()}/say" class="row" data-parts="scripts">
-        <input type="hidden" name="round" value="${round.number()}"><input type="hidden" name="item" value="${script.item()}">
-        <label class="unseen" for="say-${script.item()}">Message to the candidate</label>
-        <input type="text" id="say-${script.item()}" name="text" maxlength="2000" required placeholder="Answer or ask" autocomplete="off">
+        <input type="hidden" name="round" value="${plan.number()}"><input type="hidden" name="item" value="${item.index()}">
+        <label class="unseen" for="say-${item.index()}">Message to the candidate</label>
+        <input type="text" id="say-${item.index()}" name="text" maxlength="2000" required placeholder="Answer or ask" autocomplete="off">
         <button>${Icons.of("send")}Send</button>
       </form>
       @endif
-      @if(!script.said().isEmpty())
-      <ul>@for(String text : script.said())<li class="asks">You said: ${text}</li>@endfor</ul>
+      @if(!item.said().isEmpty())
+      <ul>@for(var said : item.said())<li class="asks">You said: ${said.text()}</li>@endfor</ul>
       @endif
-      @if(!script.hints().isEmpty())
+      @if(!notes.hints().isEmpty())
       <h3>Hints, smallest first</h3>
-      <ol>@for(var hint : script.hints())<li><div class="ask"><div class="prose">${hint.text()}</div>
-        @if(hint.out())<span class="state solved">${Icons.of("check")}given</span>
-        @elseif(!round.over())<form method="post" action="/interviewer/${view.token()}/hint" data-parts="scripts"><input type="hidden" name="round" value="${round.number()}"><input type="hidden" name="item" value="${script.item()}"><input type="hidden" name="hint" value="${hint.index()}"><button class="small" aria-label="Give hint ${hint.index() + 1}">Give</button></form>
+      <ol>@for(int i = 0; i < notes.hints().size(); i++)<li><div class="ask"><div class="prose">${Markdown.render(notes.hints().get(i))}</div>
+        @if(item.hasHint(i))<span class="state solved">${Icons.of("check")}given</span>
+        @elseif(!state.ended())<form method="post" action="/interviewer/${view.token()}/hint" data-parts="scripts"><input type="hidden" name="round" value="${plan.number()}"><input type="hidden" name="item" value="${item.index()}"><input type="hidden" name="hint" value="${i}"><button class="small" aria-label="Give hint ${i + 1}">Give</button></form>
         @endif</div></li>@endfor</ol>
       @endif
-      @if(!script.followUps().isEmpty())
+      @if(!notes.followUps().isEmpty())
       <h3>Follow-ups</h3>
-      <ul>@for(var answer : script.followUps())<li><span>${answer.question()}</span><div class="prose muted">${answer.answer()}</div></li>@endfor</ul>
+      <ul>@for(var answer : notes.followUps())<li><span>${answer.question()}</span><div class="prose muted">${Markdown.render(answer.answer())}</div></li>@endfor</ul>
       @endif
-      @if(!script.touches().isEmpty())
+      @if(!notes.signals().isEmpty())
       <h3>Signs of a good interview</h3>
-      <ul>@for(String line : script.touches())<li>${line}</li>@endfor</ul>
+      <ul>@for(String line : notes.signals())<li>${line}</li>@endfor</ul>
       @endif
     </div>
   </details>
@@ -63,7 +66,7 @@
   <div class="stack wide">
     <div id="work">
     @for(var script : round.scripts())
-    @if(script.current() && script.coding().isPresent())
+    @if(script.item().index() == state.item() && script.coding().isPresent())
     <section aria-labelledby="approach-title">
       <h2 id="approach-title">Approach</h2>
       @if(script.coding().get().approach().isPresent())
@@ -81,24 +84,24 @@
       <ul class="plain-list">@for(var run : script.coding().get().runs())<li>${run.title()} @template.submissions.verdict(sign = run.verdict())</li>@endfor</ul>
       @endif
     </section>
-    @elseif(script.current())
+    @elseif(script.item().index() == state.item())
     <section aria-labelledby="notes-title">
       <h2 id="notes-title">The candidate's notes</h2>
-      <p class="asks">${script.notes().isEmpty() ? "Nothing yet." : script.notes()}</p>
+      <p class="asks">${script.item().notes().isEmpty() ? "Nothing yet." : script.item().notes()}</p>
     </section>
     @endif
     @endfor
     </div>
     <section aria-labelledby="live-title" id="live">
-      <h2 id="live-title">Live code <span class="muted" id="live-language">${round.codeLanguage()}</span></h2>
-      <pre class="value live-code" id="live-code" tabindex="0" role="group" aria-label="The candidate's code">${round.code()}</pre>
+      <h2 id="live-title">Live code <span class="muted" id="live-language">${round.code().map(draft -> draft.editor().language().label()).orElse("")}</span></h2>
+      <pre class="value live-code" id="live-code" tabindex="0" role="group" aria-label="The candidate's code">${round.code().map(draft -> draft.text().source()).orElse("")}</pre>
     </section>
   </div>
 </div>
 @if(round.rubric().isPresent())
 <section class="rubric" id="rubric-panel" aria-labelledby="rubric-title">
   <h2 id="rubric-title">Rubric</h2>
-  @if(!round.over())
+  @if(!state.ended())
   <p class="hint-line">Read this now, so you know what to look for. You grade the candidate when the round is over.</p>
   <details class="more"><summary>Criteria</summary>
   @for(var criterion : round.rubric().get().criteria())
@@ -109,11 +112,11 @@
   @else
   <div class="session-columns">
     <form method="post" action="/interviewer/${view.token()}/grade" class="stack" data-parts="rubric-panel">
-      <input type="hidden" name="round" value="${round.number()}">
-      @template.mock.grades(rubric = round.rubric().get(), chosen = round.grades())
+      <input type="hidden" name="round" value="${plan.number()}">
+      @template.mock.grades(rubric = round.rubric().get(), chosen = state.interviewer())
       <label for="remark">Comment for the debrief</label>
-      <textarea id="remark" name="remark" rows="3" maxlength="2000">${round.remark()}</textarea>
-      <div class="row"><button class="primary">${Icons.of("check")}Save grades</button>@if(!round.grades().isEmpty())<span class="state solved" id="graded">${Icons.of("check")}Saved</span>@endif</div>
+      <textarea id="remark" name="remark" rows="3" maxlength="2000">${state.remark()}</textarea>
+      <div class="row"><button class="primary">${Icons.of("check")}Save grades</button>@if(!state.interviewer().isEmpty())<span class="state solved" id="graded">${Icons.of("check")}Saved</span>@endif</div>
       @if(!round.effect().isEmpty())<p id="effect">${round.effect()}</p>@endif
     </form>
     <section aria-labelledby="evidence-title">

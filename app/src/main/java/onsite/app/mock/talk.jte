@@ -4,11 +4,11 @@
 @param SessionView view
 @param InterviewConversation conversation
 <section class="talk" id="talk" aria-label="Interviewer">
-  @if(view.items() > 1)
+  @if(view.round().items().size() > 1)
   <div class="pane-head" id="questions">
-    <b>Question ${view.item() + 1} of ${view.items()}</b><span class="space"></span>
-    @if(view.item() > 0)<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.item() - 1}">Back</button></form>@endif
-    @if(view.item() + 1 < view.items())<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.item() + 1}">Next question</button></form>@endif
+    <b>Question ${view.round().item() + 1} of ${view.round().items().size()}</b><span class="space"></span>
+    @if(view.round().item() > 0)<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.round().item() - 1}">Back</button></form>@endif
+    @if(view.round().item() + 1 < view.round().items().size())<form method="post" action="${view.address()}/item"><button class="small" name="item" value="${view.round().item() + 1}">Next question</button></form>@endif
   </div>
   @endif
   @if(view.live())
@@ -20,7 +20,7 @@
       <b>${line.speaker()}</b>
       <div class="prose">${line.text()}</div>
       @for(var choice : conversation.choicesOf(line))
-      <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${choice.number()}"><input type="hidden" name="item" value="${view.item()}"><input type="hidden" name="question" value="${choice.number()}"><button id="${conversation.asksBackWith(choice) ? "did-you-mean" : null}">${choice.question()}</button></form>
+      <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${choice.number()}"><input type="hidden" name="item" value="${view.round().item()}"><input type="hidden" name="question" value="${choice.number()}"><button id="${conversation.asksBackWith(choice) ? "did-you-mean" : null}">${choice.question()}</button></form>
       @endfor
     </div>
     @endfor
@@ -32,7 +32,7 @@
   <div id="final-costs">
   @if(coding.askedForCosts())
   <form method="post" action="${view.address()}/complexity" class="stack" data-parts="talk-log final-costs" data-focus="follow-up">
-    <input type="hidden" name="item" value="${view.item()}">
+    <input type="hidden" name="item" value="${view.round().item()}">
     @template.mock.costs(coding = coding, costs = coding.complexity().or(() -> coding.approach().map(each -> each.costs())), prefix = "final", required = true)
     <div class="row"><button class="${coding.complexity().isEmpty() ? "primary" : null}">${Icons.of("send")}Answer</button></div>
   </form>
@@ -42,7 +42,7 @@
   <details class="more ${due ? "awaited" : ""}" id="explain" open="${coding.doubted() || due && view.stageIndex() > 0}">
     <summary>${due ? "Explain your approach" : "Change your approach"}</summary>
     <form method="post" action="${view.address()}/approach" class="stack" data-parts="session-head talk-log explain" data-focus="approach-reply">
-      <input type="hidden" name="item" value="${view.item()}">
+      <input type="hidden" name="item" value="${view.round().item()}">
       <label class="unseen" for="approach">Your approach</label>
       <textarea id="approach" name="text" rows="3" maxlength="20000" placeholder="What you'll do, and why it works">${coding.approach().map(each -> each.text()).orElse("")}</textarea>
       <p class="hint-line narrow-only" id="explain-first" role="alert" hidden></p>
@@ -52,20 +52,20 @@
   </details>
   <div id="clarify" class="stack">
     <form method="post" action="${view.address()}/ask" class="row" data-parts="session-head talk-log clarify" data-focus="did-you-mean own-question">
-      <input type="hidden" name="item" value="${view.item()}">
+      <input type="hidden" name="item" value="${view.round().item()}">
       <input type="text" id="own-question" name="text" maxlength="500" required placeholder="Ask or answer in your own words" autocomplete="off" aria-label="Your question or answer" aria-describedby="${conversation.latest().id()}">
       <button class="square primary" aria-label="Ask" title="Ask">${Icons.of("send")}</button>
     </form>
     <div class="row">
     @if(coding.hintsLeft() > 0)
-    <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify"><input type="hidden" name="item" value="${view.item()}"><button class="small" title="Hints cost points">${Icons.of("lightbulb")}Get a hint</button></form>
+    <form method="post" action="${view.address()}/hint" data-parts="talk-log clarify"><input type="hidden" name="item" value="${view.round().item()}"><button class="small" title="Hints cost points">${Icons.of("lightbulb")}Get a hint</button></form>
     @endif
     @if(!conversation.open().isEmpty())
     <details class="more" open="${conversation.browsing()}">
       <summary>Suggested questions</summary>
       <ul>
         @for(var question : conversation.open())
-        <li><form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${question.number()}"><input type="hidden" name="item" value="${view.item()}"><input type="hidden" name="question" value="${question.number()}"><button class="plain small" aria-label="Ask: ${question.question()}">${question.question()}</button></form></li>
+        <li><form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${question.number()}"><input type="hidden" name="item" value="${view.round().item()}"><input type="hidden" name="question" value="${question.number()}"><button class="plain small" aria-label="Ask: ${question.question()}">${question.question()}</button></form></li>
         @endfor
       </ul>
     </details>

@@ -1,6 +1,5 @@
 package onsite.app.rounds;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,10 +13,6 @@ import onsite.app.rounds.RoundItem.Hint;
 import onsite.app.rounds.RoundItem.Intent;
 import onsite.app.rounds.RoundItem.OwnTest;
 import onsite.app.rounds.RoundItem.Sent;
-import onsite.app.store.SessionLog.Event;
-import onsite.app.store.SubmissionId;
-import onsite.exercise.Identified;
-import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;
 
 /// Replays one exercise's events, for [RoundReplay].
@@ -73,53 +68,39 @@ final class ItemReplay {
         millisByStage.merge(stage, millis, Long::sum);
     }
 
-    void take(Event event) {
-        JsonNode body = event.body();
-        int seq = event.seq();
+    void take(MockEvent.OfItem event, int seq) {
         clock.put(
                 seq,
                 Duration.ofMillis(
                         millisByStage.values().stream().mapToLong(each -> each).sum()));
-        switch (event.kind()) {
-            case STAGE -> stage(body.path("stage").asInt(-1), seq);
-            case ASKED -> ask(seq, body);
-            case SAID -> said.add(new RoundItem.Said(seq, text(body)));
-            case HINT ->
-                whole(body, "hint")
-                        .filter(i -> hints.stream().noneMatch(h -> h.index() == i))
-                        .map(i -> new Hint(seq, i, body.path("given").asBoolean()))
-                        .ifPresent(hints::add);
-            case APPROACH ->
-                approaches.add(new Approach(
-                        seq, text(body), costs(body), body.path("offTopic").asBoolean()));
-            case COMPLEXITY -> {
-                complexity = costs(body);
+        switch (event) {
+            case MockEvent.Stage it -> stage(it.stage(), seq);
+            case MockEvent.Asked it -> ask(it, seq);
+            case MockEvent.Said it -> said.add(new RoundItem.Said(seq, it.text()));
+            case MockEvent.Hint it ->
+                it.hint().stream()
+                        .filter(index -> hints.stream().noneMatch(each -> each.index() == index))
+                        .forEach(index -> hints.add(new Hint(seq, index, it.given())));
+            case MockEvent.Approach it ->
+                approaches.add(new Approach(seq, it.text(), new Costs(it.time(), it.space()), it.offTopic()));
+            case MockEvent.Complexity it -> {
+                complexity = new Costs(it.time(), it.space());
                 complexitySeq = seq;
             }
-            case TEST ->
-                tests.add(new OwnTest(
-                        seq, body.path("input").asText(), body.path("expected").asText()));
-            case RUN -> sent(seq, body).ifPresent(runs::add);
-            case SUBMITTED -> sent(seq, body).ifPresent(submissions::add);
-            case NOTES -> notes = text(body);
-            case OPENED -> room = address(body);
-            case SCORED ->
-                result = new RoundItem.Result(
-                        body.path("points").asInt(),
-                        Grade.of(body.path("vote").asText()),
-                        body.path("headline").asText());
-            case ROUND, LOOP, LINK, BEGUN, ITEM, PAUSED, RESUMED, ENDED, PREDICTED, GRADED -> {
-                // Round-level events, not specific to an exercise.
-            }
+            case MockEvent.Test it -> tests.add(new OwnTest(seq, it.input(), it.expected()));
+            case MockEvent.Run it -> it.submission().ifPresent(id -> runs.add(new Sent(seq, id)));
+            case MockEvent.Submitted it -> it.submission().ifPresent(id -> submissions.add(new Sent(seq, id)));
+            case MockEvent.Notes it -> notes = it.text();
+            // Only a local path is safe, because the event may have been imported.
+            case MockEvent.Opened it -> room = it.address().matches("/\\w[\\w/-]*") ? it.address() : "";
+            case MockEvent.Scored it -> result = new RoundItem.Result(it.points(), it.vote(), it.headline());
         }
     }
 
-    private void ask(int seq, JsonNode body) {
-        List<Integer> maybe = new ArrayList<>();
-        body.path("maybe").forEach(number -> maybe.add(number.asInt()));
-        Intent intent =
-                Identified.of(Intent.class, body.path("intent").asText()).orElse(Intent.QUESTION);
-        var now = new Asked(seq, whole(body, "question"), text(body), maybe, seq, intent);
+    private void ask(MockEvent.Asked event, int seq) {
+        Intent intent = event.intent().orElse(Intent.QUESTION);
+        Optional<Integer> index = event.question().stream().boxed().findAny();
+        var now = new Asked(seq, index, event.text(), event.maybe().orElse(List.of()), seq, intent);
         if (now.text().isEmpty()) {
             for (Asked unclear : asked) {
                 if (now.index().filter(unclear.maybe()::contains).isPresent()) {
@@ -139,27 +120,5 @@ final class ItemReplay {
             stage = next;
             stageSeq = seq;
         }
-    }
-
-    private static Optional<Integer> whole(JsonNode body, String name) {
-        return body.path(name).isInt() ? Optional.of(body.path(name).intValue()) : Optional.empty();
-    }
-
-    private static String text(JsonNode body) {
-        return body.path("text").asText();
-    }
-
-    /// Only accepts a local path, because the event may have been imported.
-    private static String address(JsonNode body) {
-        String address = body.path("address").asText();
-        return address.matches("/\\w[\\w/-]*") ? address : "";
-    }
-
-    private static Costs costs(JsonNode body) {
-        return new Costs(body.path("time").asText(), body.path("space").asText());
-    }
-
-    private static Optional<Sent> sent(int seq, JsonNode body) {
-        return SubmissionId.of(body.path("submission").asText()).map(id -> new Sent(seq, id));
     }
 }

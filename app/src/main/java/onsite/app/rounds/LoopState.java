@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog.Event;
-import onsite.app.store.SessionLog.Kind;
 import onsite.coach.mock.MockLoop;
 
 /// The state of a loop, rebuilt from its events.
@@ -34,39 +33,28 @@ public record LoopState(
 
     /// @return empty if the events aren't a loop's, or the first is corrupt
     public static Optional<LoopState> of(List<Event> events) {
-        if (events.isEmpty() || events.getFirst().kind() != Kind.LOOP) {
-            return Optional.empty();
-        }
-        Event first = events.getFirst();
-        Optional<MockLoop> loop = LoopJson.read(first.body());
-        Optional<SessionId> link = SessionId.of(first.body().path("link").asText());
-        if (loop.isEmpty() || link.isEmpty()) {
-            return Optional.empty();
-        }
+        return events.stream()
+                .findFirst()
+                .flatMap(first -> MockEventCodec.read(first, LoopPlan.class))
+                .flatMap(plan -> plan.loop().map(loop -> replay(plan, loop, events)));
+    }
+
+    private static LoopState replay(LoopPlan plan, MockLoop loop, List<Event> events) {
         Map<Integer, SessionId> rounds = new TreeMap<>();
         List<SessionId> replaced = new ArrayList<>();
-        for (Event event : events) {
-            int number = event.body().path("number").asInt();
-            if (event.kind() == Kind.BEGUN
-                    && number >= 1
-                    && number <= loop.get().rounds().size()) {
-                boolean again = event.body().path("again").asBoolean();
-                SessionId.of(event.body().path("session").asText()).ifPresent(id -> {
-                    if (again) {
-                        Optional.ofNullable(rounds.put(number, id)).ifPresent(replaced::add);
+        events.stream()
+                .flatMap(event -> MockEventCodec.read(event, MockEvent.Begun.class).stream())
+                .filter(begun ->
+                        begun.number() >= 1 && begun.number() <= loop.rounds().size())
+                .forEach(begun -> {
+                    if (begun.again()) {
+                        Optional.ofNullable(rounds.put(begun.number(), begun.session()))
+                                .ifPresent(replaced::add);
                     } else { // if two start at the same time, the first one counts
-                        rounds.putIfAbsent(number, id);
+                        rounds.putIfAbsent(begun.number(), begun.session());
                     }
                 });
-            }
-        }
-        return Optional.of(new LoopState(
-                first.session(),
-                loop.get(),
-                first.body().path("name").asText(),
-                link.get(),
-                rounds,
-                replaced,
-                first.at()));
+        Event first = events.getFirst();
+        return new LoopState(first.session(), loop, plan.name(), plan.link(), rounds, replaced, first.at());
     }
 }

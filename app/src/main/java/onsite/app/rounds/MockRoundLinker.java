@@ -1,14 +1,13 @@
 package onsite.app.rounds;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Clock;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog;
-import onsite.app.store.SessionLog.Kind;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 
@@ -41,7 +40,7 @@ public final class MockRoundLinker {
         RoundPlan alone = RoundPlan.single(exercise.type(), exercise.exercise(), exercise.minutes());
         SessionId id = sender.map(RoundState::id).orElseGet(() -> begin.apply(alone));
         int item = sender.flatMap(state -> waiting(state, exercise.exercise())).orElse(0);
-        log.append(id, Kind.OPENED, body(item).put("address", address), clock.instant());
+        add(id, new MockEvent.Opened(item, address));
         sender.ifPresent(changed);
         return id;
     }
@@ -66,11 +65,9 @@ public final class MockRoundLinker {
     }
 
     private void leave(RoundState round, int item, RoundItem.Result result) {
-        ObjectNode body = body(item).put("points", result.points()).put("headline", result.headline());
-        result.vote().ifPresent(vote -> body.put("vote", vote.id()));
-        log.append(round.id(), Kind.SCORED, body, clock.instant());
+        add(round.id(), new MockEvent.Scored(item, result.points(), result.headline(), result.vote()));
         boolean last = item + 1 == round.items().size();
-        log.append(round.id(), last ? Kind.ENDED : Kind.ITEM, body(last ? item : item + 1), clock.instant());
+        add(round.id(), last ? new MockEvent.Ended(OptionalInt.of(item)) : new MockEvent.Moved(item + 1));
         changed.accept(round);
     }
 
@@ -80,7 +77,7 @@ public final class MockRoundLinker {
         find(round)
                 .filter(state -> state.ended() && state.items().size() == 1 && !state.isRevealed())
                 .ifPresent(state -> {
-                    log.append(state.id(), Kind.PREDICTED, body(0).put("guess", guess.id()), clock.instant());
+                    add(state.id(), new MockEvent.Predicted(OptionalInt.of(0), Optional.of(guess), Map.of()));
                     changed.accept(state);
                 });
     }
@@ -102,7 +99,7 @@ public final class MockRoundLinker {
         return SessionId.of(round).flatMap(id -> RoundState.of(log.of(id)));
     }
 
-    private static ObjectNode body(int item) {
-        return JsonNodeFactory.instance.objectNode().put("item", item);
+    private void add(SessionId round, MockEvent event) {
+        MockEventCodec.append(log, round, event, clock.instant());
     }
 }

@@ -41,7 +41,7 @@ public final class PastRounds {
     private void refresh() {
         long newest = log.newest();
         if (newest != seen) {
-            List<RoundState> rounds = log.rounds().stream()
+            List<RoundState> rounds = log.startingWith(SessionLog.Kind.ROUND).stream()
                     .flatMap(events -> RoundState.of(events).stream())
                     .toList();
             ended = rounds.stream().filter(RoundState::ended).toList();

@@ -196,9 +196,23 @@ public record RoundItem(
         return clock.getOrDefault(seq, Duration.ZERO);
     }
 
+    /// The time spent on this exercise, excluding the time since the clock last started.
+    public Duration used() {
+        return Duration.ofMillis(
+                millisByStage.values().stream().mapToLong(Long::longValue).sum());
+    }
+
     /// Whole minutes, from 1 to 600.
     Duration spent() {
-        long millis = millisByStage.values().stream().mapToLong(Long::longValue).sum();
-        return Duration.ofMinutes(Math.clamp(Duration.ofMillis(millis).toMinutes(), 1, 600));
+        return Duration.ofMinutes(Math.clamp(used().toMinutes(), 1, 600));
+    }
+
+    public int wordsOfNotes() {
+        return notes.isBlank() ? 0 : notes.strip().split("\\s+", -1).length;
+    }
+
+    /// Runs, then submissions.
+    public Stream<Sent> sent() {
+        return Stream.concat(runs.stream(), submissions.stream());
     }
 }

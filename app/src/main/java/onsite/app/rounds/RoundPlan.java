@@ -1,13 +1,15 @@
 package onsite.app.rounds;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import onsite.app.rounds.MockEventCodec.Default;
+import onsite.app.rounds.MockEventCodec.SkipUnreadable;
 import onsite.app.store.SessionId;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.exercise.ExerciseId;
@@ -21,21 +23,32 @@ import onsite.exercise.interview.RoundType;
 /// @param items the exercises, in order; empty if none could be drawn
 /// @param foreseen the chance of passing, predicted from practice when it started, from 0 to 1; empty if unknown
 /// @param shared whether a friend conducts it through a link
+@JsonPropertyOrder({"loop", "number", "type", "name", "minutes", "foreseen", "shared", "items"})
 public record RoundPlan(
         Optional<SessionId> loop,
-        int number,
+        @Default(1) int number,
         RoundType type,
         String name,
-        int minutes,
-        List<Item> items,
+        @Default(0) int minutes,
+        @SkipUnreadable List<Item> items,
         OptionalDouble foreseen,
-        boolean shared) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean shared)
+        implements MockEvent {
     static final int NUMBER_MAX = 20;
     static final int MINUTES_MAX = 24 * 60;
 
-    public record Item(RoundType type, ExerciseId exercise, int minutes) {}
+    public record Item(RoundType type, ExerciseId exercise, int minutes) {
+        @JsonCreator
+        static Item stored(
+                @JsonProperty("type") RoundType type,
+                @JsonProperty("exercise") String exercise,
+                @JsonProperty("minutes") @Default(0) int minutes) {
+            return new Item(type, RoundPlan.exercise(type, exercise), minutes);
+        }
+    }
 
     public RoundPlan {
+        name = respelled(name);
         items = List.copyOf(items);
     }
 
@@ -98,69 +111,27 @@ public record RoundPlan(
         return new RoundPlan(loop, number, type, name, minutes, items, chance, shared);
     }
 
+    /// Such as `Round 2: Coding`.
+    public String title() {
+        return "Round " + number + ": " + name;
+    }
+
+    /// The stored form, which an invitation keeps until its round begins.
     public ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        loop.ifPresent(id -> json.put("loop", id.text()));
-        json.put("number", number).put("type", type.id()).put("name", name).put("minutes", minutes);
-        foreseen.ifPresent(chance -> json.put("foreseen", chance));
-        if (shared) {
-            json.put("shared", true);
-        }
-        ArrayNode list = json.putArray("items");
-        for (Item item : items) {
-            list.addObject()
-                    .put("type", item.type().id())
-                    .put("exercise", item.exercise().text())
-                    .put("minutes", item.minutes());
-        }
-        return json;
+        return MockEventCodec.body(this);
     }
 
-    /// Reads the id of an exercise. Older versions stored only the slug of a problem or question.
-    static Optional<ExerciseId> exercise(RoundType type, String text) {
-        try {
-            return Optional.of(
-                    text.contains(":") || type.takesProblems()
-                            ? ExerciseId.of(text)
-                            : ExerciseId.question(new Slug(text)));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+    boolean isValid() {
+        return number >= 1 && number <= NUMBER_MAX && minutes >= 0 && minutes <= MINUTES_MAX;
     }
 
-    private static OptionalDouble foreseen(JsonNode json) {
-        double chance = json.asDouble(-1);
-        return chance >= 0 && chance <= 1 ? OptionalDouble.of(chance) : OptionalDouble.empty();
+    /// Parses a stored id. Older versions stored only the slug of a problem or question.
+    static ExerciseId exercise(RoundType type, String text) {
+        return text.contains(":") || type.takesProblems() ? ExerciseId.of(text) : ExerciseId.question(new Slug(text));
     }
 
-    /// The name of a stored round. Older versions spelled one differently.
-    static String name(JsonNode round) {
-        return round.path("name").asText().replace("Behavioural", "Behavioral");
-    }
-
-    /// @return empty if the event is corrupt
-    public static Optional<RoundPlan> read(JsonNode json) {
-        List<Item> items = new ArrayList<>();
-        for (JsonNode item : json.path("items")) {
-            RoundType.of(item.path("type").asText())
-                    .ifPresent(type -> exercise(type, item.path("exercise").asText())
-                            .ifPresent(id -> items.add(
-                                    new Item(type, id, item.path("minutes").asInt()))));
-        }
-        int number = json.path("number").asInt(1);
-        int minutes = json.path("minutes").asInt();
-        if (number < 1 || number > NUMBER_MAX || minutes < 0 || minutes > MINUTES_MAX) {
-            return Optional.empty();
-        }
-        return RoundType.of(json.path("type").asText())
-                .map(type -> new RoundPlan(
-                        SessionId.of(json.path("loop").asText()),
-                        number,
-                        type,
-                        name(json),
-                        minutes,
-                        items,
-                        foreseen(json.path("foreseen")),
-                        json.path("shared").asBoolean()));
+    /// Older versions spelled one round's name differently.
+    static String respelled(String name) {
+        return name.replace("Behavioural", "Behavioral");
     }
 }

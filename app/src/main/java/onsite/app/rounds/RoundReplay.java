@@ -1,15 +1,12 @@
 package onsite.app.rounds;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.store.SessionLog.Event;
-import onsite.app.store.SessionLog.Kind;
 import onsite.coach.mock.RoundVote;
 import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +36,18 @@ final class RoundReplay {
     }
 
     static Optional<RoundState> of(List<Event> events) {
-        if (events.isEmpty() || events.getFirst().kind() != Kind.ROUND) {
-            return Optional.empty();
+        return events.stream()
+                .findFirst()
+                .flatMap(first -> MockEventCodec.read(first, RoundPlan.class))
+                .filter(RoundPlan::isValid)
+                .map(plan -> new RoundReplay(plan, events.getFirst()).replay(events));
+    }
+
+    private RoundState replay(List<Event> events) {
+        for (Event stored : events.subList(1, events.size())) {
+            MockEventCodec.read(stored).ifPresent(event -> take(event, stored.seq(), stored.at()));
         }
-        return RoundPlan.read(events.getFirst().body()).map(plan -> {
-            var replay = new RoundReplay(plan, events.getFirst());
-            events.stream().skip(1).forEach(replay::take);
-            return replay.state();
-        });
+        return state();
     }
 
     private RoundState state() {
@@ -68,74 +69,68 @@ final class RoundReplay {
                 remark);
     }
 
-    private void take(Event event) {
-        switch (event.kind()) {
-            case PREDICTED -> {
-                if (endedAt != null && guess == null) {
-                    guess = guess(event.body()).orElse(null);
-                }
-            }
-            case GRADED -> grade(event.body());
-            default -> {
-                if (event.kind() == Kind.RESUMED
-                        && !state().undoEndWithin(event.at()).isZero()) {
-                    endedAt = null;
-                }
+    private void take(MockEvent event, int seq, Instant at) {
+        switch (event) {
+            case MockEvent.Predicted predicted -> predict(predicted);
+            case MockEvent.Graded graded -> grade(graded);
+            case MockEvent.Paused _ -> stop(at);
+            case MockEvent.Resumed _ -> resume(at);
+            case MockEvent.Ended _ -> {
                 if (endedAt == null) {
-                    takeRunning(event);
+                    stop(at);
+                    endedAt = at;
                 }
             }
-        }
-    }
-
-    /// A guess is one grade, or one for each criterion.
-    private static Optional<Grade> guess(JsonNode body) {
-        return Grade.of(body.path("guess").asText())
-                .or(() -> Optional.of(grades(body).values())
-                        .filter(grades -> !grades.isEmpty())
-                        .map(RoundVote::of));
-    }
-
-    private void grade(JsonNode body) {
-        Map<String, Grade> grades = grades(body);
-        if (endedAt == null || grades.isEmpty()) {
-            return;
-        }
-        if (body.path("by").asText().equals("interviewer")) {
-            interviewer = grades;
-            remark = body.path("remark").asText();
-        } else if (guess != null) {
-            self = grades;
-        }
-    }
-
-    private void takeRunning(Event event) {
-        Instant at = event.at();
-        switch (event.kind()) {
-            case PAUSED -> stop(at);
-            case RESUMED -> {
-                if (since == null) {
-                    since = at;
-                }
-            }
-            case ENDED -> {
-                stop(at);
-                endedAt = at;
-            }
-            case ITEM -> {
-                int next = event.body().path("item").asInt(-1);
-                if (next >= 0 && next < items.size()) {
+            case MockEvent.Moved(int next) -> {
+                if (isOpen(next)) {
                     lap(at);
                     item = next;
                 }
             }
-            default -> {
-                int index = event.body().path("item").asInt(-1);
-                if (index >= 0 && index < items.size()) {
+            case MockEvent.OfItem ofItem -> {
+                if (isOpen(ofItem.item())) {
                     lap(at);
-                    items.get(index).take(event);
+                    items.get(ofItem.item()).take(ofItem, seq);
                 }
             }
+            case RoundPlan _, LoopPlan _, MockEvent.Link _, MockEvent.Begun _ -> {
+                // These don't occur within a round.
+            }
+        }
+    }
+
+    private boolean isOpen(int index) {
+        return endedAt == null && index >= 0 && index < items.size();
+    }
+
+    private void predict(MockEvent.Predicted event) {
+        if (endedAt != null && guess == null) {
+            guess = event.guess()
+                    .orElse(
+                            event.grades().isEmpty()
+                                    ? null
+                                    : RoundVote.of(event.grades().values()));
+        }
+    }
+
+    private void grade(MockEvent.Graded event) {
+        if (endedAt == null || event.grades().isEmpty()) {
+            return;
+        }
+        if (event.by().equals(MockEvent.Graded.INTERVIEWER)) {
+            interviewer = event.grades();
+            remark = event.remark().orElse("");
+        } else if (guess != null) {
+            self = event.grades();
+        }
+    }
+
+    private void resume(Instant at) {
+        if (!state().undoEndWithin(at).isZero()) {
+            endedAt = null;
+        }
+        if (endedAt == null && since == null) {
+            since = at;
         }
     }
 
@@ -153,14 +148,5 @@ final class RoundReplay {
             items.get(item).spend(Math.max(0, Duration.between(since, at).toMillis()));
         }
         since = null;
-    }
-
-    private static Map<String, Grade> grades(JsonNode body) {
-        Map<String, Grade> grades = new HashMap<>();
-        body.path("grades")
-                .properties()
-                .forEach(field ->
-                        Grade.of(field.getValue().asText()).ifPresent(grade -> grades.put(field.getKey(), grade)));
-        return grades;
     }
 }

@@ -11,7 +11,6 @@ import onsite.app.store.SessionLog.Event;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.RoundVote;
 import onsite.coach.mock.Scorecard;
-import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 
 /// The state of a round, rebuilt from its events.
@@ -65,6 +64,10 @@ public record RoundState(
         return runningSince.isEmpty() && !ended();
     }
 
+    public String status() {
+        return ended() ? "Ended" : paused() ? "Paused" : "In progress";
+    }
+
     public Optional<RoundItem> current() {
         return item < items.size() ? Optional.of(items.get(item)) : Optional.empty();
     }
@@ -103,10 +106,9 @@ public record RoundState(
                 ? Optional.empty()
                 : Optional.of(rating(RoundVote.of(given().values())));
         return items.stream()
-                .filter(asked -> !asked.plan().exercise().is(ExerciseId.PROBLEM))
-                .filter(asked -> asked.room().isEmpty())
-                .map(asked -> new PracticeEntry(
-                        id + "/" + asked.index(), asked.plan().exercise(), rating, "", asked.spent(), at))
+                .filter(asked -> !asked.isProblem() && asked.room().isEmpty())
+                .map(asked ->
+                        new PracticeEntry(id + "/" + asked.index(), asked.exercise(), rating, "", asked.spent(), at))
                 .toList();
     }
 
@@ -129,11 +131,7 @@ public record RoundState(
 
     /// Time spent in the whole round, excluding pauses.
     public Duration used(Instant now) {
-        long millis = items.stream()
-                .flatMap(each -> each.millisByStage().values().stream())
-                .mapToLong(Long::longValue)
-                .sum();
-        return Duration.ofMillis(millis).plus(running(now));
+        return items.stream().map(RoundItem::used).reduce(running(now), Duration::plus);
     }
 
     private Duration running(Instant now) {

@@ -2,7 +2,6 @@ package onsite.app.rounds;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog.Event;
 
 /// Validates the session events of exports and imports.
@@ -15,7 +14,7 @@ public final class SessionEventValidator {
     public static Optional<String> complaint(Event event) {
         return switch (event.kind()) {
             case ROUND ->
-                RoundPlan.read(event.body()).isPresent()
+                RoundState.of(List.of(event)).isPresent()
                         ? first(event)
                         : Optional.of("the 'body' doesn't describe a round with a type, a 'number' from 1 to "
                                 + RoundPlan.NUMBER_MAX
@@ -26,10 +25,7 @@ public final class SessionEventValidator {
                 LoopState.of(List.of(event)).isPresent()
                         ? first(event)
                         : Optional.of("the 'body' doesn't describe a loop of rounds");
-            case LINK ->
-                SessionId.of(event.body().path("loop").asText()).isPresent()
-                        ? first(event)
-                        : Optional.of("'loop' must name a loop");
+            case LINK -> MockEventCodec.read(event).isPresent() ? first(event) : Optional.of("'loop' must name a loop");
             default ->
                 event.seq() > 0
                         ? Optional.empty()

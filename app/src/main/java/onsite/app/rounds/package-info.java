@@ -1,8 +1,9 @@
 /// The event-sourced state of mock rounds, and the debrief that all interviews share.
 ///
-/// In: a round's plan and stored events. Out: its state and its timings ([RoundReplay]). The drawn questions are
-/// stored, too, so a mock interview stays the same when the content changes. Corrupt events are skipped, so a round can
-/// always be shown.
+/// In: a round's plan and events ([MockEvent], stored by [MockEventCodec]). Out: its state and its timings
+/// ([RoundReplay]), and the evidence that `onsite.coach.mock` scores ([RoundScorer]). The drawn questions are stored,
+/// too, so a mock interview stays the same when the content changes. Corrupt events are skipped, so a round can always
+/// be shown.
 ///
 /// After any interview, `guess.jte` asks the candidate to guess the result ([ResultGuessView]), and `debrief.jte` shows
 /// the measurements ([DebriefView]). Its slots take the panel with the next step (`next`), a picture of the weakest

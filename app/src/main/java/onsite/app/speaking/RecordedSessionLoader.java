@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.rounds.MockEvent;
+import onsite.app.rounds.MockEventCodec;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.speaking.RecordedSession.Event;
@@ -151,25 +153,22 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
 
     private Optional<Event> event(SessionLog.Event event, List<Leg> legs, List<Part> parts) {
         long at = onClock(event.at(), legs);
-        int item = event.body().path("item").asInt(-1);
-        return switch (event.kind()) {
-            case APPROACH -> Optional.of(new Event(at, "You typed your approach.", ""));
-            case HINT -> Optional.of(new Event(at, "You got a hint.", ""));
-            case PAUSED -> Optional.of(new Event(at, "You paused the round.", ""));
-            case ITEM ->
-                item < 0 || item >= parts.size()
-                        ? Optional.empty()
-                        : Optional.of(new Event(
-                                at, "You turned to “" + parts.get(item).name() + "”.", ""));
-            case RUN -> Optional.of(judged(event, at, "You ran your tests", "A test run"));
-            case SUBMITTED -> Optional.of(judged(event, at, "You submitted your code", "A submission"));
+        return MockEventCodec.read(event).flatMap(read -> switch (read) {
+            case MockEvent.Approach _ -> Optional.of(new Event(at, "You typed your approach.", ""));
+            case MockEvent.Hint _ -> Optional.of(new Event(at, "You got a hint.", ""));
+            case MockEvent.Paused _ -> Optional.of(new Event(at, "You paused the round.", ""));
+            case MockEvent.Moved(int item)
+            when item >= 0 && item < parts.size() ->
+                Optional.of(new Event(at, "You turned to “" + parts.get(item).name() + "”.", ""));
+            case MockEvent.Run run -> Optional.of(judged(run.submission(), at, "You ran your tests", "A test run"));
+            case MockEvent.Submitted sent ->
+                Optional.of(judged(sent.submission(), at, "You submitted your code", "A submission"));
             default -> Optional.empty();
-        };
+        });
     }
 
-    private Event judged(SessionLog.Event event, long at, String did, String what) {
-        Optional<Verdict> verdict = SubmissionId.of(
-                        event.body().path("submission").asText())
+    private Event judged(Optional<SubmissionId> submission, long at, String did, String what) {
+        Optional<Verdict> verdict = submission
                 .flatMap(user.journal().history()::find)
                 .flatMap(StoredSubmission::judgement)
                 .map(Judgement::verdict);

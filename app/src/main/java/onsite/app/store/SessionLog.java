@@ -8,38 +8,29 @@ import java.util.List;
 import java.util.Map;
 import onsite.exercise.Identified;
 
-/// The event log of interview sessions and mock loops.
+/// The event log of mock rounds and loops. Bodies stay as they were stored, so that an export loses no field;
+/// `onsite.app.rounds.MockEvent` describes them.
 public final class SessionLog {
     private final Store store;
     private final JournalEntries<Happened> events;
 
     SessionLog(Store store, Journal journal) {
         this.store = store;
-        this.events = journal.entries(onsite.app.store.EntryKind.SESSION);
+        this.events = journal.entries(EntryKind.SESSION);
     }
 
     /// The event type. The first three start a session; the others occur within one.
     public enum Kind implements Identified {
-        /// A round: one interview.
         ROUND,
-        /// A loop of rounds.
         LOOP,
-        /// An interviewer's link, which names its loop.
         LINK,
-        /// A round of a loop began, in a session of its own.
         BEGUN,
-        /// The candidate went on to a stage.
         STAGE,
-        /// The candidate went on to another exercise of the round.
         ITEM,
-        /// A clarifying question was asked, chosen or typed.
         ASKED,
-        /// The interviewer said something.
         SAID,
-        /// A hint was taken, or given by the interviewer.
         HINT,
         APPROACH,
-        /// The candidate gave a test case: an input and the expected output.
         TEST,
         COMPLEXITY,
         RUN,
@@ -50,9 +41,7 @@ public final class SessionLog {
         ENDED,
         PREDICTED,
         GRADED,
-        /// The candidate went to an exercise's own room, such as a system design interview.
         OPENED,
-        /// The interview in the exercise's own room ended, with its measurements.
         SCORED
     }
 
@@ -91,14 +80,6 @@ public final class SessionLog {
                 .orElse(List.of());
     }
 
-    /// The first events of sessions of a kind, the newest first.
-    public List<Event> starts(Kind kind, int limit) {
-        return sessions(kind).reversed().stream()
-                .map(List::getFirst)
-                .limit(limit)
-                .toList();
-    }
-
     /// Whether a round recorded this submission, which was stored at that time.
     boolean hasSubmission(SubmissionId id, Instant at) {
         return sessions("and at >= :at", Map.of("at", at)).stream()
@@ -111,12 +92,8 @@ public final class SessionLog {
         return events.newest();
     }
 
-    /// The events of every round, grouped by round and in order, oldest round first.
-    public List<List<Event>> rounds() {
-        return sessions(Kind.ROUND);
-    }
-
-    private List<List<Event>> sessions(Kind kind) {
+    /// The events of every session that starts with this kind, oldest session first.
+    public List<List<Event>> startingWith(Kind kind) {
         return sessions("order by at, n", Map.of()).stream()
                 .filter(events -> events.getFirst().kind() == kind)
                 .toList();

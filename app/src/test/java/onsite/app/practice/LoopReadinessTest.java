@@ -223,8 +223,9 @@ class LoopReadinessTest {
     void whoeverWatchesALoopIsToldThatItsDesignInterviewEnded() {
         var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
         SessionId loop = SessionId.next(new Random(7));
-        var plan = RoundPlan.single(design.type(), design.exercise(), 45).json().put("loop", loop.text());
-        String round = sessions.begin(RoundPlan.read(plan).orElseThrow()).text();
+        var plan = new RoundPlan(
+                Optional.of(loop), 1, design.type(), "Design", 45, List.of(design), OptionalDouble.empty());
+        String round = sessions.begin(plan).text();
         sessions.ownRooms().enter(round, design, "/design/news-feed/1");
         changedLoops.clear();
 
