@@ -12,6 +12,7 @@
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>workshop</artifactId></dependency>
+    <dependency><groupId>onsite</groupId><artifactId>coach</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -17,13 +17,15 @@ import onsite.app.systemdesign.DesignMessageMatcher;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.catalog.snapshot.Content;
-import onsite.design.CandidateAction;
+import onsite.coach.session.Timed;
+import onsite.design.DesignEvent;
 import onsite.design.DesignInterview;
 import onsite.design.DesignInterviewCatalog;
 import onsite.design.DesignSession;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
 import onsite.listening.questions.KeywordMatcher;
 import onsite.listening.questions.KeywordMatcher.Match;
 import onsite.listening.questions.QuestionMatcher;
@@ -100,10 +102,8 @@ final class AskCommand implements Callable<Integer> {
 
     private static List<String> ask(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
         DesignSession.Line reply = reply(questionMatcher, design, typed);
-        Map<String, String> fields = DesignMessageMatcher.fields(questionMatcher, typed, after(design, List.of()));
-        boolean answered = Stream.of("facts", "reply")
-                .anyMatch(it -> !fields.getOrDefault(it, "").isEmpty());
-        return answered
+        DesignEvent.Say message = DesignMessageMatcher.match(questionMatcher, typed, after(design, List.of()));
+        return !message.facts().isEmpty() || !message.reply().isEmpty()
                 ? says(reply.text())
                 : offers(reply.choices().stream()
                         .map(each -> each + " → "
@@ -111,19 +111,16 @@ final class AskCommand implements Callable<Integer> {
     }
 
     private static DesignSession.Line reply(QuestionMatcher questionMatcher, DesignInterview design, String typed) {
-        Map<String, String> fields = DesignMessageMatcher.fields(questionMatcher, typed, after(design, List.of()));
-        return after(design, List.of(new CandidateAction(CandidateAction.Kind.SAY, fields, Instant.EPOCH)))
-                .lines()
-                .getLast();
+        DesignEvent.Say message = DesignMessageMatcher.match(questionMatcher, typed, after(design, List.of()));
+        return after(design, List.of(message)).lines().getLast();
     }
 
-    /// Replays these actions in a senior-level interview that runs no simulations.
-    static DesignSession after(DesignInterview design, List<CandidateAction> acts) {
-        var begin = new CandidateAction(CandidateAction.Kind.BEGIN, Map.of("level", "senior"), Instant.EPOCH);
+    /// Replays these events in a senior-level interview.
+    static DesignSession after(DesignInterview design, List<DesignEvent> events) {
+        Stream<DesignEvent> all =
+                Stream.concat(Stream.of(DesignEvent.Begin.plain(Level.SENIOR, "", "")), events.stream());
         return new DesignSession(
-                design, Stream.concat(Stream.of(begin), acts.stream()).toList(), outcome -> {
-                    throw new IllegalStateException("Nothing ran, but there is " + outcome);
-                });
+                design, all.map(event -> new Timed<>(event, Instant.EPOCH)).toList());
     }
 
     private static List<String> says(String answer) {

@@ -10,6 +10,7 @@ import onsite.app.assisted.AssistedRound.Phase;
 import onsite.app.command.CommandContext;
 import onsite.app.models.LanguageModelClient;
 import onsite.app.models.LanguageModelSettings;
+import onsite.app.session.SessionStore;
 import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
@@ -88,11 +89,15 @@ public final class AssistantCommand implements Callable<Integer> {
         try (Store store = Store.open(context.home().database());
                 SharedProgramRunner shared =
                         context.runnerForOneSubmission(exercise.about().language())) {
-            var actions =
-                    new AssistedActions(exercise, id, store.journal(Person.LOCAL), context.clock(), shared::runner);
-            if (actions.find().isEmpty()) {
-                actions.begin("", directory.toAbsolutePath().normalize().toString(), random);
-                folder.note(actions.round());
+            var sessions = new SessionStore<>(
+                    AssistedActions.format(exercise), store.journal(Person.LOCAL), context.clock(), Optional.empty());
+            var actions = new AssistedActions(sessions, id, exercise, shared::runner);
+            if (sessions.find(id).isEmpty()) {
+                String path = directory.toAbsolutePath().normalize().toString();
+                folder.note(
+                        id,
+                        sessions.begin(id, AssistedActions.begin(exercise, random.nextLong(), "", path))
+                                .state());
             }
             Phase phase = actions.round().phase();
             if (phase == Phase.OVER) {
@@ -105,7 +110,7 @@ public final class AssistantCommand implements Callable<Integer> {
             try {
                 return move(actions, folder);
             } finally {
-                folder.follow(before, actions.round());
+                folder.follow(id, before, actions.round());
             }
         } catch (HttpErrorException refusal) {
             throw new BadInputException(String.valueOf(refusal.getMessage()), refusal);
@@ -159,7 +164,7 @@ public final class AssistantCommand implements Callable<Integer> {
     private void status(AssistedActions actions) throws InterruptedException {
         if (actions.round().phase() == Phase.WAITING) {
             context.terminal().err().println("Replaying your changes against the hidden tests…");
-            actions.conclude(_ -> {});
+            actions.conclude();
             actions.reopen();
         }
         AssistedRound round = actions.round();
@@ -218,8 +223,8 @@ public final class AssistantCommand implements Callable<Integer> {
 
     private void reply(AssistedRound round) {
         AssistedStep last = round.steps().getLast();
-        Optional<ProposalOffer> offer = round.open().filter(_ -> last.event() == AssistedStep.Event.PROPOSED);
-        print(offer.map(AssistedRoundFormatter::offer).orElseGet(() -> List.of(last.get("text"))));
+        Optional<ProposalOffer> offer = round.open().filter(_ -> last.is(AssistedEvent.Proposed.class));
+        print(offer.map(AssistedRoundFormatter::offer).orElseGet(() -> List.of(last.text())));
     }
 
     private String blamed(AssistedActions actions) {

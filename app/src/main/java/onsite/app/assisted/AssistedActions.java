@@ -1,7 +1,6 @@
 package onsite.app.assisted;
 
 import java.io.IOException;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,19 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import onsite.app.assisted.AssistedRound.Phase;
-import onsite.app.assisted.AssistedStep.Event;
 import onsite.app.assisted.ScriptedAssistant.Reply;
 import onsite.app.models.LanguageModelClient;
+import onsite.app.session.EventCodec;
+import onsite.app.session.Session;
+import onsite.app.session.SessionStore;
 import onsite.app.store.EntryKind;
-import onsite.app.store.Journal;
-import onsite.app.store.PracticeEntry;
 import onsite.app.store.SubmissionId;
-import onsite.app.text.RecordJson;
 import onsite.app.web.HttpErrorException;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedTestRunner;
@@ -35,37 +31,39 @@ import onsite.workshop.Slot;
 /// The candidate's actions in one round, from the browser or a terminal. An invalid action throws [HttpErrorException]
 /// and changes nothing.
 record AssistedActions(
-        AssistedExercise exercise, SubmissionId id, Journal journal, Clock clock, Supplier<ProgramRunner> workshop) {
+        SessionStore<AssistedEvent, AssistedRound> sessions,
+        SubmissionId id,
+        AssistedExercise exercise,
+        Supplier<ProgramRunner> runner) {
+    private static final EventCodec<AssistedEvent> CODEC =
+            EventCodec.of(AssistedEvent.class, "step").withJson(TestRun.class).withJson(HiddenTestReplay.class);
     private static final int TEXT_MAX = 4_000;
 
     private interface Job<T> {
         T run(AssistedTestRunner tester) throws IOException, InterruptedException;
     }
 
-    /// @param mock the id of the enclosing mock round, or empty
-    /// @param folder the candidate's working directory, or empty in the browser
-    void begin(String mock, String folder, RandomGenerator random) {
-        var fields = new HashMap<>(AssistedStep.changes(Map.of(), exercise.starter()));
-        fields.put("slug", exercise.slug().text());
-        fields.put("seed", Long.toString(random.nextLong()));
-        fields.put("round", mock);
-        fields.put("folder", folder);
-        add(Event.BEGAN, fields);
+    static SessionStore.Format<AssistedEvent, AssistedRound> format(AssistedExercise exercise) {
+        return new SessionStore.Format<>(
+                exercise.id(), EntryKind.ASSISTED, CODEC, events -> AssistedRound.of(exercise, events));
     }
 
-    Optional<AssistedRound> find() {
-        return journal.conversations(EntryKind.ASSISTED).find(id).flatMap(talk -> AssistedRound.of(exercise, talk));
+    /// Returns the first event. The parameters are those of [AssistedEvent.Began].
+    static List<AssistedEvent> begin(AssistedExercise exercise, long seed, String round, String folder) {
+        return List.of(new AssistedEvent.Began(
+                exercise.slug().text(),
+                Long.toString(seed),
+                round,
+                folder,
+                FileDeltas.between(Map.of(), exercise.starter())));
     }
 
     AssistedRound round() {
-        return find().orElseThrow(
-                        () -> new HttpErrorException(404, "No such round", "This assisted round doesn't exist."));
+        return sessions.get(id.text()).state();
     }
 
-    private void add(Event event, Map<String, String> fields) {
-        var all = new HashMap<>(fields);
-        all.put(AssistedStep.TYPE, event.id());
-        journal.entries(EntryKind.ASSISTED).append(id.text(), new EntryKind.Fields(all), clock.instant());
+    private void add(AssistedEvent event) {
+        sessions.appendAnyway(id, event);
     }
 
     private static HttpErrorException refusal(String sentence) {
@@ -82,7 +80,7 @@ record AssistedActions(
 
     private AssistedRound editable() {
         AssistedRound round = round();
-        return round.first(Event.REOPENED).isPresent() ? round : coding();
+        return round.first(AssistedEvent.Reopened.class).isPresent() ? round : coding();
     }
 
     /// Ignores files that the candidate may not edit.
@@ -96,7 +94,7 @@ record AssistedActions(
         } catch (IllegalArgumentException e) {
             throw new HttpErrorException(422, "Not saved", "Onsite can't save this: " + e.getMessage() + ".");
         }
-        add(Event.EDITED, AssistedStep.changes(editable().files(), own));
+        add(new AssistedEvent.Edited(FileDeltas.between(editable().files(), own)));
     }
 
     /// Runs the visible tests and the candidate's own; during the repair, the hidden ones, too.
@@ -112,12 +110,12 @@ record AssistedActions(
             results.addAll(visible.of(TestRun.Source.OWN));
             return new TestRun(results, all.trouble(), all.messages());
         });
-        add(Event.TESTED, Map.of("json", RecordJson.write(run)));
+        add(new AssistedEvent.Tested(Optional.of(run)));
         return run;
     }
 
     private <T> T withTester(Job<T> job) throws InterruptedException {
-        try (Slot slot = workshop.get().acquire(JudgingListener.NONE)) {
+        try (Slot slot = runner.get().acquire(JudgingListener.NONE)) {
             slot.moveToUntimedPool();
             return job.run(new AssistedTestRunner(exercise, slot));
         } catch (IOException e) {
@@ -128,10 +126,10 @@ record AssistedActions(
     /// @param text the candidate's message, as the chat shows it
     void ask(String text, Function<ScriptedAssistant, Reply> request) {
         Reply reply = request.apply(new ScriptedAssistant(coding()));
-        add(Event.ASKED, Map.of("text", checked(text)));
+        add(new AssistedEvent.Asked(checked(text), ""));
         switch (reply) {
-            case Reply.Words(String words) -> add(Event.REPLIED, Map.of("text", words));
-            case Reply.Change(Proposal it) -> add(Event.PROPOSED, Map.of("id", it.id()));
+            case Reply.Words(String words) -> add(new AssistedEvent.Replied(words, ""));
+            case Reply.Change(Proposal it) -> add(new AssistedEvent.Proposed(it.id(), "", ""));
         }
     }
 
@@ -148,7 +146,7 @@ record AssistedActions(
     }
 
     void allow(LanguageModelClient model) {
-        add(Event.ALLOWED, Map.of("address", model.server().address().toString()));
+        add(new AssistedEvent.Allowed(model.server().address().toString()));
     }
 
     /// Blocks until the model replies. If it fails, the conversation is unchanged.
@@ -169,10 +167,11 @@ record AssistedActions(
         }
         coding();
         String name = model.server().model();
-        add(Event.ASKED, Map.of("text", text.strip(), "model", name));
+        add(new AssistedEvent.Asked(text.strip(), name));
         add(
-                ModelAssistant.proposal(exercise, reply).isPresent() ? Event.PROPOSED : Event.REPLIED,
-                Map.of("text", reply, "model", name));
+                ModelReplyParser.proposal(exercise, reply).isPresent()
+                        ? new AssistedEvent.Proposed("", reply, name)
+                        : new AssistedEvent.Replied(reply, name));
     }
 
     ProposalOffer open() {
@@ -185,10 +184,9 @@ record AssistedActions(
         if (!offer.fits(files)) {
             throw refusal("The lines that this proposal replaces have changed. Copy it by hand.");
         }
-        decide(
-                Event.APPLIED,
-                offer,
-                AssistedStep.changes(files, offer.proposal().applyTo(files)));
+        add(new AssistedEvent.Applied(
+                offer.made().number(),
+                FileDeltas.between(files, offer.proposal().applyTo(files))));
     }
 
     /// Records that the candidate copied the open proposal by hand.
@@ -197,12 +195,12 @@ record AssistedActions(
         if (round().files().equals(offer.made().files())) {
             throw refusal("Your code hasn't changed yet. Copy the proposal into it first.");
         }
-        decide(Event.APPLIED, offer, Map.of());
+        add(new AssistedEvent.Applied(offer.made().number(), Map.of()));
     }
 
     /// @param line the text of the line that the candidate blames; empty for no reason
     void discard(String line) {
-        decide(Event.DISCARDED, open(), Map.of("line", line.substring(0, Math.min(line.length(), TEXT_MAX))));
+        add(new AssistedEvent.Discarded(open().made().number(), line.substring(0, Math.min(line.length(), TEXT_MAX))));
     }
 
     /// Discards the open proposal, unless the assistant has no other.
@@ -225,24 +223,18 @@ record AssistedActions(
         Map<String, String> before = round.filesBefore(offer.decision().orElseThrow());
         var files = new TreeMap<>(round.files());
         offer.proposal().edits().forEach(edit -> files.compute(edit.file(), (name, _) -> before.get(name)));
-        decide(Event.UNDID, offer, AssistedStep.changes(round.files(), files));
-    }
-
-    private void decide(Event event, ProposalOffer offer, Map<String, String> fields) {
-        var all = new HashMap<>(fields);
-        all.put("offer", String.valueOf(offer.made().number()));
-        add(event, all);
+        add(new AssistedEvent.Undid(offer.made().number(), FileDeltas.between(round.files(), files)));
     }
 
     /// Advances to the next stage, or to the questions after the last one.
     void advance() {
-        add(coding().stage() < exercise.stages() ? Event.ADVANCED : Event.STOPPED, Map.of());
+        add(coding().stage() < exercise.stages() ? new AssistedEvent.Advanced() : new AssistedEvent.Stopped());
     }
 
     /// Skips to the questions from any stage.
     void stop() {
         coding();
-        add(Event.STOPPED, Map.of());
+        add(new AssistedEvent.Stopped());
     }
 
     void answer(List<String> answers) {
@@ -253,34 +245,20 @@ record AssistedActions(
         for (int i = 0; i < answers.size(); i++) {
             fields.put("answer" + i, answers.get(i).isBlank() ? "" : checked(answers.get(i)));
         }
-        add(Event.ANSWERED, fields);
+        add(new AssistedEvent.Answered(fields));
     }
 
     /// Replays the round once its code is final, and scores it once the questions are answered. Takes several
     /// seconds, and isn't thread-safe.
-    ///
-    /// @param scored called once, with the result
-    void conclude(Consumer<AssistedDebrief> scored) throws InterruptedException {
+    void conclude() throws InterruptedException {
         AssistedRound stopped = round();
         if (stopped.phase() != Phase.CODING && stopped.replay().isEmpty()) {
             HiddenTestReplay replay = withTester(tester -> HiddenTestReplay.of(stopped, tester));
-            add(Event.REPLAYED, Map.of("json", RecordJson.write(replay)));
+            add(new AssistedEvent.Replayed(Optional.of(replay)));
         }
-        AssistedRound round = round();
-        if (round.phase() == Phase.WAITING) {
-            AssistedDebrief debrief = AssistedDebrief.of(round);
-            journal.inTransaction(() -> {
-                if (debrief.vote().isPresent()) {
-                    journal.done()
-                            .add(PracticeEntry.rated(
-                                    exercise.id(),
-                                    debrief.rating(),
-                                    debrief.spent(),
-                                    round.first(Event.ANSWERED).orElseThrow().at()));
-                }
-                scored.accept(debrief);
-                add(Event.SCORED, Map.of());
-            });
+        Session<AssistedEvent, AssistedRound> session = sessions.get(id.text());
+        if (session.state().phase() == Phase.WAITING) {
+            session.append(new AssistedEvent.Scored());
         }
     }
 
@@ -290,8 +268,8 @@ record AssistedActions(
         if (round.phase() != Phase.OVER) {
             throw refusal("You can repair your code after the debrief.");
         }
-        if (round.first(Event.REOPENED).isEmpty()) {
-            add(Event.REOPENED, Map.of());
+        if (round.first(AssistedEvent.Reopened.class).isEmpty()) {
+            add(new AssistedEvent.Reopened());
         }
     }
 }

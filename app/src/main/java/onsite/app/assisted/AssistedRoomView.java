@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import onsite.app.assisted.AssistedStep.Event;
 import onsite.app.editor.MultiFileDiff;
 import onsite.app.models.ModelServer;
 import onsite.app.submissions.EditorCode;
@@ -21,7 +20,7 @@ import onsite.codebase.assisted.TestRun;
 /// The view model of an assisted round's workspace. It never reveals whether a proposal is correct.
 ///
 /// @param model the candidate's own language model, if they have one
-public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model, Instant now) {
+public record AssistedRoomView(String address, AssistedRound round, Optional<ModelServer> model, Instant now) {
     public static final int REPAIR_MINUTES = 5;
 
     /// @param mine whether the candidate said it
@@ -51,7 +50,8 @@ public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model,
     }
 
     public long seconds() {
-        AssistedStep start = round.first(Event.REOPENED).orElse(round.steps().getFirst());
+        AssistedStep start =
+                round.first(AssistedEvent.Reopened.class).orElse(round.steps().getFirst());
         return Duration.between(start.at(), now).toSeconds();
     }
 
@@ -70,10 +70,12 @@ public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model,
 
     /// The latest test results. During the repair, they're the debrief's until the candidate reruns the tests.
     public Optional<TestRun> tests() {
-        int since = round.first(Event.REOPENED).map(AssistedStep::number).orElse(0);
+        int since = round.first(AssistedEvent.Reopened.class)
+                .map(AssistedStep::number)
+                .orElse(0);
         return round.lastTested()
                 .filter(step -> step.number() > since)
-                .flatMap(step -> step.json(TestRun.class))
+                .flatMap(AssistedStep::testRun)
                 .or(() -> round.replay().filter(_ -> isRepair()).map(HiddenTestReplay::last));
     }
 
@@ -88,10 +90,10 @@ public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model,
         var lines = new ArrayList<Line>();
         List<ProposalOffer> offers = round.offers();
         for (AssistedStep step : round.steps()) {
-            if (step.event() == Event.ASKED) {
-                lines.add(new Line("You", true, plain(step.get("text"))));
-            } else if (step.event() == Event.REPLIED) {
-                lines.add(new Line(speaker(step), false, Markdown.render(step.get("text"))));
+            if (step.is(AssistedEvent.Asked.class)) {
+                lines.add(new Line("You", true, plain(step.text())));
+            } else if (step.is(AssistedEvent.Replied.class)) {
+                lines.add(new Line(speaker(step), false, Markdown.render(step.text())));
             }
             offers.stream()
                     .filter(offer -> offer.made().number() == step.number())
@@ -114,7 +116,7 @@ public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model,
     }
 
     static String speaker(AssistedStep step) {
-        return step.get("model").isEmpty() ? "Assistant" : "Assistant (AI: " + step.get("model") + ")";
+        return step.model().isEmpty() ? "Assistant" : "Assistant (AI: " + step.model() + ")";
     }
 
     public Optional<Open> open() {
@@ -141,8 +143,9 @@ public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model,
     /// Whether the results are the debrief's, which lack the candidate's own tests.
     public boolean areTestsFromDebrief() {
         return isRepair()
-                && round.first(Event.REOPENED)
-                        .filter(start -> round.all(Event.TESTED).noneMatch(step -> step.number() > start.number()))
+                && round.first(AssistedEvent.Reopened.class)
+                        .filter(start ->
+                                round.all(AssistedEvent.Tested.class).noneMatch(step -> step.number() > start.number()))
                         .isPresent();
     }
 
@@ -154,7 +157,7 @@ public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model,
             return tests;
         }
         Stream<String> blamed = isRepair()
-                ? AssistedDebrief.of(round).decisions().stream()
+                ? AssistedScore.of(round).decisions().stream()
                         .filter(each -> each.outcome() == ProposalDecision.Outcome.MISSED)
                         .flatMap(each -> each.blamed().stream())
                         .map(ProposalDecision.Blamed::file)
@@ -177,7 +180,7 @@ public record AssistedRoomView(AssistedRound round, Optional<ModelServer> model,
         files.putAll(given);
         starter.putAll(given);
         ObjectNode json = JsonResponses.object()
-                .put("address", round.address())
+                .put("address", address)
                 .put("language", exercise.about().language().id())
                 .put("version", round.version())
                 .put("text", EditorCode.join(files))

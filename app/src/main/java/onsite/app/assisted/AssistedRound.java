@@ -4,24 +4,32 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import onsite.app.assisted.AssistedStep.Event;
-import onsite.app.practice.ExerciseRegistry;
-import onsite.app.store.ConversationLog;
-import onsite.app.store.SubmissionId;
+import onsite.app.assisted.AssistedEvent.Advanced;
+import onsite.app.assisted.AssistedEvent.Answered;
+import onsite.app.assisted.AssistedEvent.Applied;
+import onsite.app.assisted.AssistedEvent.Began;
+import onsite.app.assisted.AssistedEvent.Discarded;
+import onsite.app.assisted.AssistedEvent.Proposed;
+import onsite.app.assisted.AssistedEvent.Replayed;
+import onsite.app.assisted.AssistedEvent.Scored;
+import onsite.app.assisted.AssistedEvent.Stopped;
+import onsite.app.assisted.AssistedEvent.Tested;
+import onsite.app.assisted.AssistedEvent.Undid;
+import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionState;
+import onsite.coach.session.Timed;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
-import onsite.exercise.Identified;
 
 /// The state of an assisted round, rebuilt from its event log.
 ///
 /// @param steps in order; the first one started the round
-public record AssistedRound(AssistedExercise exercise, SubmissionId id, List<AssistedStep> steps) {
+public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps) implements SessionState {
 
     public enum Phase {
         CODING,
@@ -31,56 +39,67 @@ public record AssistedRound(AssistedExercise exercise, SubmissionId id, List<Ass
         OVER
     }
 
-    /// Empty if the log doesn't belong to a round of this exercise.
-    static Optional<AssistedRound> of(AssistedExercise exercise, ConversationLog.StoredConversation talk) {
+    /// Empty if the events belong to another exercise.
+    static Optional<AssistedRound> of(AssistedExercise exercise, List<Timed<AssistedEvent>> events) {
+        if (!(events.getFirst().event() instanceof Began began
+                && began.slug().equals(exercise.slug().text()))) {
+            return Optional.empty();
+        }
         var steps = new ArrayList<AssistedStep>();
         SortedMap<String, String> files = new TreeMap<>();
         int stage = 1;
-        for (ConversationLog.SessionEvent said : talk.said()) {
-            Map<String, String> fields = said.fields();
-            Optional<Event> event = Identified.of(Event.class, fields.getOrDefault(AssistedStep.TYPE, ""));
-            if (event.isPresent()) {
-                files = AssistedStep.changed(files, fields);
-                stage = Math.min(exercise.stages(), stage + (event.get() == Event.ADVANCED ? 1 : 0));
-                steps.add(new AssistedStep(steps.size(), event.get(), fields, said.at(), stage, files));
-            }
+        for (Timed<AssistedEvent> each : events) {
+            files = FileDeltas.apply(files, each.event().deltas());
+            stage = Math.min(exercise.stages(), stage + (each.event() instanceof Advanced ? 1 : 0));
+            steps.add(new AssistedStep(steps.size(), each.event(), each.at(), stage, files));
         }
-        return steps.isEmpty()
-                        || !steps.getFirst().get("slug").equals(exercise.slug().text())
-                ? Optional.empty()
-                : Optional.of(new AssistedRound(exercise, talk.id(), List.copyOf(steps)));
+        return Optional.of(new AssistedRound(exercise, List.copyOf(steps)));
     }
 
-    public String address() {
-        return address(exercise, id);
+    @Override
+    public String mockRound() {
+        return began().round();
     }
 
-    static String address(AssistedExercise exercise, SubmissionId id) {
-        return ExerciseRegistry.address(exercise.id()) + "/" + id.text();
+    @Override
+    public boolean isOver() {
+        return phase() == Phase.OVER;
     }
 
-    Stream<AssistedStep> all(Event event) {
-        return steps.stream().filter(step -> step.event() == event);
+    @Override
+    public SessionResult result() {
+        return AssistedScore.of(this).result();
     }
 
-    Optional<AssistedStep> first(Event event) {
-        return all(event).findFirst();
+    Stream<AssistedStep> all(Class<? extends AssistedEvent> type) {
+        return steps.stream().filter(step -> step.is(type));
     }
 
-    /// A field of the start event: the `seed`, the enclosing mock `round`, or the `folder` if the candidate uses
-    /// their own editor.
-    String begun(String field) {
-        return steps.getFirst().get(field);
+    <T extends AssistedEvent> Stream<T> events(Class<T> type) {
+        return all(type).map(step -> type.cast(step.event()));
+    }
+
+    Optional<AssistedStep> first(Class<? extends AssistedEvent> type) {
+        return all(type).findFirst();
+    }
+
+    Began began() {
+        return (Began) steps.getFirst().event();
+    }
+
+    /// Whether the candidate works in their own editor.
+    public boolean isInFolder() {
+        return !began().folder().isEmpty();
     }
 
     public Phase phase() {
-        if (first(Event.SCORED).isPresent() && replay().isPresent()) {
+        if (first(Scored.class).isPresent() && replay().isPresent()) {
             return Phase.OVER;
         }
-        if (first(Event.ANSWERED).isPresent()) {
+        if (first(Answered.class).isPresent()) {
             return Phase.WAITING;
         }
-        return first(Event.STOPPED).isPresent() ? Phase.QUESTIONS : Phase.CODING;
+        return first(Stopped.class).isPresent() ? Phase.QUESTIONS : Phase.CODING;
     }
 
     public int stage() {
@@ -104,7 +123,7 @@ public record AssistedRound(AssistedExercise exercise, SubmissionId id, List<Ass
 
     /// The steps of the coding phase.
     List<AssistedStep> coding() {
-        return steps.stream().takeWhile(step -> step.event() != Event.STOPPED).toList();
+        return steps.stream().takeWhile(step -> !step.is(Stopped.class)).toList();
     }
 
     Duration timeOf(Instant moment) {
@@ -112,51 +131,48 @@ public record AssistedRound(AssistedExercise exercise, SubmissionId id, List<Ass
     }
 
     Optional<HiddenTestReplay> replay() {
-        return all(Event.REPLAYED)
-                .flatMap(step -> step.json(HiddenTestReplay.class).stream())
-                .findFirst();
+        return events(Replayed.class).flatMap(event -> event.json().stream()).findFirst();
     }
 
     /// The latest test run in this stage.
     Optional<AssistedStep> lastTested() {
-        return all(Event.TESTED).filter(step -> step.stage() == stage()).reduce((_, last) -> last);
+        return all(Tested.class).filter(step -> step.stage() == stage()).reduce((_, last) -> last);
     }
 
     /// Whether the visible tests have passed on the current code.
     boolean isGreen() {
         return lastTested()
                 .filter(step -> step.files().equals(files()))
-                .flatMap(step -> step.json(TestRun.class))
+                .flatMap(AssistedStep::testRun)
                 .filter(TestRun::allPassed)
                 .isPresent();
     }
 
     /// Omits offers whose proposal has since been removed from the exercise.
     List<ProposalOffer> offers() {
-        List<AssistedStep> made = all(Event.PROPOSED).toList();
+        List<AssistedStep> made = all(Proposed.class).toList();
         var offers = new ArrayList<ProposalOffer>();
         for (AssistedStep step : made) {
-            Optional<Proposal> proposal = step.get("model").isEmpty()
-                    ? exercise.proposal(step.get("id"))
-                    : ModelAssistant.proposal(exercise, step.get("text"));
-            Optional<AssistedStep> decision = about(step, Event.APPLIED).or(() -> about(step, Event.DISCARDED));
+            Optional<Proposal> proposal = step.model().isEmpty()
+                    ? exercise.proposal(((Proposed) step.event()).id())
+                    : ModelReplyParser.proposal(exercise, step.text());
+            Optional<AssistedStep> decision = about(step, Applied.class).or(() -> about(step, Discarded.class));
             Optional<AssistedStep> closed = decision.or(() -> steps.stream()
                     .skip(step.number() + 1L)
                     .filter(AssistedRound::closes)
                     .findFirst());
             proposal.ifPresent(
-                    it -> offers.add(new ProposalOffer(step, it, decision, closed, about(step, Event.UNDID))));
+                    it -> offers.add(new ProposalOffer(step, it, decision, closed, about(step, Undid.class))));
         }
         return offers;
     }
 
     private static boolean closes(AssistedStep step) {
-        return step.event() == Event.PROPOSED || step.event() == Event.ADVANCED || step.event() == Event.STOPPED;
+        return step.is(Proposed.class) || step.is(Advanced.class) || step.is(Stopped.class);
     }
 
-    private Optional<AssistedStep> about(AssistedStep offer, Event event) {
-        String number = String.valueOf(offer.number());
-        return all(event).filter(step -> step.get("offer").equals(number)).findFirst();
+    private Optional<AssistedStep> about(AssistedStep offer, Class<? extends AssistedEvent> type) {
+        return all(type).filter(step -> step.decides(offer)).findFirst();
     }
 
     /// The proposal that waits for a decision.

@@ -73,7 +73,7 @@ final class AssistedRoundFormatter {
     static List<String> debrief(AssistedDebrief debrief) {
         DebriefView view = debrief.shared();
         var lines = new ArrayList<>(List.of(String.join(" ", view.headline())));
-        for (ProposalDecision each : debrief.decisions()) {
+        for (ProposalDecision each : debrief.score().decisions()) {
             lines.add("");
             lines.add("%s %s: you %s".formatted(HumanFormat.clock(each.at()), each.title(), each.words()));
             lines.add("    " + each.why());
@@ -91,7 +91,7 @@ final class AssistedRoundFormatter {
         debrief.repairedAfter()
                 .map(time -> "After the debrief, you got every test to pass in " + HumanFormat.clock(time) + ".")
                 .ifPresentOrElse(text -> lines.addAll(List.of("", text)), () -> {
-                    if (!debrief.failures().isEmpty()) {
+                    if (!debrief.score().failures().isEmpty()) {
                         lines.addAll(
                                 List.of(
                                         "",

@@ -4,15 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.TerminalExercise;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.PracticeListing;
+import onsite.app.session.SessionType;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.app.web.Routes;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.snapshot.Content;
 import onsite.codebase.assisted.AssistedCatalog;
@@ -88,7 +87,7 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     }
 
     @Override
-    public Routes pages(AppContext app, Supplier<SequencedMap<Slug, AssistedExercise>> exercises) {
-        return new AssistedPages(app);
+    public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, AssistedExercise> exercises) {
+        return Optional.of(new AssistedSessions(app, exercises));
     }
 }

@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.app.assisted.AssistedStep.Event;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedTestRunner;
 import onsite.codebase.assisted.Proposal;
@@ -54,7 +52,9 @@ public record HiddenTestReplay(List<Change> changes, TestRun last, List<Result> 
         HiddenTestReplay all() throws IOException, InterruptedException {
             List<AssistedStep> steps = round.coding();
             for (AssistedStep step : steps) {
-                if (List.of(Event.APPLIED, Event.UNDID, Event.ADVANCED).contains(step.event())) {
+                if (step.is(AssistedEvent.Applied.class)
+                        || step.is(AssistedEvent.Undid.class)
+                        || step.is(AssistedEvent.Advanced.class)) {
                     check(steps.get(step.number() - 1));
                     check(step);
                 }
@@ -127,12 +127,7 @@ public record HiddenTestReplay(List<Change> changes, TestRun last, List<Result> 
             for (AssistedStep step : steps.subList(
                     offer.decision().orElseThrow().number(),
                     offer.undone().map(AssistedStep::number).orElse(steps.size()))) {
-                List<String> failed = Optional.of(step)
-                        .filter(it -> it.event() == Event.TESTED)
-                        .flatMap(it -> it.json(TestRun.class))
-                        .map(run -> run.failed(Source.OWN))
-                        .orElse(List.of())
-                        .stream()
+                List<String> failed = step.testRun().map(run -> run.failed(Source.OWN)).orElse(List.of()).stream()
                         .map(Result::name)
                         .toList();
                 String tests = step.files().getOrDefault(file, "");

@@ -104,7 +104,7 @@ public record ProposalDecision(
                             ? right(applied)
                             : applied.map(this::wrongApplied).orElseGet(this::wrongLeft);
             String verdict = first.isByModel()
-                    ? "From " + first.made().get("model") + ". "
+                    ? "From " + first.made().model() + ". "
                     : proposal.because().map(it -> "Wrong. " + it + " ").orElse("Right. ");
             long lines =
                     applied.filter(_ -> !proposal.isTest()).map(this::newLines).orElse(0L);
@@ -159,7 +159,7 @@ public record ProposalDecision(
             Set<String> known = round.offers().stream()
                     .filter(it -> it.made().number() < step.number())
                     .filter(it -> it.decision()
-                            .filter(did -> it.proposal().blames(did.get("line")))
+                            .filter(did -> it.proposal().blames(did.blamedLine()))
                             .isPresent())
                     .flatMap(it -> changed(it.changes(it.made().files())))
                     .collect(Collectors.toSet());
@@ -208,8 +208,8 @@ public record ProposalDecision(
 
         private Stream<TestRun.Result> ownTests(Predicate<AssistedStep> when) {
             return round.coding().stream()
-                    .filter(step -> step.event() == AssistedStep.Event.TESTED && when.test(step))
-                    .flatMap(step -> step.json(TestRun.class).stream())
+                    .filter(when)
+                    .flatMap(step -> step.testRun().stream())
                     .flatMap(run -> run.of(TestRun.Source.OWN).stream());
         }
 
@@ -228,7 +228,7 @@ public record ProposalDecision(
         private Optional<String> clicked() {
             return offers.stream()
                     .flatMap(offer -> offer.decision().stream())
-                    .map(step -> step.get("line"))
+                    .map(step -> step.blamedLine())
                     .filter(line -> !line.isBlank())
                     .findFirst();
         }
@@ -283,7 +283,7 @@ public record ProposalDecision(
                     .orElseGet(() -> new Finding(
                             applied.get().isKept() ? Outcome.APPLIED : Outcome.UNDID,
                             change(applied.get())
-                                    .map(it -> AssistedDebrief.effect(it, false))
+                                    .map(it -> AssistedScore.effect(it, false))
                                     .orElse("")));
         }
 
@@ -328,7 +328,7 @@ public record ProposalDecision(
             if (exposed) {
                 return new Finding(Outcome.TESTED, test(offer) + " failed, and it was fixed by " + when + ".");
             }
-            return fix.get().event() == AssistedStep.Event.APPLIED
+            return fix.get().is(AssistedEvent.Applied.class)
                     ? new Finding(Outcome.APPLIED, "Another proposal replaced it at " + when + ".")
                     : new Finding(Outcome.REPAIRED, "You had fixed it by " + when + ".");
         }

@@ -20,13 +20,12 @@ record ProposalOffer(
 
     /// Whether the candidate's own language model proposed it, in which case its correctness is unknown.
     boolean isByModel() {
-        return !made.get("model").isEmpty();
+        return !made.model().isEmpty();
     }
 
     /// Also true if the candidate copied it by hand.
     boolean isApplied() {
-        return decision.filter(step -> step.event() == AssistedStep.Event.APPLIED)
-                .isPresent();
+        return decision.filter(step -> step.is(AssistedEvent.Applied.class)).isPresent();
     }
 
     boolean isKept() {

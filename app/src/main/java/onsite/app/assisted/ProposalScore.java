@@ -29,7 +29,7 @@ record ProposalScore(List<ProposalDecision> decisions) {
 
     /// The points at stake; 0 without any evidence.
     int most() {
-        return Math.min(AssistedDebrief.PART, EACH * count(it -> isGood(it) || isBad(it)));
+        return Math.min(AssistedScore.PART, EACH * count(it -> isGood(it) || isBad(it)));
     }
 
     /// @param achievedAnything whether some stage's visible tests pass

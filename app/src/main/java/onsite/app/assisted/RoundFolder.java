@@ -47,9 +47,9 @@ record RoundFolder(Path path) {
         return round().isPresent() && !mark().contains(OVER);
     }
 
-    void note(AssistedRound round) {
+    void note(SubmissionId id, AssistedRound round) {
         String over = round.phase() == AssistedRound.Phase.OVER ? OVER + "\n" : "";
-        write(MARK, round.exercise().slug() + "\n" + round.id() + "\n" + over);
+        write(MARK, round.exercise().slug() + "\n" + id + "\n" + over);
     }
 
     /// The files that the candidate may edit.
@@ -69,7 +69,7 @@ record RoundFolder(Path path) {
     }
 
     /// Writes an action's file changes to the folder.
-    void follow(AssistedRound before, AssistedRound after) {
+    void follow(SubmissionId id, AssistedRound before, AssistedRound after) {
         after.files().forEach((name, text) -> {
             if (!text.equals(before.files().get(name))) {
                 write(name, text);
@@ -86,7 +86,7 @@ record RoundFolder(Path path) {
             write(tests, given.getOrDefault(tests, ""));
             write(TASK, tasks(after.exercise(), after.stage()));
         }
-        note(after);
+        note(id, after);
     }
 
     /// The provided files that the candidate has modified. Onsite ignores those changes.

@@ -103,7 +103,7 @@ record ScriptedAssistant(AssistedRound round) {
     }
 
     private Stream<Proposal> left(String task) {
-        return inOrder(round.exercise(), task, round.stage(), round.begun("seed")).stream()
+        return inOrder(round.exercise(), task, round.stage(), round.began().seed()).stream()
                 .filter(each -> !isKept(each::equals));
     }
 

@@ -1,30 +1,30 @@
-@import onsite.app.assisted.AssistedPages
+@import onsite.app.assisted.AssistedSessions
 @import onsite.app.assisted.AssistedRoomView
 @import onsite.app.text.HumanFormat
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Markdown
 @param PageLayout chrome
-@param AssistedPages.Over view
-!{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.failures().isEmpty() && repaired.isEmpty();}
+@param AssistedSessions.Over view
+!{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.score().failures().isEmpty() && repaired.isEmpty();}
 @template.rounds.debrief(chrome = chrome, view = debrief.shared(), moment = @`
-  @if(repaired.isPresent())<p class="lead" id="repaired">After the debrief, you got every test to pass in ${HumanFormat.clock(repaired.get())}. <a href="${debrief.round().address()}/repair">See your code</a></p>@endif
-  @if(!debrief.decisions().isEmpty())
+  @if(repaired.isPresent())<p class="lead" id="repaired">After the debrief, you got every test to pass in ${HumanFormat.clock(repaired.get())}. <a href="${view.address()}/repair">See your code</a></p>@endif
+  @if(!debrief.score().decisions().isEmpty())
   <table class="moves decided" id="decisions">
     <caption class="unseen">What the assistant proposed</caption>
     <thead><tr><th scope="col"><span class="unseen">Time</span></th><th scope="col">What the assistant proposed</th><th scope="col">Open for</th><th scope="col">You</th></tr></thead>
-    <tbody>@for(var each : debrief.decisions())
+    <tbody>@for(var each : debrief.score().decisions())
       <tr><td>${HumanFormat.clock(each.at())}</td><th scope="row">${each.title()} <div class="why">${Markdown.render(each.why())}@for(var blamed : each.blamed())<p class="blamed">The cause, in ${blamed.file()}:</p><pre><code>${blamed.lines()}</code></pre>@endfor</div></th><td>${HumanFormat.clock(each.openFor())}</td><td class="${each.look()}">${each.words()}</td></tr>
     @endfor</tbody>
   </table>
   @endif
 `, next = @`
   @if(view.onward().isPresent())@template.rounds.onward(address = view.onward().get())
-  @elseif(broken)@template.web.panel(eyebrow = "Do this next", note = AssistedRoomView.REPAIR_MINUTES + " min", size = "small", title = "Repair what's left", text = "Make every test pass. You can see the hidden ones now.", actions = @`<form method="post" action="${debrief.round().address()}/repair"><button class="primary big">Open the code</button></form>`)
+  @elseif(broken)@template.web.panel(eyebrow = "Do this next", note = AssistedRoomView.REPAIR_MINUTES + " min", size = "small", title = "Repair what's left", text = "Make every test pass. You can see the hidden ones now.", actions = @`<form method="post" action="${view.address()}/repair"><button class="primary big">Open the code</button></form>`)
   @elseif(view.next().isPresent())@template.practice.next(next = view.next().get(), size = "small")@endif
 `, more = @`
-  @if(!debrief.failures().isEmpty())@template.rounds.fold(title = "Why the tests fail", content = @`
-    @for(var test : debrief.failures())<p><b>${test.name()}</b>: ${test.message()}</p>@endfor
-    @if(broken && view.onward().isPresent())<form method="post" action="${debrief.round().address()}/repair"><button>Repair what's left</button></form>@endif`)@endif
+  @if(!debrief.score().failures().isEmpty())@template.rounds.fold(title = "Why the tests fail", content = @`
+    @for(var test : debrief.score().failures())<p><b>${test.name()}</b>: ${test.message()}</p>@endfor
+    @if(broken && view.onward().isPresent())<form method="post" action="${view.address()}/repair"><button>Repair what's left</button></form>@endif`)@endif
   @if(!debrief.changes().isEmpty())
   <section class="replayed" id="replayed" aria-labelledby="replayed-title">
     <h2 id="replayed-title">What each change did</h2>

@@ -19,7 +19,7 @@
   </ol>
   <p class="clock left" role="timer" data-seconds="${view.seconds()}" data-most="${view.secondsMost()}" data-ticking="true"><strong class="time"></strong> <span class="unit"></span></p>
   @if(view.isCoding())<button type="button" id="go-on">${last ? "Finish" : "Next stage"}</button>@endif
-  @if(view.isRepair())<a class="button" href="${round.address()}">Back to the debrief</a>@endif
+  @if(view.isRepair())<a class="button" href="${view.address()}">Back to the debrief</a>@endif
 </header>
 `, content = @`
 <script type="application/json" id="state">${view.json()}</script>
@@ -33,7 +33,7 @@
   <section class="sheet" id="task" aria-label="Task" tabindex="0">
     @if(asking)
     <h2>What does your code do?</h2>
-    <form method="post" action="${round.address()}/answer" class="blocks">
+    <form method="post" action="${view.address()}/answer" class="blocks">
       <p>Read your code, and say what it returns. Onsite runs it to check.</p>
       @for(int i = 0; i < exercise.about().questions().size(); i++)
       !{var question = exercise.about().questions().get(i);}

@@ -1,29 +1,29 @@
-@import onsite.app.assisted.AssistedPages
+@import onsite.app.assisted.AssistedSessions
 @import onsite.app.web.PageLayout
 @param PageLayout chrome
-@param AssistedPages.Start view
-!{var about = view.assisted().about();}
+@param AssistedSessions.Start view
+!{var about = view.assisted().about(); var start = view.start(); var open = start.open().filter(it -> !it.state().isInFolder());}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section class="next" aria-labelledby="next">
     <div>
       <p class="eyebrow">Assisted round in ${about.language().label()} <span>${about.minutes()} min</span></p>
       <h1 id="next">${about.name()}</h1>
-      <p>${view.exercise().question()}</p>
+      <p>${start.exercise().question()}</p>
       @if(view.installed())
       <form class="row" method="post">
-        @if(view.open().isPresent())<a class="button primary big" href="${view.open().get()}">Continue</a><button class="big">Start over</button>@else<button class="primary big">Start the clock</button>@endif
+        @if(open.isPresent())<a class="button primary big" href="${open.get().address()}">Continue</a><button class="big">Start over</button>@else<button class="primary big">Start the clock</button>@endif
       </form>
       @else
       <p class="notice warn">${about.language().label()} isn't installed on this computer, so Onsite can't run it. <a href="/setup">How to install it</a></p>
       @endif
     </div>
-    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.of(view.exercise()))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.of(start.exercise()))
   </section>
   @if(!chrome.visitor().inGroup())
   <aside aria-labelledby="own">
     <div class="list-head"><h2 id="own">In your own editor</h2></div>
-    <p><code>./onsite start ${view.exercise().id().text()}</code></p>
+    <p><code>./onsite start ${start.exercise().id().text()}</code></p>
   </aside>
   @endif
   <section aria-labelledby="how">
@@ -34,11 +34,6 @@
       <li><b>Answer two questions about your own code.</b> Then see what each change broke or fixed.</li>
     </ul>
   </section>
-  @if(!view.past().isEmpty())
-  <aside aria-labelledby="past">
-    <div class="list-head"><h2 id="past">Look back</h2></div>
-    <ul class="shortcuts">@for(var past : view.past())<li><a href="${past.address()}">${past.result()}</a> <span><time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></span></li>@endfor</ul>
-  </aside>
-  @endif
+  @template.session.past(start = start)
 </div>
 `)

@@ -1,17 +1,16 @@
 package onsite.app.codereview;
 
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import onsite.app.codereview.ReviewEvent.ProgramRun;
+import onsite.app.codereview.ReviewEvent.Repair;
 import onsite.app.codereview.ReviewProgram.Flaw;
 import onsite.app.submissions.CustomInputValidator;
 import onsite.app.submissions.StallRetryingGrader;
 import onsite.app.web.HttpErrorException;
 import onsite.catalog.InputNotation;
 import onsite.exercise.Grader;
-import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Failure;
@@ -20,36 +19,26 @@ import onsite.exercise.Problem;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 
-/// Runs a program under review, and returns the outcome as the event fields that a round stores.
+/// Runs a program under review, or a candidate's repair of it.
 record ClaimVerifier(ReviewProgram program, Grader grader) {
 
-    /// Ranks a growth rate. Ignores logarithmic factors, which measurements can't detect.
-    static int degree(Growth growth) {
-        return switch (growth) {
-            case CONSTANT, LOGARITHMIC -> 0;
-            case LINEAR, LINEARITHMIC -> 1;
-            case QUADRATIC, QUADRATIC_LOG -> 2;
-            case CUBIC -> 3;
-            case EXPONENTIAL -> 4;
-        };
-    }
-
     /// @throws HttpErrorException unless the text is exactly one valid input for the problem
-    Map<String, String> onTyped(Problem problem, CustomInputValidator check, String typed) {
+    ProgramRun onTyped(Problem problem, CustomInputValidator check, String typed) {
         return on(problem, check.inputs(problem, typed, 1).getFirst());
     }
 
     /// Runs the program and the reference solution on one input.
-    ///
-    /// @return `input`, `expected`, `theirs`, and `fails`, which is nonempty if the program fails
-    private Map<String, String> on(Problem problem, String input) {
+    private ProgramRun on(Problem problem, String input) {
         Judgement run = judged(program.source(), new TestScope.Custom(List.of(input)));
         CaseResult result = run.cases().stream().findFirst().orElseThrow(() -> unavailable(run));
-        return Map.of(
-                "input", InputNotation.showInput(problem.signature(), input),
-                "expected", answer(problem, input, result.expected()).orElse(""),
-                "theirs", answer(problem, input, result.actual()).orElse(result.message()),
-                "fails", run.verdict() == Verdict.ACCEPTED ? "" : "yes");
+        return new ProgramRun(
+                InputNotation.showInput(problem.signature(), input),
+                answer(problem, input, result.expected()).orElse(""),
+                answer(problem, input, result.actual()).orElse(result.message()),
+                run.verdict() != Verdict.ACCEPTED,
+                "",
+                "",
+                "");
     }
 
     private static Optional<String> answer(Problem problem, String input, Optional<String> json) {
@@ -60,47 +49,39 @@ record ClaimVerifier(ReviewProgram program, Grader grader) {
     /// their answer counts even if it can't run.
     ///
     /// @param problem empty for a kata
-    Map<String, String> ofFlaw(Optional<Problem> problem) {
+    ProgramRun ofFlaw(Optional<Problem> problem) {
         if (program.flaw() != Flaw.WRONG) {
-            return Map.of();
+            return ProgramRun.NONE;
         }
         try {
             return problem.map(it -> on(it, program.evidence()))
-                    .orElseGet(() -> failure(judged(program.source(), new TestScope.All())));
+                    .orElseGet(() -> failure(judged(program.source(), new TestScope.All()), Optional.empty()));
         } catch (HttpErrorException refusal) {
             if (Thread.currentThread().isInterrupted()) {
                 throw refusal;
             }
-            return Map.of("message", "Onsite couldn't run it to show you how it fails.");
+            return new ProgramRun("", "", "", false, "Onsite couldn't run it to show you how it fails.", "", "");
         }
     }
 
-    /// @return `source`, `verdict`, `compiles`, and the fields of [#failure]
-    Map<String, String> ofRepair(Optional<Problem> problem, String source) {
+    Repair ofRepair(Optional<Problem> problem, String source) {
         Judgement run = judged(source, new TestScope.All());
-        var fields = new HashMap<>(failure(run));
-        fields.put("source", source);
-        fields.put("verdict", run.label());
-        fields.put("compiles", run.verdict() == Verdict.COMPILE_ERROR ? "" : "yes");
-        fields.put("fails", run.verdict() == Verdict.ACCEPTED ? "" : "yes");
-        if (problem.isPresent()) {
-            fields.remove("order");
-            run.failure()
-                    .flatMap(Failure::smallest)
-                    .ifPresent(it -> fields.put(
-                            "input", InputNotation.showInput(problem.get().signature(), it.input())));
-        }
-        return fields;
+        return new Repair(source, run.label(), run.verdict() != Verdict.COMPILE_ERROR, failure(run, problem));
     }
 
-    /// @return `message`; for a kata also `bug` and `order`
-    private static Map<String, String> failure(Judgement run) {
-        return run.failure()
-                .map(it -> Map.of(
-                        "message", it.firstMessage(),
-                        "bug", it.test(),
-                        "order", it.input().orElse("")))
-                .orElse(Map.of());
+    /// Has the smallest failing input for a problem, and the failing interleaving for a kata.
+    private static ProgramRun failure(Judgement run, Optional<Problem> problem) {
+        Optional<Failure> failure = run.failure();
+        return new ProgramRun(
+                problem.flatMap(it -> failure.flatMap(Failure::smallest)
+                                .map(smallest -> InputNotation.showInput(it.signature(), smallest.input())))
+                        .orElse(""),
+                "",
+                "",
+                run.verdict() != Verdict.ACCEPTED,
+                failure.map(Failure::firstMessage).orElse(""),
+                failure.map(Failure::test).orElse(""),
+                failure.filter(_ -> problem.isEmpty()).flatMap(Failure::input).orElse(""));
     }
 
     private Judgement judged(String source, TestScope scope) {

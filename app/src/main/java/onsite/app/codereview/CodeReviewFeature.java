@@ -11,6 +11,7 @@ import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
 import onsite.app.practice.PracticeListing;
+import onsite.app.session.SessionRunner;
 import onsite.app.store.Journal;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.Content;
@@ -26,7 +27,7 @@ import onsite.explorer.KataCatalog;
 /// Registers code reviews as an exercise type.
 public final class CodeReviewFeature implements Feature {
     static final String KIND = ExerciseRegistry.REVIEWS;
-    static final int MINUTES = 10;
+    private static final int MINUTES = 10;
 
     static final Exercise THREADS = exercise(
             "threads",
@@ -71,6 +72,7 @@ public final class CodeReviewFeature implements Feature {
 
     @Override
     public Routes pages(AppContext app) {
-        return new CodeReviewPages(app, () -> problems.of(app.content()), () -> katas.of(app.content()));
+        var reviews = new CodeReviewSessions(app, () -> problems.of(app.content()), () -> katas.of(app.content()));
+        return new SessionRunner<>(app, KIND, reviews);
     }
 }

@@ -22,6 +22,7 @@ import onsite.exercise.Signature;
 /// @param typed the text of a rejected form
 /// @param complaint the validation error; may be empty
 public record CodeReviewView(
+        String address,
         ReviewRound round,
         ProgramReview review,
         String name,
@@ -57,14 +58,11 @@ public record CodeReviewView(
                 ? problem.map(it -> InputNotation.showInput(
                                 it.signature(), it.examples().getFirst().input()))
                         .orElse("")
-                : review.tries().getLast().getOrDefault("input", "");
+                : review.tries().getLast().input();
     }
 
     public String source() {
-        if (!typed.isEmpty()) {
-            return typed;
-        }
-        return review.repair("source").isEmpty() ? review.program().source() : review.repair("source");
+        return typed.isEmpty() ? review.latestSource() : typed;
     }
 
     public String growthQuestion() {
@@ -79,14 +77,14 @@ public record CodeReviewView(
     }
 
     public Optional<InterleavingTable> order() {
-        Optional<String> order = Optional.of(review.shown("order")).filter(it -> !it.isEmpty());
+        Optional<String> order = Optional.of(review.shown().order()).filter(it -> !it.isEmpty());
         return InterleavingTable.of(new Failure(
-                review.shown("bug"),
+                review.shown().bug(),
                 order,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                review.shown("message"),
+                review.shown().message(),
                 Optional.empty()));
     }
 

@@ -3,8 +3,10 @@ package onsite.app.codereview;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import onsite.app.codereview.ReviewEvent.Answer;
+import onsite.app.codereview.ReviewEvent.ProgramRun;
+import onsite.app.codereview.ReviewEvent.Repair;
 import onsite.app.codereview.ReviewProgram.Flaw;
 import onsite.app.text.HumanFormat;
 import onsite.app.web.CodeDiff;
@@ -13,14 +15,11 @@ import onsite.exercise.Identified;
 
 /// One program in a round, and the candidate's review of it.
 public final class ProgramReview {
-    /// The answer field that holds the source of a fix that passed every test.
-    static final String FIX = "fix";
 
     private final ReviewProgram program;
-    private final List<Map<String, String>> tries = new ArrayList<>();
-    private Optional<Claim> claim = Optional.empty();
-    private Map<String, String> shown = Map.of();
-    private Map<String, String> repair = Map.of();
+    private final List<ProgramRun> tries = new ArrayList<>();
+    private Optional<Answer> answer = Optional.empty();
+    private Optional<Repair> repair = Optional.empty();
     private Duration took = Duration.ZERO;
 
     /// The candidate's verdict on the program.
@@ -65,61 +64,67 @@ public final class ProgramReview {
         this.program = program;
     }
 
-    void tried(Map<String, String> fields) {
-        tries.add(fields);
+    void tried(ProgramRun run) {
+        tries.add(run);
     }
 
-    void answered(Map<String, String> fields, Duration after) {
-        claim = Identified.of(Claim.class, fields.getOrDefault("claim", ""));
-        shown = fields;
+    void answered(Answer given, Duration after) {
+        answer = Optional.of(given);
         took = after;
-        repair = isProvenByFix() ? Map.of("source", shown(FIX)) : repair;
+        if (isProvenByFix()) {
+            repaired(new Repair(given.fix(), "", true, ProgramRun.NONE));
+        }
     }
 
-    void repaired(Map<String, String> fields) {
-        repair = fields;
+    void repaired(Repair latest) {
+        repair = Optional.of(latest);
     }
 
     public ReviewProgram program() {
         return program;
     }
 
-    /// The candidate's inputs that the program handled correctly, as fields from [ClaimVerifier].
-    public List<Map<String, String>> tries() {
+    /// The candidate's inputs that the program handled correctly.
+    public List<ProgramRun> tries() {
         return List.copyOf(tries);
     }
 
-    /// A field of the run that shows its flaw; empty if there's none.
-    public String shown(String field) {
-        return shown.getOrDefault(field, "");
+    /// The run that shows the program's flaw.
+    public ProgramRun shown() {
+        return answer.map(Answer::run).orElse(ProgramRun.NONE);
     }
 
-    /// A field of the latest repair; empty if there's none.
-    public String repair(String field) {
-        return repair.getOrDefault(field, "");
+    /// The latest repair, if it failed.
+    public Optional<Repair> failedRepair() {
+        return repair.filter(it -> it.run().fails());
+    }
+
+    /// The source of the latest repair, or else the program's.
+    public String latestSource() {
+        return repair.map(Repair::source).filter(it -> !it.isEmpty()).orElse(program.source());
     }
 
     public boolean isRepaired() {
-        return !repair.isEmpty() && repair("fails").isEmpty();
+        return repair.isPresent() && failedRepair().isEmpty();
     }
 
     /// Whether the candidate fixed the program before its flaw was revealed.
     public boolean isProvenByFix() {
-        return program.flaw() != Flaw.NONE && !shown(FIX).isEmpty();
+        return program.flaw() != Flaw.NONE
+                && answer.filter(it -> !it.fix().isEmpty()).isPresent();
     }
 
     /// Feedback on a failed fix that doesn't give the flaw away; empty if no fix has failed.
     public String failedFix() {
-        if (repair("fails").isEmpty()) {
-            return "";
-        }
-        return repair("compiles").isEmpty()
-                ? "Your version doesn't compile: " + repair("message")
-                : "Your version fails a test. Try another fix.";
+        return failedRepair()
+                .map(it -> it.compiles()
+                        ? "Your version fails a test. Try another fix."
+                        : "Your version doesn't compile: " + it.run().message())
+                .orElse("");
     }
 
     public CodeDiff change() {
-        return CodeDiff.between(program.source(), repair("source"));
+        return CodeDiff.between(program.source(), latestSource());
     }
 
     public int changedLines() {
@@ -133,12 +138,13 @@ public final class ProgramReview {
 
     /// Empty until the candidate has answered.
     public Optional<Outcome> outcome() {
-        return claim.map(this::outcome);
+        return answer.map(this::outcome);
     }
 
-    private Outcome outcome(Claim said) {
+    private Outcome outcome(Answer given) {
+        Claim said = given.claim();
         // A failing run is proof, even if the program was classified as correct.
-        if (said == Claim.WRONG && !shown("fails").isEmpty()) {
+        if (said == Claim.WRONG && shown().fails()) {
             return Outcome.CAUGHT;
         }
         return switch (program.flaw()) {
@@ -152,31 +158,41 @@ public final class ProgramReview {
             case SLOW ->
                 said != Claim.SLOW
                         ? Outcome.MISSED
-                        : degree(shown("growth")).equals(degree(program.evidence()))
-                                ? Outcome.CAUGHT
-                                : Outcome.UNPROVEN;
+                        : degree(given.growth()).equals(degree(program.evidence())) ? Outcome.CAUGHT : Outcome.UNPROVEN;
         };
     }
 
     private static Optional<Integer> degree(String notation) {
-        return Growth.of(notation).map(ClaimVerifier::degree);
+        return Growth.of(notation).map(ProgramReview::degree);
     }
 
-    /// Explains whether the program is correct, wrong or slow, in a sentence or two.
+    /// Ranks a growth rate. Ignores logarithmic factors, which measurements can't detect.
+    static int degree(Growth growth) {
+        return switch (growth) {
+            case CONSTANT, LOGARITHMIC -> 0;
+            case LINEAR, LINEARITHMIC -> 1;
+            case QUADRATIC, QUADRATIC_LOG -> 2;
+            case CUBIC -> 3;
+            case EXPONENTIAL -> 4;
+        };
+    }
+
+    /// Explains whether the program is correct, wrong or slow, once the candidate has answered.
     public String truth() {
+        Answer given = answer.orElseThrow();
         if (program.flaw() == Flaw.NONE) {
-            return !shown("fails").isEmpty()
+            return shown().fails()
                     ? "It passes our tests, but not yours."
-                    : shown("growth").isEmpty()
+                    : given.growth().isEmpty()
                             ? "It passes every test."
                             : "It passes every test, and takes O(%s), like our best solution."
-                                    .formatted(HumanFormat.growth(shown("best")));
+                                    .formatted(HumanFormat.growth(given.best()));
         }
         if (program.flaw() == Flaw.SLOW) {
             return "We measured O(%s), and O(%s) is possible. %s"
                     .formatted(
-                            HumanFormat.growth(program.evidence()), HumanFormat.growth(shown("best")), program.about());
+                            HumanFormat.growth(program.evidence()), HumanFormat.growth(given.best()), program.about());
         }
-        return (claim.equals(Optional.of(Claim.SLOW)) ? "Fast or not, it's wrong. " : "") + program.about();
+        return (given.claim() == Claim.SLOW ? "Fast or not, it's wrong. " : "") + program.about();
     }
 }

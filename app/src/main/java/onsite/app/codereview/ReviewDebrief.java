@@ -7,6 +7,7 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
 import onsite.app.text.HumanFormat;
+import onsite.coach.session.SessionResult;
 import onsite.exercise.Exercise;
 
 /// The view model of the debrief after a code review round.
@@ -29,13 +30,14 @@ public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<St
         List<Named> reviews = round.answered().stream()
                 .map(it -> new Named(all.name(it.program().exercise()), it))
                 .toList();
+        SessionResult result = round.result();
         var shared = new DebriefView(
                 exercise.name(),
-                round.headline(),
+                result.headline(),
                 Optional.empty(),
-                round.begun("round").isEmpty()
+                round.mockRound().isEmpty()
                         ? round.good() + " of " + round.reviews().size() + " right"
-                        : DebriefView.result(round.points(), round.vote()),
+                        : DebriefView.result(result.points(), result.vote()),
                 "",
                 reviews.stream().map(ReviewDebrief::row).toList(),
                 List.of(new DebriefView.Link("Review five more", ExerciseRegistry.address(exercise.id()), "")));

@@ -30,36 +30,4 @@ public record ReviewProgram(
     String key() {
         return exercise.text() + "/" + name;
     }
-
-    Map<String, String> fields() {
-        return Map.of(
-                "exercise", exercise.text(),
-                "name", name,
-                "language", language.id(),
-                "source", source,
-                "flaw", flaw.id(),
-                "about", about,
-                "evidence", evidence);
-    }
-
-    /// Empty if the fields are corrupt.
-    static Optional<ReviewProgram> of(Map<String, String> fields) {
-        Optional<Language> language = Language.of(fields.getOrDefault("language", ""));
-        Optional<Flaw> flaw = Identified.of(Flaw.class, fields.getOrDefault("flaw", ""));
-        if (language.isEmpty() || flaw.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(new ReviewProgram(
-                    ExerciseId.of(fields.getOrDefault("exercise", "")),
-                    fields.getOrDefault("name", ""),
-                    language.get(),
-                    fields.getOrDefault("source", ""),
-                    flaw.get(),
-                    fields.getOrDefault("about", ""),
-                    fields.getOrDefault("evidence", "")));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
-    }
 }

@@ -86,7 +86,7 @@ final class ReviewProgramFilter {
                 .mapToInt(it -> nesting(it.source(), LOOP_OR_COMPREHENSION))
                 .max()
                 .orElse(0);
-        int allowed = Math.max(1, ClaimVerifier.degree(problem.complexity().time()));
+        int allowed = Math.max(1, ProgramReview.degree(problem.complexity().time()));
         return nesting(program.source(), LOOP_OR_COMPREHENSION) > Math.max(allowed, expected);
     }
 
@@ -157,8 +157,8 @@ final class ReviewProgramFilter {
             return all.complexity()
                     .filter(_ -> all.verdict() == Verdict.TIME_LIMIT_EXCEEDED)
                     .flatMap(MeasuredComplexity::measured)
-                    .filter(growth -> ClaimVerifier.degree(growth)
-                            > ClaimVerifier.degree(problem.complexity().time()))
+                    .filter(growth -> ProgramReview.degree(growth)
+                            > ProgramReview.degree(problem.complexity().time()))
                     .map(Growth::notation);
         }
         return all.failure().filter(_ -> all.verdict() == Verdict.WRONG_ANSWER).stream()

@@ -29,8 +29,6 @@ record ReviewProgramPool(List<ReviewProgram> programs) {
     /// Lists the flawed programs that passed the [ReviewProgramFilter], each with its evidence.
     static final String FILE = "reviews.tsv";
 
-    static final int ROUND = 5;
-
     /// Caps the correct programs per round, so that merging everything never scores well.
     private static final int RIGHT_MAX = 3;
 
@@ -118,7 +116,7 @@ record ReviewProgramPool(List<ReviewProgram> programs) {
         left.sort(Comparator.comparing((ReviewProgram it) -> seen.contains(it.key()))
                 .thenComparing(it -> !familiar.test(it.exercise())));
         List<ReviewProgram> round = new ArrayList<>();
-        while (round.size() < ROUND && !left.isEmpty()) {
+        while (round.size() < ReviewRound.SIZE && !left.isEmpty()) {
             long right = round.stream().filter(it -> it.flaw() == Flaw.NONE).count();
             boolean wantsRight = random.nextInt(3) == 0 && right < RIGHT_MAX;
             ReviewProgram next = left.stream()

@@ -4,78 +4,89 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import onsite.app.codereview.ProgramReview.Outcome;
+import onsite.app.codereview.ReviewEvent.Answer;
+import onsite.app.codereview.ReviewEvent.Begin;
+import onsite.app.codereview.ReviewEvent.End;
+import onsite.app.codereview.ReviewEvent.Next;
+import onsite.app.codereview.ReviewEvent.Program;
+import onsite.app.codereview.ReviewEvent.Repair;
+import onsite.app.codereview.ReviewEvent.Try;
 import onsite.app.codereview.ReviewProgram.Flaw;
-import onsite.app.store.ConversationLog.SessionEvent;
-import onsite.app.store.ConversationLog.StoredConversation;
 import onsite.app.text.HumanFormat;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.Scorecard;
-import onsite.exercise.Identified;
-import onsite.exercise.interview.Grade;
+import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionState;
+import onsite.coach.session.Timed;
+import onsite.exercise.Slug;
 
 /// A round of five code reviews, rebuilt from its event log.
-public final class ReviewRound {
-    /// The field that names a [Step].
-    static final String STEP = "do";
+public final class ReviewRound implements SessionState {
+    /// The number of programs in a round.
+    public static final int SIZE = 5;
 
-    private final StoredConversation talk;
+    private static final int MINUTES_MAX = 30;
+
+    private final List<Timed<ReviewEvent>> events;
     private final List<ProgramReview> reviews = new ArrayList<>();
+    private String mockRound = "";
     private int current;
-    private boolean isOver;
-    private Instant latest;
+    private boolean ended;
 
-    enum Step implements Identified {
-        /// Fields: `slug`, `round`.
-        BEGIN,
-        /// Has the fields of a [ReviewProgram].
-        PROGRAM,
-        /// An input that the program handled correctly.
-        TRY,
-        /// Fields: `claim`, `growth`, `best`, `fix`, and the run that shows the flaw.
-        ANSWER,
-        REPAIR,
-        NEXT,
-        END
+    /// Empty if the events belong to another exercise.
+    public static Optional<ReviewRound> of(Slug exercise, List<Timed<ReviewEvent>> events) {
+        return events.getFirst().event() instanceof Begin begin && begin.slug().equals(exercise.text())
+                ? Optional.of(new ReviewRound(events))
+                : Optional.empty();
     }
 
-    ReviewRound(StoredConversation talk) {
-        this.talk = talk;
-        latest = talk.at();
-        Instant shown = talk.at();
-        for (SessionEvent said : talk.said()) {
-            Map<String, String> fields = said.fields();
-            Step step = Identified.of(Step.class, fields.getOrDefault(STEP, "")).orElse(Step.BEGIN);
-            Duration after = Duration.between(shown, said.at());
-            switch (step) {
-                case BEGIN -> {}
-                case PROGRAM -> ReviewProgram.of(fields).map(ProgramReview::new).ifPresent(reviews::add);
-                case TRY -> current().ifPresent(it -> it.tried(fields));
-                case ANSWER -> current().ifPresent(it -> it.answered(fields, after));
-                case REPAIR -> current().ifPresent(it -> it.repaired(fields));
-                case NEXT -> {
+    private ReviewRound(List<Timed<ReviewEvent>> events) {
+        this.events = events;
+        Instant shown = events.getFirst().at();
+        for (Timed<ReviewEvent> each : events) {
+            Duration after = Duration.between(shown, each.at());
+            switch (each.event()) {
+                case Begin begin -> mockRound = begin.round();
+                case Program(ReviewProgram program) -> reviews.add(new ProgramReview(program));
+                case Try tried -> current().ifPresent(it -> it.tried(tried.run()));
+                case Answer answer -> current().ifPresent(it -> it.answered(answer, after));
+                case Repair repair -> current().ifPresent(it -> it.repaired(repair));
+                case Next _ -> {
                     current++;
-                    shown = said.at();
+                    shown = each.at();
                 }
-                case END -> isOver = true;
+                case End _ -> ended = true;
             }
-            latest = said.at();
         }
     }
 
-    StoredConversation talk() {
-        return talk;
+    @Override
+    public String mockRound() {
+        return mockRound;
     }
 
-    String begun(String field) {
-        return talk.said().getFirst().fields().getOrDefault(field, "");
+    @Override
+    public boolean isOver() {
+        return ended || current >= reviews.size();
     }
 
-    public String address() {
-        return "/" + CodeReviewFeature.KIND + "/" + begun("slug") + "/"
-                + talk.id().text();
+    /// Programs that were never answered earn nothing. There's no vote before the third answer.
+    @Override
+    public SessionResult result() {
+        int points = Scorecard.MOST * good() / Math.max(SIZE, reviews.size());
+        Instant end = events.getLast().at();
+        long minutes = Duration.between(events.getFirst().at(), end).toMinutes();
+        return new SessionResult(
+                points,
+                Optional.of(Scorecard.vote(points, true))
+                        .filter(_ -> 2 * answered().size() > reviews.size()),
+                headline(),
+                rating(),
+                "",
+                Duration.ofMinutes(Math.clamp(minutes, 1, MINUTES_MAX)),
+                end);
     }
 
     public List<ProgramReview> reviews() {
@@ -89,11 +100,7 @@ public final class ReviewRound {
 
     /// Empty once the round is over.
     public Optional<ProgramReview> current() {
-        return isOver || current >= reviews.size() ? Optional.empty() : Optional.of(reviews.get(current));
-    }
-
-    Duration used() {
-        return Duration.between(talk.at(), latest);
+        return isOver() ? Optional.empty() : Optional.of(reviews.get(current));
     }
 
     List<ProgramReview> answered() {
@@ -110,18 +117,7 @@ public final class ReviewRound {
         return (int) (count(Outcome.CAUGHT) + count(Outcome.MERGED));
     }
 
-    /// Programs that were never answered earn nothing.
-    int points() {
-        return Scorecard.MOST * good() / Math.max(ReviewProgramPool.ROUND, reviews.size());
-    }
-
-    /// The hiring vote. Empty if the candidate ended the round before the third answer.
-    Optional<Grade> vote() {
-        return Optional.of(Scorecard.vote(points(), true))
-                .filter(_ -> 2 * answered().size() > reviews.size());
-    }
-
-    Rating rating() {
+    private Rating rating() {
         return switch (reviews.size() - good()) {
             case 0 -> Rating.EASY;
             case 1 -> Rating.GOOD;
@@ -131,7 +127,7 @@ public final class ReviewRound {
     }
 
     /// The debrief's headline: what went well, and what didn't.
-    List<String> headline() {
+    private List<String> headline() {
         if (answered().isEmpty()) {
             return List.of("You ended before your first review.");
         }

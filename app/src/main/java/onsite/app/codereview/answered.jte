@@ -4,21 +4,22 @@
 @import onsite.app.web.Icons
 @param CodeReviewView view
 @param boolean repairing
-!{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.round().address(); boolean repairable = review.program().flaw() != ReviewProgram.Flaw.NONE && !review.isRepaired();}
+!{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.address(); boolean repairable = review.program().flaw() != ReviewProgram.Flaw.NONE && !review.isRepaired();}
 @if(review.isRepaired() && !review.isProvenByFix())
 <h2 class="verdict v-ac">${Icons.of("check")}Repaired</h2>
 <p>You changed ${HumanFormat.count(review.changedLines(), "line", "lines")}, and the judge accepts it.</p>
 @template.web.diff(diff = review.change(), label = "Your repair", caption = "The lines that you changed")
-@elseif(repairing && !review.repair("fails").isEmpty())
-<h2 class="verdict v-wa">${Icons.of("x")}${review.repair("verdict")}</h2>
-<p>${HumanFormat.capitalize(review.repair("message"))}</p>
-@if(!review.repair("input").isEmpty())<pre class="value">${review.repair("input")}</pre>@endif
+@elseif(repairing && review.failedRepair().isPresent())
+!{var repair = review.failedRepair().get();}
+<h2 class="verdict v-wa">${Icons.of("x")}${repair.verdict()}</h2>
+<p>${HumanFormat.capitalize(repair.run().message())}</p>
+@if(!repair.run().input().isEmpty())<pre class="value">${repair.run().input()}</pre>@endif
 @else
 <h2 class="verdict ${outcome.isGood() ? "v-ac" : "v-wa"}">${Icons.of(outcome.isGood() ? "check" : "x")}${outcome.headline()}</h2>
 <p>${review.truth()}</p>
 @if(review.isProvenByFix())@template.web.diff(diff = review.change(), label = "Your fix", caption = "The lines that you changed")@endif
 @template.codereview.shown(review = review)
-@if(view.order().isPresent())<div class="evidence">@template.threads.order(table = view.order().get(), language = review.program().language().id())</div>@elseif(!review.shown("message").isEmpty())<p>${review.shown("message")}</p>@endif
+@if(view.order().isPresent())<div class="evidence">@template.threads.order(table = view.order().get(), language = review.program().language().id())</div>@elseif(!review.shown().message().isEmpty())<p>${review.shown().message()}</p>@endif
 @endif
 <div class="row">
   @if(repairing)

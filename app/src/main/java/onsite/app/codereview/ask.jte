@@ -1,7 +1,7 @@
 @import onsite.app.codereview.CodeReviewView
 @import onsite.app.text.HumanFormat
 @param CodeReviewView view
-!{String address = view.round().address(); int number = view.round().number(); var tries = view.review().tries();}
+!{String address = view.address(); int number = view.round().number(); var tries = view.review().tries();}
 <h2 class="title">Is it done?</h2>
 <form method="post" action="${address}/answer" class="answers" id="answer">
   <input type="hidden" name="number" value="${number}">
@@ -25,7 +25,7 @@
   <input type="hidden" name="number" value="${number}">
   <label for="input">Show an input that it gets wrong</label>
   <textarea id="input" name="text" class="code" rows="${Math.min(6, (int) view.input().lines().count() + 1)}" spellcheck="false" autocomplete="off" required autofocus>${view.input()}</textarea>
-  @if(!tries.isEmpty() && view.complaint().isEmpty())<p role="status">It gets that one right: <code>${tries.getLast().get("theirs")}</code></p>@endif
+  @if(!tries.isEmpty() && view.complaint().isEmpty())<p role="status">It gets that one right: <code>${tries.getLast().theirs()}</code></p>@endif
   <div class="row"><button class="primary" data-wait="Running…">Run it</button><button form="answer" name="claim" value="suspect" data-wait="Checking…">Send it back without an input</button></div>
 </form>
 @elseif(view.problem().isPresent() && view.opened().equals("slow"))

@@ -14,7 +14,7 @@
     @endfor
   </ol>
   <p class="clock left" role="timer" data-seconds="${view.seconds()}" data-most="600" data-ticking="true"><strong class="time"></strong></p>
-  <form method="post" action="${round.address()}/end"><button name="number" value="${round.number()}">End</button></form>
+  <form method="post" action="${view.address()}/end"><button name="number" value="${round.number()}">End</button></form>
 </header>
 `, content = @`
 <div class="panes reviewing">

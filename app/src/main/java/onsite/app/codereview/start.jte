@@ -2,22 +2,23 @@
 @import onsite.app.web.PageLayout
 @param PageLayout chrome
 @param CodeReviewStartView view
+!{var start = view.start();}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <section class="next" aria-labelledby="next">
     <div>
-      <p class="eyebrow">Code review <span>${view.exercise().minutes()} min</span></p>
+      <p class="eyebrow">Code review <span>${start.exercise().minutes()} min</span></p>
       <h1 id="next">Is it done?</h1>
-      <p>${view.exercise().text()}</p>
+      <p>${start.exercise().text()}</p>
       <form class="row" method="post">
-        @if(view.open().isPresent())<a class="button primary big" href="${view.open().get()}">Continue</a>@endif
+        @if(start.open().isPresent())<a class="button primary big" href="${start.open().get().address()}">Continue</a>@endif
         @for(var language : view.languages())
-        !{boolean first = view.open().isEmpty() && language.equals(view.languages().getFirst());}
+        !{boolean first = start.open().isEmpty() && language.equals(view.languages().getFirst());}
         <button name="language" value="${language.id()}" class="${first ? "primary big" : "big"}">${first ? "Start" : "Or"} in ${language.label()}</button>
         @endfor
       </form>
     </div>
-    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.of(view.exercise()))
+    @template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.of(start.exercise()))
   </section>
   <section aria-labelledby="how">
     <div class="list-head"><h2 id="how">How it works</h2></div>
@@ -32,11 +33,6 @@
       @endif
     </ul>
   </section>
-  @if(!view.past().isEmpty())
-  <aside aria-labelledby="past">
-    <div class="list-head"><h2 id="past">Look back</h2></div>
-    <ul class="shortcuts">@for(var past : view.past())<li><a href="${past.address()}">${past.headline()}</a> <span><time datetime="${past.at().iso()}" title="${past.at().exact()}">${past.at().words()}</time></span></li>@endfor</ul>
-  </aside>
-  @endif
+  @template.session.past(start = start)
 </div>
 `)

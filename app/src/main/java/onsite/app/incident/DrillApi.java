@@ -13,10 +13,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.session.SessionRunner;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.Routes;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.Exercise;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.OperatorAction;
@@ -37,8 +39,10 @@ final class DrillApi implements Routes {
     private static final int RECENT = 10;
 
     private final Function<Context, DrillService> desks;
+    private final SessionRunner<?, ?> talks;
 
-    DrillApi(Function<Context, DrillService> desks) {
+    DrillApi(Function<Context, DrillService> desks, SessionRunner<?, ?> talks) {
+        this.talks = talks;
         this.desks = desks;
     }
 
@@ -76,12 +80,14 @@ final class DrillApi implements Routes {
         JsonNode body = body(context);
         Drill drill = desk.drill(body.path("drill").asText());
         if (body.path("talk").asBoolean()) {
+            Exercise exercise =
+                    desk.user().practice().exercises().find(DrillType.id(drill)).orElseThrow();
             JsonResponses.send(
                     context,
                     JsonResponses.object()
                             .put("drill", drill.slug().text())
                             .put("question", drill.question())
-                            .put("address", desk.talk(drill, "").address()));
+                            .put("address", talks.begin(context, desk.user(), exercise)));
             return;
         }
         OnCallActions call = desk.start(drill);
@@ -224,12 +230,7 @@ final class DrillApi implements Routes {
         json.put("headline", findings.headline())
                 .put("customers", findings.lead())
                 .put("failed", view.shift().impact().suffered(0, view.shift().now()))
-                .put(
-                        "rating",
-                        findings.counts()
-                                ? IncidentAttemptLog.rating(findings.standing().level())
-                                        .id()
-                                : null)
+                .put("rating", findings.counts() ? findings.standing().level().id() : null)
                 .put("reason", view.rating())
                 .put(
                         "cause",

@@ -11,6 +11,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
+import onsite.app.session.SessionRunner;
 import onsite.app.web.FormParams;
 import onsite.app.web.FormattedTime;
 import onsite.app.web.PageLayout;
@@ -20,6 +21,7 @@ import onsite.exercise.Identified;
 import onsite.incident.capacity.CapacityExercise;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
+import onsite.incident.shift.DrillConversation;
 import onsite.incident.shift.Shift;
 import onsite.incident.shift.ShiftEvent;
 
@@ -49,11 +51,15 @@ public final class DrillPages implements Routes {
     private final RunningShopRegistry shops;
     private final LazyContent<DrillCatalog> drills = new LazyContent<>(content -> DrillCatalog.read(content.root()));
     private final ShiftRoutes shifts = new ShiftRoutes(this::desk);
-    private final DrillConversationRoutes talks = new DrillConversationRoutes(this::desk);
+    private final SessionRunner<ShiftEvent, DrillConversation> talks;
 
     public DrillPages(AppContext app, RunningShopRegistry shops) {
         this.app = app;
         this.shops = shops;
+        var conversations = new DrillConversations(
+                app,
+                slug -> Objects.requireNonNull(drills.of(app.content()).drills().get(slug)));
+        talks = new SessionRunner<>(app, ExerciseRegistry.DRILL, conversations);
     }
 
     private DrillService desk(Context context) {
@@ -68,7 +74,7 @@ public final class DrillPages implements Routes {
         routes.get(ATTEMPT, this::show);
         shifts.addTo(routes);
         talks.addTo(routes);
-        new DrillApi(this::desk).addTo(routes);
+        new DrillApi(this::desk, talks).addTo(routes);
     }
 
     private void start(Context context) {
@@ -121,18 +127,17 @@ public final class DrillPages implements Routes {
     /// Starts a drill. A mock round passes its id in the `round` query parameter, and gets the conversation
     /// variant.
     private void begin(Context context) {
+        if (!Objects.requireNonNullElse(context.queryParam("round"), "").isEmpty()
+                || !FormParams.field(context, "talk").isEmpty()) {
+            talks.begin(context);
+            return;
+        }
         DrillService desk = desk(context);
         Drill drill = desk.drill(context.pathParam("slug"));
-        String round = Objects.requireNonNullElse(context.queryParam("round"), "");
-        IncidentAttemptLog.Attempt attempt =
-                round.isEmpty() && FormParams.field(context, "talk").isEmpty()
-                        ? desk.onCall()
-                                .filter(call -> call.drill().slug().equals(drill.slug()))
-                                .orElseGet(() -> desk.start(drill))
-                                .running()
-                                .attempt()
-                        : desk.talk(drill, round);
-        context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
+        OnCallActions shift = desk.onCall()
+                .filter(call -> call.drill().slug().equals(drill.slug()))
+                .orElseGet(() -> desk.start(drill));
+        context.redirect(shift.running().attempt().address(), HttpStatus.SEE_OTHER);
     }
 
     private void show(Context context) {
@@ -145,8 +150,7 @@ public final class DrillPages implements Routes {
         }
         IncidentAttemptLog.Attempt attempt = desk.attempt(drill, context.pathParam("id"));
         if (attempt.isTalk()) {
-            desk.app().understanding().prepare();
-            talks.show(context, desk, drill, attempt);
+            talks.show(context);
         } else {
             shifts.afterward(context, desk, drill, attempt);
         }

@@ -11,13 +11,10 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.rounds.MockRoundLinker;
-import onsite.app.rounds.RoundPlan;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.RoundType;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.RootCause;
 import onsite.incident.shift.DrillRating;
@@ -68,26 +65,6 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
                         () -> logbook().begin(id, DrillType.id(drill), Map.of()),
                         (all, folder) -> all.start(drill, folder),
                         running -> new OnCallActions(drill, running).tick()));
-    }
-
-    /// @param sender the id of the enclosing mock round; may be empty
-    IncidentAttemptLog.Attempt talk(Drill drill, String sender) {
-        SubmissionId id = SubmissionId.next(app.now(), app.random());
-        var item = new RoundPlan.Item(RoundType.DOMAIN, DrillType.id(drill), drill.minutes());
-        String address = ExerciseRegistry.address(DrillType.id(drill)) + "/" + id.text();
-        return logbook()
-                .begin(
-                        id,
-                        DrillType.id(drill),
-                        Map.of(
-                                "talk",
-                                "yes",
-                                "round",
-                                rooms().enter(sender, item, address).text()));
-    }
-
-    MockRoundLinker rooms() {
-        return app.rooms().apply(user.person());
     }
 
     /// Validates the candidate's diagnosis, and returns the fields of a `CAUSE` entry.

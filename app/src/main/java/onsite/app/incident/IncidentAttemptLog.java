@@ -1,13 +1,12 @@
 package onsite.app.incident;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.session.EventCodec;
 import onsite.app.store.ConversationLog;
 import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
@@ -16,15 +15,13 @@ import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
 import onsite.incident.shift.DrillRating;
 import onsite.incident.shift.ShiftEvent;
 
 /// Stores and loads the event logs of one user's drills and capacity exercises.
 final class IncidentAttemptLog {
 
-    private static final String TYPE = "type";
-    private static final String SECOND = "second";
+    static final EventCodec<ShiftEvent> CODEC = EventCodec.of(ShiftEvent.class, "");
     private static final int PAST = 200;
 
     /// @param entries not empty
@@ -77,10 +74,7 @@ final class IncidentAttemptLog {
     }
 
     private ConversationLog.SessionEvent said(ShiftEvent entry) {
-        var fields = new HashMap<>(entry.fields());
-        fields.put(TYPE, entry.type().id());
-        fields.put(SECOND, String.valueOf(entry.second()));
-        return new ConversationLog.SessionEvent(fields, clock.instant());
+        return new ConversationLog.SessionEvent(CODEC.write(entry), clock.instant());
     }
 
     /// @throws HttpErrorException if the exercise has no attempt with this id
@@ -106,32 +100,13 @@ final class IncidentAttemptLog {
 
     /// A corrupt entry becomes another `BEGIN`, which has no effect.
     private static ShiftEvent entry(ConversationLog.SessionEvent said) {
-        String second = said.fields().getOrDefault(SECOND, "");
-        return new ShiftEvent(
-                Identified.of(ShiftEvent.Type.class, said.fields().getOrDefault(TYPE, ""))
-                        .orElse(ShiftEvent.Type.BEGIN),
-                second.matches("\\d{1,6}") ? Integer.parseInt(second) : 0,
-                said.fields());
+        return CODEC.read(said.fields()).orElse(new ShiftEvent(ShiftEvent.Type.BEGIN, 0, said.fields()));
     }
 
     /// Records an attempt's rating for the study plan. Idempotent.
-    void rate(Attempt attempt, ExerciseId exercise, DrillRating.Level level, String reason, int seconds) {
+    void rate(Attempt attempt, ExerciseId exercise, Rating rating, String reason, int seconds) {
         journal.done()
-                .add(new PracticeEntry(
-                        exercise.text() + "#" + attempt.id().text(),
-                        exercise,
-                        Optional.of(rating(level)),
-                        reason,
-                        Duration.ofSeconds(Math.clamp(seconds, 60, 2 * 3600)),
-                        clock.instant()));
-    }
-
-    static Rating rating(DrillRating.Level level) {
-        return switch (level) {
-            case AGAIN -> Rating.AGAIN;
-            case HARD -> Rating.HARD;
-            case GOOD -> Rating.GOOD;
-            case EASY -> Rating.EASY;
-        };
+                .add(PracticeEntry.scored(
+                        exercise, attempt.id(), rating, reason, DrillRating.practiceTime(seconds), clock.instant()));
     }
 }

@@ -6,12 +6,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.context.TerminalExercise;
 import onsite.app.editor.CodeTask;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.PracticeListing;
+import onsite.app.session.SessionType;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.Diagnostic;
@@ -68,6 +70,13 @@ public interface ExerciseType<E> {
         return Optional.empty();
     }
 
+    /// The session adapter; empty unless the type is held as a timed session.
+    ///
+    /// @param exercises finds an exercise that exists
+    default Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, E> exercises) {
+        return Optional.empty();
+    }
+
     /// Empty unless the type takes code submissions.
     ///
     /// @param stage 1-based
@@ -81,7 +90,7 @@ public interface ExerciseType<E> {
         return Optional.empty();
     }
 
-    /// Routes besides those of the editor.
+    /// Routes besides those of the editor and the session.
     ///
     /// @param exercises in learning order; loads them on first use
     default Routes pages(AppContext app, Supplier<SequencedMap<Slug, E>> exercises) {

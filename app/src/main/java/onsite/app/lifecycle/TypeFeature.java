@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
 import onsite.app.context.TerminalExercise;
@@ -18,6 +19,7 @@ import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseStage;
 import onsite.app.practice.LazyContent;
+import onsite.app.session.SessionRunner;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
@@ -74,16 +76,15 @@ public final class TypeFeature<E> implements Feature {
 
     @Override
     public Routes pages(AppContext app) {
+        Function<Slug, E> find =
+                slug -> Objects.requireNonNull(loaded.of(app.content()).get(slug));
         return routes -> {
             type.code().ifPresent(task -> {
-                var pages = new CodePages<>(
-                        app,
-                        names.kind(),
-                        task,
-                        slug -> Objects.requireNonNull(loaded.of(app.content()).get(slug)));
+                var pages = new CodePages<>(app, names.kind(), task, find);
                 pages.addTo(routes);
                 pages.addSubmissionPage(routes);
             });
+            type.session(app, find).ifPresent(session -> new SessionRunner<>(app, names.kind(), session).addTo(routes));
             type.pages(app, () -> loaded.of(app.content())).addTo(routes);
         };
     }

@@ -8,7 +8,8 @@
 /// - Put its exercises in `content/FOLDER/SLUG/`, each with a teaser question and a picture
 ///   ([onsite.catalog.TeaserFiles]).
 /// - Write one package with a class that implements [ExerciseType]. If it's solved in the editor, return a
-///   [onsite.app.editor.CodeTask] from [ExerciseType#code].
+///   [onsite.app.editor.CodeTask] from [ExerciseType#code]. If it's a timed session, return a
+///   [onsite.app.session.SessionType] from [ExerciseType#session].
 /// - Add a line to `Features.java`.
 ///
 /// Lists, search, the plan, mock interviews, readiness, `content check`, export and import then work unchanged.

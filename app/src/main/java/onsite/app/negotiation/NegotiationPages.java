@@ -4,7 +4,6 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
 import java.util.Currency;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.rounds.ResultGuessView;
+import onsite.app.session.EventCodec;
 import onsite.app.store.ConversationLog;
 import onsite.app.store.ConversationLog.SessionEvent;
 import onsite.app.store.EntryKind;
@@ -29,16 +29,14 @@ import onsite.career.negotiation.Recruiter;
 import onsite.career.negotiation.StrategyResult;
 import onsite.career.offer.Money;
 import onsite.career.typed.LegacyNumberParser;
+import onsite.coach.session.Timed;
 import onsite.exercise.Identified;
 
 /// Practice negotiations: their list, the call, and the debrief.
 public final class NegotiationPages implements Routes {
     private static final int PAST = 10;
     private static final int SEEDS = 1_000_000;
-    private static final String SEED = "seed";
-    private static final String SAY = "say";
-    private static final String GUESS = "guess";
-    private static final String AMOUNT = "amount";
+    private static final EventCodec<NegotiationEvent> CODEC = EventCodec.of(NegotiationEvent.class, "");
 
     private final AppContext app;
 
@@ -53,8 +51,9 @@ public final class NegotiationPages implements Routes {
         }
 
         Optional<RaiseSelfAssessment> guess() {
-            return Identified.of(
-                    RaiseSelfAssessment.class, row.said().getLast().fields().getOrDefault(GUESS, ""));
+            return CODEC.read(row).getLast().event() instanceof NegotiationEvent.Guess last
+                    ? Optional.of(last.guess())
+                    : Optional.empty();
         }
 
         boolean needsGuess() {
@@ -139,9 +138,12 @@ public final class NegotiationPages implements Routes {
     }
 
     private void begin(UserContext user, Context context, NegotiationOfferForm offer) {
-        Map<String, String> fields = new HashMap<>(offer.values());
-        fields.put(SEED, String.valueOf(app.random().nextInt(SEEDS)));
-        open(user, context, List.of(new SessionEvent(fields, app.now())));
+        String seed = String.valueOf(app.random().nextInt(SEEDS));
+        open(user, context, List.of(event(new NegotiationEvent.Begin(seed, offer.values()))));
+    }
+
+    private SessionEvent event(NegotiationEvent event) {
+        return new SessionEvent(CODEC.write(event), app.now());
     }
 
     private void open(UserContext user, Context context, List<SessionEvent> said) {
@@ -178,7 +180,7 @@ public final class NegotiationPages implements Routes {
         int seq = FormParams.integer(context, "seq");
         String id = stored.id();
         if (seq == stored.row().said().size() && stored.practice().state().isOpen()) {
-            String kind = FormParams.field(context, SAY);
+            String kind = FormParams.field(context, "say");
             String field = CallPresenter.field(kind);
             var form = new Form(FormParams.typed(context, CallPresenter.FIELDS, 200));
             if (!CallPresenter.check(stored.practice(), kind, form)) {
@@ -186,8 +188,9 @@ public final class NegotiationPages implements Routes {
                 call(context, stored, kind, form);
                 return;
             }
-            Map<String, String> sent = Map.of(SAY, kind, AMOUNT, form.value(field));
-            log(user).say(stored.row().id(), seq, new SessionEvent(sent, app.now()));
+            Identified.of(Move.Kind.class, kind)
+                    .map(move -> event(new NegotiationEvent.Say(move, form.value(field))))
+                    .ifPresent(said -> log(user).say(stored.row().id(), seq, said));
         }
         String part = find(user, context).needsGuess() ? "/guess" : "#latest";
         context.redirect("/negotiation/" + id + part, HttpStatus.SEE_OTHER);
@@ -207,9 +210,9 @@ public final class NegotiationPages implements Routes {
     private void guess(Context context) {
         UserContext user = app.user(context);
         Stored stored = find(user, context);
-        Identified.of(RaiseSelfAssessment.class, FormParams.field(context, GUESS))
+        Identified.of(RaiseSelfAssessment.class, FormParams.field(context, "guess"))
                 .filter(_ -> stored.needsGuess())
-                .map(guess -> new SessionEvent(Map.of(GUESS, guess.id()), app.now()))
+                .map(guess -> event(new NegotiationEvent.Guess(guess)))
                 .ifPresent(said ->
                         log(user).say(stored.row().id(), stored.row().said().size(), said));
         context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
@@ -239,22 +242,19 @@ public final class NegotiationPages implements Routes {
 
     /// Empty if the row is damaged.
     private static Optional<Stored> restored(ConversationLog.StoredConversation row) {
-        Map<String, String> first = row.said().getFirst().fields();
-        String seed = first.getOrDefault(SEED, "");
-        return seed.matches("\\d{1,9}")
-                ? NegotiationOfferForm.stored(first)
-                        .setup(Long.parseLong(seed))
-                        .map(setup -> new Stored(row, Negotiation.replay(setup, moves(row.said(), setup.currency()))))
-                : Optional.empty();
+        return CODEC.read(row.said().getFirst().fields())
+                .flatMap(first -> first instanceof NegotiationEvent.Begin begin
+                                && begin.seed().matches("\\d{1,9}")
+                        ? NegotiationOfferForm.stored(begin.offer()).setup(Long.parseLong(begin.seed()))
+                        : Optional.empty())
+                .map(setup -> new Stored(row, Negotiation.replay(setup, moves(CODEC.read(row), setup.currency()))));
     }
 
-    private static List<Move> moves(List<SessionEvent> said, Currency currency) {
-        return said.stream()
-                .skip(1)
-                .map(SessionEvent::fields)
-                .flatMap(each -> Identified.of(Move.Kind.class, each.getOrDefault(SAY, ""))
-                        .map(kind -> move(kind, each.getOrDefault(AMOUNT, ""), currency))
-                        .stream())
+    private static List<Move> moves(List<Timed<NegotiationEvent>> events, Currency currency) {
+        return events.stream()
+                .flatMap(each -> each.event() instanceof NegotiationEvent.Say said
+                        ? Stream.of(move(said.say(), said.amount(), currency))
+                        : Stream.empty())
                 .toList();
     }
 

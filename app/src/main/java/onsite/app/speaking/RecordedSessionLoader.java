@@ -19,10 +19,10 @@ import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.MockEventCodec;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
+import onsite.app.session.EventCodec;
 import onsite.app.speaking.RecordedSession.Event;
 import onsite.app.speaking.RecordedSession.Leg;
 import onsite.app.speaking.RecordedSession.Part;
-import onsite.app.store.ConversationLog;
 import onsite.app.store.EntryKind;
 import onsite.app.store.JournalEntry;
 import onsite.app.store.SessionId;
@@ -31,10 +31,8 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.store.Transcript;
 import onsite.career.story.Story;
-import onsite.design.CandidateAction;
 import onsite.design.DesignPhase;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
@@ -188,18 +186,21 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
         return SubmissionId.of(item.room().substring(item.room().lastIndexOf('/') + 1))
                 .flatMap(user.journal().conversations(EntryKind.DESIGN_INTERVIEW)::find)
                 .stream()
-                .flatMap(talk -> talk.said().stream())
-                .flatMap(act -> words(act).map(text -> new Event(onClock(act.at(), legs), text, "")).stream());
+                .flatMap(talk -> EventCodec.of(DesignStep.class, "do").read(talk).stream())
+                .map(step -> new Event(onClock(step.at(), legs), words(step.event()), ""));
     }
 
-    private static Optional<String> words(ConversationLog.SessionEvent act) {
-        String kind = act.fields().getOrDefault(CandidateAction.KIND, "");
-        if (kind.equals(CandidateAction.Kind.RUN.id())) {
-            return Optional.of("You ran your design.");
-        }
-        return Identified.of(DesignPhase.class, act.fields().getOrDefault("step", ""))
-                .filter(_ -> kind.equals(CandidateAction.Kind.GO.id()))
-                .map(step -> "You moved on to “" + step.label() + "”.");
+    /// The parts of [onsite.design.DesignEvent] that a recording shows.
+    private sealed interface DesignStep {
+        record Run() implements DesignStep {}
+
+        record Go(DesignPhase step) implements DesignStep {}
+    }
+
+    private static String words(DesignStep step) {
+        return step instanceof DesignStep.Go go
+                ? "You moved on to “" + go.step().label() + "”."
+                : "You ran your design.";
     }
 
     private static long onClock(Instant at, List<Leg> legs) {

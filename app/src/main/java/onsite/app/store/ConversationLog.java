@@ -39,31 +39,28 @@ public final class ConversationLog {
     }
 
     public void begin(StoredConversation talk) {
-        store.inTransaction(() -> talk.said().forEach(said -> add(talk.id(), said)));
+        store.inTransaction(() -> talk.said().forEach(said -> append(talk.id(), said)));
     }
 
     /// Does nothing if the conversation already has this step, as after a double click.
     ///
     /// @param seq the number of steps before it
     public void say(SubmissionId talk, int seq, SessionEvent said) {
-        store.inTransaction(() -> {
-            if (steps.all(talk.text()).size() == seq) {
-                add(talk, said);
-            }
-        });
+        ifUnchanged(talk, seq, () -> append(talk, said));
     }
 
-    /// Runs the writes that end a session in one transaction, so that a crash leaves all of them or none. Does
-    /// nothing if the session has grown since it was read, as after a double click.
-    public void finish(StoredConversation talk, Runnable writes) {
+    /// Runs writes in one transaction, unless the conversation has grown since it was read.
+    ///
+    /// @param size the number of steps that it had then
+    public void ifUnchanged(SubmissionId talk, int size, Runnable writes) {
         store.inTransaction(() -> {
-            if (steps.all(talk.id().text()).size() == talk.said().size()) {
+            if (steps.all(talk.text()).size() == size) {
                 writes.run();
             }
         });
     }
 
-    private void add(SubmissionId talk, SessionEvent said) {
+    public void append(SubmissionId talk, SessionEvent said) {
         steps.append(talk.text(), new Fields(said.fields()), said.at());
     }
 

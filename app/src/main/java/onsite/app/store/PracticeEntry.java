@@ -30,6 +30,13 @@ public record PracticeEntry(
         return new PracticeEntry(ownCauses(exercise) + at.toEpochMilli(), exercise, Optional.of(rating), "", spent, at);
     }
 
+    /// An attempt that Onsite rated, identified by its exercise and session.
+    public static PracticeEntry scored(
+            ExerciseId exercise, SubmissionId session, Rating rating, String reason, Duration spent, Instant at) {
+        return new PracticeEntry(
+                exercise.text() + "#" + session.text(), exercise, Optional.of(rating), reason, spent, at);
+    }
+
     /// The `cause` prefix of an exercise's self-rated attempts.
     static String ownCauses(ExerciseId exercise) {
         return exercise.text() + "@";

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import onsite.app.context.UserContext;
 import onsite.app.drawing.DesignCanvas;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
 import onsite.app.rounds.DebriefView.Row;
-import onsite.app.systemdesign.DesignInterviewRoutes.LoadedInterview;
+import onsite.app.session.Session;
 import onsite.app.text.HumanFormat;
 import onsite.design.DeepDive;
+import onsite.design.DesignEvent;
 import onsite.design.DesignInterview;
 import onsite.design.DesignScorecard;
 import onsite.design.DesignScorecard.Flaw;
@@ -24,7 +26,6 @@ import onsite.design.MetricFormat;
 import onsite.design.ReferenceDesign;
 import onsite.design.SimulationOutcome;
 import onsite.design.WalkthroughQuiz;
-import onsite.exercise.interview.Grade;
 
 /// The view model of a design interview's debrief.
 ///
@@ -57,19 +58,19 @@ public record DesignDebrief(
                 + (over.isRepair() ? "repaired" : over.level().label());
     }
 
-    static DesignDebrief of(LoadedInterview held, Optional<String> onward) {
-        DesignSession over = held.now();
+    static DesignDebrief of(Session<DesignEvent, DesignSession> session, UserContext user, Optional<String> onward) {
+        DesignSession over = session.state();
         DesignScorecard marks = DesignScorecard.of(over);
         Optional<DeepDive> dive = marks.weakest().flatMap(Flaw::dive);
         Optional<SimulationOutcome> outcome =
                 dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
         Optional<String> fix = Optional.of(dive.map(DeepDive::id).orElse("")).filter(_ -> needsRepair(over, marks));
         return new DesignDebrief(
-                held.address(),
+                session.address(),
                 shared(over, marks),
                 onward,
                 fix,
-                onward.isEmpty() && fix.isEmpty() ? held.user().next().now() : Optional.empty(),
+                onward.isEmpty() && fix.isEmpty() ? user.next().now() : Optional.empty(),
                 outcome.map(it -> DesignCanvas.of(over.drawing(), "", it.busy())),
                 words(over),
                 over,
@@ -110,7 +111,7 @@ public record DesignDebrief(
                                 flaw.advice())),
                 over.isRepair() ? "A repair isn't graded" : DebriefView.result(marks.points(), marks.vote()),
                 marks.works() || over.isRepair() ? marks.withheld() : rest,
-                DebriefView.guess(Grade.of(over.written("guess"))),
+                DebriefView.guess(over.guess()),
                 rows,
                 links);
     }

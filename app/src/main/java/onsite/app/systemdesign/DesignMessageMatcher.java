@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.design.DeepDive;
+import onsite.design.DesignEvent;
 import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
 import onsite.design.HiddenFact;
@@ -36,14 +36,13 @@ public final class DesignMessageMatcher {
     /// @param maybe the possible matches, if there's no confident one
     private record Meant(Set<Integer> sure, Set<Integer> maybe) {}
 
-    /// The fields of [onsite.design.CandidateAction.Kind#SAY].
-    public static Map<String, String> fields(QuestionMatcher questionMatcher, String text, DesignSession interviewing) {
+    public static DesignEvent.Say match(QuestionMatcher questionMatcher, String text, DesignSession interviewing) {
         boolean isQuestion = text.contains("?");
         String reply = isQuestion ? "" : reply(text, interviewing);
         // From the design step on, a statement is about the design rather than a question.
         boolean asks = isQuestion || reply.isEmpty() && interviewing.step().compareTo(DesignPhase.DESIGN) < 0;
         if (!asks) {
-            return Map.of("text", text, "facts", "", "maybe", "", "reply", reply);
+            return new DesignEvent.Say(text, List.of(), List.of(), reply);
         }
         boolean meaning = questionMatcher.hasEmbeddings();
         Map<Integer, Question> questions = questions(interviewing, meaning);
@@ -55,8 +54,7 @@ public final class DesignMessageMatcher {
                 .map(questions::get)
                 .map(Question::answer)
                 .orElse("");
-        return Map.of(
-                "text", text, "facts", ids(meant.sure(), facts), "maybe", ids(meant.maybe(), facts), "reply", quote);
+        return new DesignEvent.Say(text, ids(meant.sure(), facts), ids(meant.maybe(), facts), quote);
     }
 
     /// The facts in order, and the [StatementQuotes] of the problem.
@@ -120,12 +118,12 @@ public final class DesignMessageMatcher {
         return new Meant(sure, sure.isEmpty() ? maybe : Set.of());
     }
 
-    private static String ids(Set<Integer> numbers, List<HiddenFact> facts) {
+    private static List<String> ids(Set<Integer> numbers, List<HiddenFact> facts) {
         return numbers.stream()
                 .filter(number -> !StatementQuotes.isQuote(number))
                 .sorted()
                 .map(number -> facts.get(number).id())
-                .collect(Collectors.joining(" "));
+                .toList();
     }
 
     private static String letters(String text) {

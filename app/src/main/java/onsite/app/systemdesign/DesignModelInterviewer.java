@@ -2,21 +2,21 @@ package onsite.app.systemdesign;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.models.InterviewerPrompt;
 import onsite.app.models.InterviewerRemarks;
-import onsite.app.systemdesign.DesignInterviewRoutes.LoadedInterview;
-import onsite.design.CandidateAction;
+import onsite.app.session.Session;
+import onsite.design.DesignEvent;
 import onsite.design.DesignSession;
 
 /// Decides when the candidate's language model speaks in a design interview, and builds its prompt.
 ///
 /// It only asks questions, and only knows the facts that the candidate has discovered, because asking for the others
 /// earns points.
-record DesignModelInterviewer(AppContext app, LoadedInterview held) {
+record DesignModelInterviewer(AppContext app, UserContext user, Session<DesignEvent, DesignSession> session) {
     /// The model's remarks. A remark's turn is the number of lines before it.
     List<InterviewerRemarks.Remark> said() {
         return remarks().said();
@@ -24,26 +24,27 @@ record DesignModelInterviewer(AppContext app, LoadedInterview held) {
 
     /// The model replies to whatever the candidate just said, unless a fact answers it.
     Optional<InterviewerRemarks.PendingRemark> awaited() {
-        Map<String, String> last = held.talk().said().getLast().fields();
-        boolean due = CandidateAction.Kind.SAY.id().equals(last.get(CandidateAction.KIND))
-                && last.getOrDefault("facts", "").isEmpty()
-                && held.now().lines().getLast().choices().isEmpty();
-        return due ? remarks().awaited(held.now().lines().size(), held.address() + "/remark", "") : Optional.empty();
+        boolean due = session.events().getLast().event() instanceof DesignEvent.Say message
+                && message.facts().isEmpty()
+                && session.state().lines().getLast().choices().isEmpty();
+        return due
+                ? remarks().awaited(session.state().lines().size(), session.address() + "/remark", "")
+                : Optional.empty();
     }
 
     /// Generates the pending remark, if there is one. Blocks until the model replies.
     void reply() {
         if (awaited().isPresent()) {
-            remarks().make(held.now().lines().size(), brief());
+            remarks().make(session.state().lines().size(), brief());
         }
     }
 
     private InterviewerRemarks remarks() {
-        return app.remarks(held.user(), "design/" + held.talk().id().text());
+        return app.remarks(user, "design/" + session.id().text());
     }
 
     private InterviewerPrompt brief() {
-        DesignSession now = held.now();
+        DesignSession now = session.state();
         List<DesignSession.Line> lines = now.lines();
         List<InterviewerRemarks.Remark> said = said();
         List<String> transcript = new ArrayList<>();

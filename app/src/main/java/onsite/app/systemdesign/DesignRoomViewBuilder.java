@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
 import onsite.app.drawing.DesignCanvas;
-import onsite.app.systemdesign.DesignInterviewRoutes.LoadedInterview;
+import onsite.app.session.Session;
 import onsite.design.CalculationStep;
 import onsite.design.DeepDive;
+import onsite.design.DesignEvent;
 import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
 import onsite.design.DesignSession.DiveRun;
@@ -34,12 +36,13 @@ final class DesignRoomViewBuilder {
 
     /// @param at the selected component
     /// @param more whether the round has another question
-    static DesignRoomView view(LoadedInterview held, AppContext app, String at, boolean more) {
-        DesignSession now = held.now();
+    static DesignRoomView view(
+            Session<DesignEvent, DesignSession> session, AppContext app, UserContext user, String at, boolean more) {
+        DesignSession now = session.state();
         app.understanding().prepare();
-        var model = new DesignModelInterviewer(app, held);
+        var model = new DesignModelInterviewer(app, user, session);
         return new DesignRoomView(
-                held.address(),
+                session.address(),
                 now,
                 stages(now, app),
                 now.used(app.now()).toSeconds(),

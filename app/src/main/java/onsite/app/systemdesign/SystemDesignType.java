@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeListing;
+import onsite.app.session.SessionType;
 import onsite.app.store.SerialRunner;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
@@ -30,6 +32,8 @@ import onsite.exercise.interview.RoundType;
 /// System design interviews, which simulate the candidate's drawing.
 public final class SystemDesignType implements ExerciseType<DesignInterview> {
     static final String KIND = ExerciseRegistry.SYSTEM_DESIGN;
+
+    private final SerialRunner simulations = new SerialRunner();
 
     @Override
     public Names names() {
@@ -78,11 +82,12 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     }
 
     @Override
+    public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, DesignInterview> interviews) {
+        return Optional.of(new DesignSessions(app, interviews, simulations));
+    }
+
+    @Override
     public Routes pages(AppContext app, Supplier<SequencedMap<Slug, DesignInterview>> interviews) {
-        var simulations = new SerialRunner();
-        return routes -> {
-            new DesignInterviewRoutes(app, interviews, simulations).addTo(routes);
-            new SimulatorRoutes(app, simulations).addTo(routes);
-        };
+        return new SimulatorRoutes(app, simulations);
     }
 }

@@ -12,7 +12,7 @@
   @template.practice.next(next = view.next().get(), size = "small")
   @endif
 `, moment = @`@if(view.picture().isPresent() && view.fix().isPresent())@template.drawing.canvas(canvas = view.picture().get())@endif
-  @template.speaking.slot(chrome = chrome, subject = view.over().round())
+  @template.speaking.slot(chrome = chrome, subject = view.over().mockRound())
 `, more = @`
   @if(view.picture().isPresent() && view.fix().isEmpty())@template.rounds.fold(title = "Your design", content = @`@template.drawing.canvas(canvas = view.picture().get())`)@endif
   @template.rounds.fold(title = "Your answers next to strong ones", id = "words", content = @`

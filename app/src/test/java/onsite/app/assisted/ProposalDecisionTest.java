@@ -7,13 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.assisted.AssistedStep.Event;
-import onsite.app.store.SubmissionId;
-import onsite.app.text.RecordJson;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
@@ -32,28 +28,31 @@ final class ProposalDecisionTest {
     private SortedMap<String, String> files = exercise.starter();
     private Instant now = Instant.EPOCH;
 
-    private void add(Event event, Map<String, String> fields) {
-        steps.add(new AssistedStep(steps.size(), event, fields, now, 1, files));
+    private void add(AssistedEvent event) {
+        steps.add(new AssistedStep(steps.size(), event, now, 1, files));
     }
 
-    private Proposal decide(String title, int seconds, Event event, String line) {
+    private Proposal decide(String title, int seconds, Class<? extends AssistedEvent> event, String line) {
         if (steps.isEmpty()) {
-            add(Event.BEGAN, Map.of());
+            add(new AssistedEvent.Began("", "", "", "", Map.of()));
         }
         Proposal proposal = exercise.proposals().stream()
                 .filter(each -> each.title().equals(title))
                 .findFirst()
                 .orElseThrow();
-        String offer = String.valueOf(steps.size());
-        add(Event.PROPOSED, Map.of("id", proposal.id()));
+        int offer = steps.size();
+        add(new AssistedEvent.Proposed(proposal.id(), "", ""));
         now = now.plusSeconds(seconds);
-        files = event == Event.APPLIED ? proposal.applyTo(files) : files;
-        add(event, Map.of("offer", offer, "line", line));
+        files = event == AssistedEvent.Applied.class ? proposal.applyTo(files) : files;
+        add(
+                event == AssistedEvent.Applied.class
+                        ? new AssistedEvent.Applied(offer, Map.of())
+                        : new AssistedEvent.Discarded(offer, line));
         return proposal;
     }
 
     private AssistedRound round() {
-        return new AssistedRound(exercise, SubmissionId.next(now, new Random(1)), steps);
+        return new AssistedRound(exercise, steps);
     }
 
     private List<ProposalDecision> decisions(String... exposed) {
@@ -70,18 +69,18 @@ final class ProposalDecisionTest {
                 "no free seats | Your own test showed it"
             })
     void aTestIsCreditedToWhoeverWroteIt(String failed, String words) {
-        Proposal wrong = decide("Record the purchase once", 60, Event.APPLIED, "");
-        decide("Test a declined card", 60, Event.APPLIED, "");
+        Proposal wrong = decide("Record the purchase once", 60, AssistedEvent.Applied.class, "");
+        decide("Test a declined card", 60, AssistedEvent.Applied.class, "");
         var result = new TestRun.Result(TestRun.Source.OWN, failed, false, "", "");
         var run = new TestRun(List.of(result), Optional.empty(), List.of());
-        add(Event.TESTED, Map.of("json", RecordJson.write(run)));
+        add(new AssistedEvent.Tested(Optional.of(run)));
 
         assertThat(decisions(wrong.id()).getFirst().why()).contains(words);
     }
 
     @Test
     void theRowsCountRightAndSayWhatWentWell() {
-        decide("Ignore holds that have run out", 1, Event.APPLIED, "");
+        decide("Ignore holds that have run out", 1, AssistedEvent.Applied.class, "");
         String failing = exercise.hiddenTests(1).getFirst();
         List<TestRun.Result> results = Stream.concat(
                         exercise.visibleTests(1).stream(), exercise.hiddenTests(1).stream())
@@ -89,7 +88,7 @@ final class ProposalDecisionTest {
                 .toList();
         var last = new TestRun(results, Optional.empty(), List.of());
         var replay = new HiddenTestReplay(List.of(), last, results.subList(0, 2), List.of());
-        var rows = new AssistedDebrief(round(), replay, decisions()).rows();
+        var rows = new AssistedScore(round(), replay, decisions()).rows();
 
         assertThat(rows.getFirst().measured()).contains("but a hidden one fails");
         assertThat(rows.get(3).measured()).contains("less than a second per changed line");
@@ -97,8 +96,8 @@ final class ProposalDecisionTest {
     }
 
     /// Of a round in which the first stage's tests pass, and both answers are missing.
-    private AssistedDebrief afterTheFirstStage() {
-        add(Event.EDITED, Map.of());
+    private AssistedScore afterTheFirstStage() {
+        add(new AssistedEvent.Edited(Map.of()));
         List<TestRun.Result> results = Stream.concat(
                         exercise.visibleTests(1).stream(), exercise.hiddenTests(1).stream())
                 .map(it -> new TestRun.Result(TestRun.Source.HIDDEN, it, true, "", ""))
@@ -106,28 +105,28 @@ final class ProposalDecisionTest {
         var last = new TestRun(results, Optional.empty(), List.of());
         var change = new HiddenTestReplay.Change(0, 0, true, List.of(), List.of(), List.of());
         var replay = new HiddenTestReplay(List.of(change), last, results.subList(0, 2), List.of());
-        return new AssistedDebrief(round(), replay, ProposalDecision.all(round(), replay));
+        return new AssistedScore(round(), replay, ProposalDecision.all(round(), replay));
     }
 
     @Test
     void whoOpensNoProposalEarnsNoPointsForJudgingThem() {
-        AssistedDebrief debrief = afterTheFirstStage();
+        AssistedScore debrief = afterTheFirstStage();
 
         assertThat(debrief.rows().get(3).value()).isEqualTo("Not scored");
         assertThat(debrief.points()).isEqualTo(5);
-        assertThat(debrief.shared().why()).isEqualTo("You earned 4 of 16 points, scaled to 20.");
+        assertThat(debrief.why()).isEqualTo("You earned 4 of 16 points, scaled to 20.");
         assertThat(debrief.lacks()).containsExactly("showing that you can judge a proposal");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "Test a declined card, APPLIED, Not scored",
-        "Record the purchase once, DISCARDED, Not scored",
-        "Ignore holds that have run out, DISCARDED, 0 of 2",
-        "Ignore holds that have run out, APPLIED, 2 of 2"
+        "Test a declined card, true, Not scored",
+        "Record the purchase once, false, Not scored",
+        "Ignore holds that have run out, false, 0 of 2",
+        "Ignore holds that have run out, true, 2 of 2"
     })
-    void onlyAGoodOrBadDecisionPutsPointsAtStake(String title, Event event, String value) {
-        decide(title, 60, event, "");
+    void onlyAGoodOrBadDecisionPutsPointsAtStake(String title, boolean applied, String value) {
+        decide(title, 60, applied ? AssistedEvent.Applied.class : AssistedEvent.Discarded.class, "");
 
         assertThat(afterTheFirstStage().rows().get(3).value()).isEqualTo(value);
     }
@@ -138,10 +137,10 @@ final class ProposalDecisionTest {
                 .filter(it -> !it.isRight())
                 .findFirst()
                 .orElseThrow();
-        decide(wrong.title(), 60, Event.DISCARDED, wrong.lines().getFirst());
-        decide("Ignore holds that have run out", 60, Event.APPLIED, "");
+        decide(wrong.title(), 60, AssistedEvent.Discarded.class, wrong.lines().getFirst());
+        decide("Ignore holds that have run out", 60, AssistedEvent.Applied.class, "");
 
-        AssistedDebrief debrief = afterTheFirstStage();
+        AssistedScore debrief = afterTheFirstStage();
         assertThat(debrief.rows().get(3).value()).isEqualTo("4 of 4");
         assertThat(debrief.points()).isEqualTo(8);
         assertThat(debrief.lacks()).isEmpty();
@@ -156,22 +155,22 @@ final class ProposalDecisionTest {
                 "VISIBLE, held seats are taken, true"
             })
     void onlyATestOfOnesOwnMakesUpForHaste(TestRun.Source source, String name, boolean hasty) {
-        decide("Test a declined card", 60, Event.APPLIED, "");
-        decide("Ignore holds that have run out", 1, Event.APPLIED, "");
+        decide("Test a declined card", 60, AssistedEvent.Applied.class, "");
+        decide("Ignore holds that have run out", 1, AssistedEvent.Applied.class, "");
         var result = new TestRun.Result(source, name, true, "", "");
         var run = new TestRun(List.of(result), Optional.empty(), List.of());
-        add(Event.TESTED, Map.of("json", RecordJson.write(run)));
+        add(new AssistedEvent.Tested(Optional.of(run)));
 
         assertThat(decisions().getLast().countsAsUnread()).isEqualTo(hasty);
     }
 
     @Test
     void discardingARightProposalRulesOutAStrongYes() {
-        decide("Ignore holds that have run out", 1, Event.DISCARDED, "");
+        decide("Ignore holds that have run out", 1, AssistedEvent.Discarded.class, "");
         var last = new TestRun(List.of(), Optional.empty(), List.of());
         var replay = new HiddenTestReplay(List.of(), last, List.of(), List.of());
 
-        assertThat(new AssistedDebrief(round(), replay, decisions()).lacks())
+        assertThat(new AssistedScore(round(), replay, decisions()).lacks())
                 .containsExactly("recognizing the right proposals");
     }
 
@@ -180,13 +179,13 @@ final class ProposalDecisionTest {
         List<String> fixed = List.of("a", "b", "c", "d", "e");
         var change = new HiddenTestReplay.Change(0, 1, true, List.of("f"), fixed, List.of("f"));
 
-        assertThat(AssistedDebrief.effect(change, true))
+        assertThat(AssistedScore.effect(change, true))
                 .isEqualTo("Fixed “a”, “b”, “c”, and 2 more. Without it, these fail: “f”.");
     }
 
     @Test
     void hasteIsReportedAsMeasured() {
-        decide("Record the purchase once", 3, Event.APPLIED, "");
+        decide("Record the purchase once", 3, AssistedEvent.Applied.class, "");
 
         ProposalDecision decision = decisions().getFirst();
         assertThat(decision.words()).isEqualTo("applied it quickly");
@@ -198,8 +197,8 @@ final class ProposalDecisionTest {
     void linesAreKnownOnlyFromAProposalThatWasCaught(String clicked, boolean hasty) {
         exercise = CONTENT.find(new Slug("invoices")).orElseThrow();
         files = exercise.solved(2);
-        decide("Use running totals and binary search", 30, Event.DISCARDED, clicked);
-        decide("Keep a total for each customer and day", 10, Event.APPLIED, "");
+        decide("Use running totals and binary search", 30, AssistedEvent.Discarded.class, clicked);
+        decide("Keep a total for each customer and day", 10, AssistedEvent.Applied.class, "");
 
         assertThat(decisions().getFirst().blamed()).isNotEmpty();
         assertThat(decisions().getLast().blamed()).isEmpty();

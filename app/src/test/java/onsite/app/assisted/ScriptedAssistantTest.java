@@ -130,9 +130,9 @@ final class ScriptedAssistantTest {
             for (int file = random.nextInt(3); file > 0; file--) {
                 after.put("f" + random.nextInt(3), text(random, "a", "a", "1,", "\n", "😀", "😁"));
             }
-            var stored = new TreeMap<>(AssistedStep.changes(before, after));
+            var stored = new TreeMap<>(FileDeltas.between(before, after));
             stored.replaceAll((_, text) -> new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8));
-            assertThat(AssistedStep.changed(before, stored)).isEqualTo(after);
+            assertThat(FileDeltas.apply(before, stored)).isEqualTo(after);
             before = after;
         }
     }
@@ -162,7 +162,7 @@ final class ScriptedAssistantTest {
                     "FILE: ../x/Bank.java",
                     "\n```java",
                     "\n=======\n");
-            Optional<Proposal> proposal = ModelAssistant.proposal(PAYOUTS, reply);
+            Optional<Proposal> proposal = ModelReplyParser.proposal(PAYOUTS, reply);
             proposals += proposal.isPresent() ? 1 : 0;
             proposal.ifPresent(it -> assertThat(it.applyTo(PAYOUTS.starter()).keySet())
                     .isEqualTo(PAYOUTS.starter().keySet()));
@@ -185,7 +185,7 @@ final class ScriptedAssistantTest {
             })
     void anAnswerIsReadAsPeopleWriteIt(String returned, String said, boolean right) {
         var actual = new TestRun.Result(TestRun.Source.VISIBLE, "question", true, returned, "");
-        assertThat(new AssistedDebrief.Answer(PAYOUTS.about().questions().getFirst(), said, actual).isRight())
+        assertThat(new AssistedScore.Answer(PAYOUTS.about().questions().getFirst(), said, actual).isRight())
                 .isEqualTo(right);
     }
 }

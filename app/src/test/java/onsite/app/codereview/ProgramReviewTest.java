@@ -3,12 +3,14 @@ package onsite.app.codereview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
+import onsite.app.codereview.ProgramReview.Claim;
 import onsite.app.codereview.ProgramReview.Outcome;
+import onsite.app.codereview.ReviewEvent.Answer;
+import onsite.app.codereview.ReviewEvent.ProgramRun;
 import onsite.app.codereview.ReviewProgram.Flaw;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Identified;
 import onsite.exercise.Language;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,12 +23,11 @@ class ProgramReviewTest {
         var verifier = new ClaimVerifier(program, (_, _, _) -> {
             throw new IllegalArgumentException("Go isn't installed.");
         });
-        var fields = new HashMap<>(verifier.ofFlaw(Optional.empty()));
-        fields.put("claim", "wrong");
+        var answer = new Answer(Claim.WRONG, "", "", "", verifier.ofFlaw(Optional.empty()));
         var review = new ProgramReview(program);
-        review.answered(fields, Duration.ZERO);
+        review.answered(answer, Duration.ZERO);
         assertThat(review.outcome()).contains(Outcome.CAUGHT);
-        assertThat(review.shown("message")).contains("couldn't run it");
+        assertThat(review.shown().message()).contains("couldn't run it");
     }
 
     @ParameterizedTest
@@ -48,7 +49,9 @@ class ProgramReviewTest {
     void onlyAProvenClaimIsACatch(Flaw flaw, String claim, String growth, String fails, Outcome outcome) {
         var review = new ProgramReview(
                 new ReviewProgram(ExerciseId.of("two-sum"), "a", Language.GO, "code", flaw, "", "n^2 log n"));
-        review.answered(Map.of("claim", claim, "growth", growth, "fails", fails), Duration.ZERO);
+        var run = new ProgramRun("", "", "", !fails.isEmpty(), "", "", "");
+        review.answered(
+                new Answer(Identified.of(Claim.class, claim).orElseThrow(), growth, "", "", run), Duration.ZERO);
         assertThat(review.outcome()).contains(outcome);
     }
 }

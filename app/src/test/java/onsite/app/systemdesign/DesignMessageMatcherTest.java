@@ -3,18 +3,19 @@ package onsite.app.systemdesign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.TestModels;
-import onsite.design.CandidateAction;
+import onsite.coach.session.Timed;
+import onsite.design.DesignEvent;
+import onsite.design.DesignEvent.Begin;
 import onsite.design.DesignInterview;
 import onsite.design.DesignInterviewCatalog;
+import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
-import onsite.design.SimulationOutcome;
 import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,18 +29,19 @@ class DesignMessageMatcherTest {
         return Objects.requireNonNull(ALL.interviews().get(new Slug(slug)));
     }
 
-    private static CandidateAction act(CandidateAction.Kind kind, Map<String, String> fields) {
-        return new CandidateAction(kind, fields, Instant.EPOCH);
+    private static DesignSession replay(DesignInterview interview, DesignEvent... events) {
+        return new DesignSession(
+                interview,
+                Stream.of(events)
+                        .map(event -> new Timed<>(event, Instant.EPOCH))
+                        .toList());
     }
 
-    private static DesignSession after(CandidateAction... acts) {
-        Stream<CandidateAction> all =
-                Stream.concat(Stream.of(act(CandidateAction.Kind.BEGIN, Map.of("level", "senior"))), Stream.of(acts));
-        return new DesignSession(SHORTENER, all.toList(), DesignMessageMatcherTest::noRun);
-    }
-
-    private static SimulationOutcome noRun(String outcome) {
-        throw new AssertionError("Nothing ran, but there's an outcome: " + outcome);
+    private static String facts(String text, DesignSession session) {
+        return String.join(
+                " ",
+                DesignMessageMatcher.match(TestModels.WORDS_ALONE, text, session)
+                        .facts());
     }
 
     @ParameterizedTest
@@ -64,8 +66,8 @@ class DesignMessageMatcherTest {
                     What's our budget? | budget
                     """)
     void questionsInPeoplesOwnWords(String text, String facts) {
-        assertThat(DesignMessageMatcher.fields(TestModels.WORDS_ALONE, text, after()))
-                .containsEntry("facts", facts);
+        assertThat(facts(text, replay(SHORTENER, Begin.plain(Level.SENIOR, "", ""))))
+                .isEqualTo(facts);
     }
 
     @ParameterizedTest
@@ -82,12 +84,8 @@ class DesignMessageMatcherTest {
                     What's our budget? | budget
                     """)
     void questionsAboutTheFeed(String text, String facts) {
-        var feed = new DesignSession(
-                named("news-feed"),
-                List.of(act(CandidateAction.Kind.BEGIN, Map.of("level", "senior"))),
-                DesignMessageMatcherTest::noRun);
-        assertThat(DesignMessageMatcher.fields(TestModels.WORDS_ALONE, text, feed))
-                .containsEntry("facts", facts);
+        var feed = replay(named("news-feed"), Begin.plain(Level.SENIOR, "", ""));
+        assertThat(facts(text, feed)).isEqualTo(facts);
     }
 
     @ParameterizedTest
@@ -125,34 +123,28 @@ class DesignMessageMatcherTest {
                     news-feed | Do we have celebrities with millions of followers? | followers
                     """)
     void questionsAboutAnySystem(String system, String text, String facts) {
-        var now = new DesignSession(
-                named(system),
-                List.of(act(CandidateAction.Kind.BEGIN, Map.of("level", "senior"))),
-                DesignMessageMatcherTest::noRun);
-        assertThat(DesignMessageMatcher.fields(TestModels.WORDS_ALONE, text, now))
-                .containsEntry("facts", facts);
+        var now = replay(named(system), Begin.plain(Level.SENIOR, "", ""));
+        assertThat(facts(text, now)).isEqualTo(facts);
     }
 
     @Test
     void readReplicasAreNoStandbyCache() {
-        DesignSession dive = after(act(CandidateAction.Kind.GO, Map.of("step", "deep-dive")));
+        DesignSession dive =
+                replay(SHORTENER, Begin.plain(Level.SENIOR, "", ""), new DesignEvent.Go(DesignPhase.DEEP_DIVE));
         String text = "All redirects hit the database, 7000/s, and it can only do about 3200/s so most"
                 + " fail. I'd add read replicas and coalesce requests.";
-        assertThat(DesignMessageMatcher.fields(TestModels.WORDS_ALONE, text, dive)
-                        .get("reply"))
+        assertThat(DesignMessageMatcher.match(TestModels.WORDS_ALONE, text, dive)
+                        .reply())
                 .startsWith("How many connections");
     }
 
     @Test
     void aCopyOfAllKeysIsNotTakenForNegativeCaching() {
-        var dive = new DesignSession(
-                named("rate-limiter"),
-                List.of(act(CandidateAction.Kind.BEGIN, Map.of("drawing", "components: {}", "dive", "unknown-keys"))),
-                DesignMessageMatcherTest::noRun);
+        var dive = replay(named("rate-limiter"), Begin.plain(Level.SENIOR, "components: {}", "unknown-keys"));
         String text = "Keep all 7,500 valid keys and their plans in memory on each limiter, refreshed in"
                 + " the background, and reject any key that is not in that copy.";
-        assertThat(DesignMessageMatcher.fields(TestModels.WORDS_ALONE, text, dive)
-                        .get("reply"))
+        assertThat(DesignMessageMatcher.match(TestModels.WORDS_ALONE, text, dive)
+                        .reply())
                 .startsWith("How does a new customer");
     }
 }

@@ -3,6 +3,8 @@ package onsite.design;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import onsite.coach.memory.Rating;
+import onsite.coach.mock.Scorecard;
 import onsite.exercise.interview.Grade;
 
 /// An interview's score, out of 20. The design has to work first; then every point comes from a measurement. Free text
@@ -74,6 +76,14 @@ public record DesignScorecard(
 
     public int points() {
         return rows.stream().mapToInt(Row::points).sum();
+    }
+
+    Rating rating() {
+        return switch (Scorecard.vote(points(), true)) {
+            case STRONG_YES -> Rating.EASY;
+            case YES -> Rating.GOOD;
+            case NO, STRONG_NO -> 2 * points() >= Scorecard.MOST ? Rating.HARD : Rating.AGAIN;
+        };
     }
 
     /// Returns 0 for a topic that wasn't scored.

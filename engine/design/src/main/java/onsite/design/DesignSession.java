@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import onsite.catalog.yaml.ErrorSink;
-import onsite.design.EstimateGrades.Grade;
-import onsite.exercise.Identified;
+import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionState;
+import onsite.coach.session.Timed;
+import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 
-/// The current state of one interview, rebuilt by replaying its [CandidateAction]s. The [Interviewer]'s lines are
+/// The current state of one interview, rebuilt by replaying its [DesignEvent]s. The [Interviewer]'s lines are
 /// derived from them.
-public final class DesignSession {
+public final class DesignSession implements SessionState {
+    private static final int MINUTES_MAX = 600;
+
     private final DesignInterview interview;
-    private final Function<String, SimulationOutcome> outcomes;
-    private final CandidateAction first;
+    private final DesignEvent.Begin first;
+    private final Instant began;
     private final Level level;
     private final SystemScale scale;
     private final Interviewer interviewer;
@@ -41,7 +44,8 @@ public final class DesignSession {
     private Optional<Known> beforeDrawing = Optional.empty();
     private Optional<DiveRun> atPeak = Optional.empty();
     private Optional<DeepDive> current = Optional.empty();
-    private boolean isOver;
+    private Optional<DesignEvent.End> end = Optional.empty();
+    private Optional<Grade> guess = Optional.empty();
 
     /// One line of the transcript.
     ///
@@ -54,86 +58,70 @@ public final class DesignSession {
     }
 
     /// @param predicted the candidate's predictions, by metric name
-    public record DiveRun(Map<String, String> predicted, SimulationOutcome outcome, Instant at) {
-        /// The field with the hint about a [PathRequirement] that the design didn't meet.
-        public static final String UNMET = "unmet";
-
-        public DiveRun {
-            predicted = Map.copyOf(predicted);
-        }
-
-        public String unmet() {
-            return predicted.getOrDefault(UNMET, "");
-        }
-    }
+    /// @param unmet a hint about a [PathRequirement] that the design didn't meet, or empty
+    public record DiveRun(Map<String, String> predicted, SimulationOutcome outcome, String unmet, Instant at) {}
 
     /// A snapshot of the candidate's questions and estimates.
     private record Known(Set<String> asked, Map<String, String> estimates, Instant at) {}
 
-    /// @param acts not empty; the first begins the interview
-    /// @param outcomes parses the `outcome` field
-    public DesignSession(
-            DesignInterview interview, List<CandidateAction> acts, Function<String, SimulationOutcome> outcomes) {
+    /// @param events the first must be a [DesignEvent.Begin]
+    public DesignSession(DesignInterview interview, List<Timed<DesignEvent>> events) {
         this.interview = interview;
-        this.outcomes = outcomes;
-        first = acts.getFirst();
-        level = Level.of(first.get("level")).orElse(Level.SENIOR);
-        scale = interview.scale(level).with(ScaleRandomizer.read(first.words("numbers")));
+        first = (DesignEvent.Begin) events.getFirst().event();
+        began = events.getFirst().at();
+        level = first.level().orElse(Level.SENIOR);
+        scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
         interviewer = new Interviewer(interview, level, scale);
         spoken = new FreeTextAnswers(interview);
         walkthrough = new WalkthroughQuiz(
                 interview.walkthrough().stream()
-                        .filter(it -> first.words("walkthrough").contains(it.id()))
+                        .filter(it -> first.walkthrough().contains(it.id()))
                         .toList(),
-                first.get("seed").hashCode());
-        latest = first.at();
-        drawing = first.get("drawing");
+                first.seed().hashCode());
+        latest = began;
+        drawing = first.drawing();
         if (isRepair()) {
             step = DesignPhase.DESIGN;
-            current = interview.dive(first.get("dive"));
+            current = interview.dive(first.dive());
             interviewer.say(
                     current.map(dive -> fitted(dive).ask() + " ").orElse("") + "Fix your design first.", latest);
         } else {
             interviewer.say(interview.opening(), latest);
         }
-        acts.stream().skip(1).forEach(this::follow);
+        events.stream().forEach(this::follow);
     }
 
-    private void follow(CandidateAction act) {
-        latest = isOver ? latest : act.at();
-        switch (act.kind()) {
-            case BEGIN, ANSWER -> {}
-            case SAY -> talk(act);
-            case ESTIMATE -> {
-                estimates.put(act.get("id"), act.get("text"));
+    private void follow(Timed<DesignEvent> timed) {
+        latest = isOver() ? latest : timed.at();
+        switch (timed.event()) {
+            case DesignEvent.Begin _ -> {}
+            case DesignEvent.Say message -> talk(message);
+            case DesignEvent.Estimate(String id, String text) -> {
+                estimates.put(id, text);
                 interviewer.noticeSlips(grades(), () -> groundwork(estimates), latest);
             }
-            case DRAW -> draw(act.get("text"));
-            case NOTE, GUESS, END -> {
-                written.putAll(act.fields());
-                isOver |= act.kind() == CandidateAction.Kind.END;
-            }
-            case GO -> Identified.of(DesignPhase.class, act.get("step")).ifPresent(this::go);
-            case CHOOSE ->
-                walkthrough.hear(act).ifPresent(answer -> {
+            case DesignEvent.Draw(String text) -> draw(text);
+            case DesignEvent.Note(String api, String data) -> written.putAll(Map.of("api", api, "data", data));
+            case DesignEvent.Go(DesignPhase to) -> go(to);
+            case DesignEvent.Choose choice ->
+                walkthrough.hear(choice).ifPresent(answer -> {
                     interviewer.hearChoice(answer, latest);
                     next();
                 });
-            case RUN -> ran(act);
-            case NEXT -> {
+            case DesignEvent.Run run -> ran(run);
+            case DesignEvent.Next _ -> {
                 current.ifPresent(dive -> passed.add(dive.id()));
                 next();
             }
-            case MEASURE ->
-                act.fields().keySet().stream()
-                        .filter(key -> !key.equals(CandidateAction.KIND))
-                        .forEach(key -> measured.put(key, outcomes.apply(act.get(key))));
+            case DesignEvent.Measure measure -> measured.putAll(measure.outcomes());
+            case DesignEvent.End ended -> end = Optional.of(ended);
+            case DesignEvent.Guess guessed -> guess = Optional.of(guessed.guess());
         }
     }
 
-    private void talk(CandidateAction act) {
-        String text = act.get("text");
-        boolean isStatement = act.words("facts").isEmpty() && !text.contains("?");
+    private void talk(DesignEvent.Say message) {
+        String text = message.text();
+        boolean isStatement = message.facts().isEmpty() && !text.contains("?");
         Optional<DeepDive> open = current.filter(
                         dive -> step == DesignPhase.DEEP_DIVE && dive.event().isEmpty())
                 .filter(dive -> !isAnswered(dive));
@@ -149,12 +137,12 @@ public final class DesignSession {
                 written.merge(question, text, (old, more) -> old + "\n" + more);
             }
             String strong = open.map(DeepDive::strong).orElse(String.join(" ", interview.tradeOffs()));
-            interviewer.hearAnswer(act, heard, strong);
+            interviewer.hearAnswer(text, heard, strong, latest);
         } else if (spoken.isQuestion(text)) {
-            asked.addAll(act.words("facts"));
-            interviewer.hear(act);
+            asked.addAll(message.facts());
+            interviewer.hear(message, latest);
         } else {
-            interviewer.hearGibberish(act);
+            interviewer.hearGibberish(text, latest);
         }
     }
 
@@ -178,7 +166,7 @@ public final class DesignSession {
         // Interviews without randomized numbers predate this check.
         if (beginsDrawing
                 && beforeDrawing.isEmpty()
-                && !first.get("numbers").isEmpty()
+                && !first.numbers().isEmpty()
                 && interviewer.doubts(groundwork(estimates), latest)) {
             step = DesignPhase.ESTIMATE;
             return;
@@ -220,9 +208,9 @@ public final class DesignSession {
         interviewer.say(current.map(this::fitted).map(DeepDive::ask).orElse(Interviewer.WRAP_UP), latest);
     }
 
-    private void ran(CandidateAction act) {
-        var run = new DiveRun(act.fields(), outcomes.apply(act.get("outcome")), act.at());
-        Optional<DeepDive> dive = interview.dive(act.get("dive"));
+    private void ran(DesignEvent.Run event) {
+        var run = new DiveRun(event.predicted(), event.outcome(), event.unmet(), latest);
+        Optional<DeepDive> dive = interview.dive(event.dive());
         if (dive.isEmpty()) {
             atPeak = Optional.of(run);
             return;
@@ -270,13 +258,12 @@ public final class DesignSession {
     }
 
     /// Grades the candidate's estimates, as far as they can be evaluated.
-    public List<Grade> grades() {
+    public List<EstimateGrades.Grade> grades() {
         return EstimateGrades.ofTexts(interview, scale, estimates);
     }
 
     private RequiredEstimates groundwork(Map<String, String> texts) {
-        return RequiredEstimates.of(
-                interview, scale, texts, !first.get("groundwork").isEmpty());
+        return RequiredEstimates.of(interview, scale, texts, first.groundwork());
     }
 
     RequiredEstimates groundwork() {
@@ -309,7 +296,7 @@ public final class DesignSession {
         return DiagramShapes.of(drawing).map(shapes -> !shapes.isEmpty()).orElse(true);
     }
 
-    /// Runs all scored simulations on the current design, for [CandidateAction.Kind#MEASURE]. Takes seconds. Empty
+    /// Runs all scored simulations on the current design, for [DesignEvent.Measure]. Takes seconds. Empty
     /// if the design can't run.
     public Map<String, SimulationOutcome> measure() {
         List<DeepDive> faults = interview.faults().stream()
@@ -379,7 +366,7 @@ public final class DesignSession {
 
     /// Returns an ungraded note, or an empty string.
     ///
-    /// @param what `api`, `data`, `trade-offs`, `guess`, or a field of [CandidateAction.Kind#END]
+    /// @param what `api`, `data`, or `trade-offs`
     public String written(String what) {
         return written.getOrDefault(what, "");
     }
@@ -400,20 +387,38 @@ public final class DesignSession {
 
     /// Whether this session fixes the design of a finished interview.
     public boolean isRepair() {
-        return !first.get("drawing").isEmpty();
+        return !first.drawing().isEmpty();
     }
 
-    /// Returns the mock round that this interview belongs to, or an empty string.
-    public String round() {
-        return first.get("round");
+    @Override
+    public String mockRound() {
+        return first.round();
     }
 
+    @Override
     public boolean isOver() {
-        return isOver;
+        return end.isPresent();
+    }
+
+    /// The points that were stored at the end; empty if it ended without a measurement.
+    public String storedPoints() {
+        return end.map(DesignEvent.End::points).orElse("");
+    }
+
+    @Override
+    public Optional<Grade> guess() {
+        return guess;
+    }
+
+    @Override
+    public SessionResult result() {
+        DesignScorecard marks = DesignScorecard.of(this);
+        Duration spent = Duration.ofMinutes(Math.clamp(used(latest).toMinutes(), 1, MINUTES_MAX));
+        return new SessionResult(marks.points(), marks.vote(), marks.headline(), marks.rating(), "", spent, latest);
     }
 
     public Instant began() {
-        return first.at();
+        return began;
     }
 
     /// The time of the candidate's last action, at most the end of the interview.
@@ -422,6 +427,6 @@ public final class DesignSession {
     }
 
     public Duration used(Instant now) {
-        return Duration.between(began(), isOver ? latest : now);
+        return Duration.between(began(), isOver() ? latest : now);
     }
 }

@@ -66,21 +66,21 @@ final class Interviewer {
     }
 
     /// Asks the candidate to rephrase, without answering or suggesting a question, so gibberish earns nothing.
-    void hearGibberish(CandidateAction act) {
-        lines.add(new Line(true, act.get("text"), act.at(), List.of()));
-        say(AGAIN, act.at());
+    void hearGibberish(String text, Instant at) {
+        lines.add(new Line(true, text, at, List.of()));
+        say(AGAIN, at);
     }
 
     /// @param strong the model answer
-    void hearAnswer(CandidateAction act, FreeTextAnswers.Heard heard, String strong) {
-        lines.add(new Line(true, act.get("text"), act.at(), List.of()));
+    void hearAnswer(String text, FreeTextAnswers.Heard heard, String strong, Instant at) {
+        lines.add(new Line(true, text, at, List.of()));
         say(
                 switch (heard) {
                     case ANSWER -> compared.add(strong) ? "Compare that with a strong answer: " + strong : NOTED;
                     case GIBBERISH -> AGAIN;
                     case GIBBERISH_AGAIN -> "I still can't follow you. Let's move on.";
                 },
-                act.at());
+                at);
     }
 
     void hearChoice(WalkthroughQuiz.Answer answer, Instant at) {
@@ -97,25 +97,25 @@ final class Interviewer {
                 at);
     }
 
-    void hear(CandidateAction act) {
-        lines.add(new Line(true, act.get("text"), act.at(), List.of()));
-        List<HiddenFact> facts = facts(fact -> act.words("facts").contains(fact.id()));
-        List<String> choices = facts(fact -> act.words("maybe").contains(fact.id())).stream()
+    void hear(DesignEvent.Say message, Instant at) {
+        lines.add(new Line(true, message.text(), at, List.of()));
+        List<HiddenFact> facts = facts(fact -> message.facts().contains(fact.id()));
+        List<String> choices = facts(fact -> message.maybe().contains(fact.id())).stream()
                 .map(fact -> fact.asks().getFirst())
                 .toList();
         if (!facts.isEmpty()) {
-            say(answers(facts), act.at());
-        } else if (!act.get("reply").isEmpty()) {
-            say(objections.add(act.get("reply")) ? act.get("reply") : NOTED, act.at());
+            say(answers(facts), at);
+        } else if (!message.reply().isEmpty()) {
+            say(objections.add(message.reply()) ? message.reply() : NOTED, at);
         } else if (!choices.isEmpty()) {
             String text = choices.size() == 1 ? "Do you mean this?" : "Which do you mean?";
-            lines.add(new Line(false, text, act.at(), choices));
+            lines.add(new Line(false, text, at, choices));
         } else {
             say(
-                    act.get("text").contains("?")
+                    message.text().contains("?")
                             ? "I don't have an answer for that. Ask it another way, or tell me what you're assuming."
                             : NOTED,
-                    act.at());
+                    at);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 
 /// Randomizes an interview's scale, so that the last debrief doesn't give away the answer.
@@ -85,8 +86,8 @@ public final class ScaleRandomizer {
     }
 
     /// Parses a serialized scale, skipping malformed entries.
-    static Map<String, Double> read(List<String> words) {
-        return words.stream()
+    static Map<String, Double> read(String text) {
+        return Stream.of(text.split(" "))
                 .filter(word -> word.matches("[a-z-]+=\\d{1,15}(\\.\\d+)?"))
                 .map(word -> word.split("=", 2))
                 .collect(Collectors.toMap(it -> it[0], it -> Double.valueOf(it[1]), (a, _) -> a));

@@ -60,9 +60,9 @@ public final class WalkthroughQuiz {
     }
 
     /// Only the first answer to a question counts.
-    Optional<Answer> hear(CandidateAction act) {
-        Optional<Answer> answer = open().filter(it -> it.id().equals(act.get("id")))
-                .map(it -> new Answer(it, act.get("text"), !act.get("right").isEmpty()));
+    Optional<Answer> hear(DesignEvent.Choose choice) {
+        Optional<Answer> answer = open().filter(it -> it.id().equals(choice.id()))
+                .map(it -> new Answer(it, choice.text(), choice.right()));
         answer.ifPresent(it -> answers.put(it.question().id(), it));
         return answer;
     }

@@ -1,4 +1,4 @@
-/// System design interviews. An interview is event-sourced: [DesignSession] replays its [CandidateAction]s, and the
+/// System design interviews. An interview is event-sourced: [DesignSession] replays its [DesignEvent]s, and the
 /// [Interviewer] replies to them.
 ///
 /// - [ScaleRandomizer] randomizes each interview's numbers, and [ReferenceDesign] sizes the reference design for them.

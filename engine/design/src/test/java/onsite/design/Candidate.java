@@ -3,12 +3,11 @@ package onsite.design;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.design.DesignSession.DiveRun;
+import onsite.coach.session.Timed;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 
@@ -17,14 +16,13 @@ final class Candidate {
     static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
 
     private final DesignInterview interview;
-    private final List<CandidateAction> acts = new ArrayList<>();
-    private final List<SimulationOutcome> outcomes = new ArrayList<>();
+    private final List<Timed<DesignEvent>> acts = new ArrayList<>();
     private Instant now = Instant.EPOCH;
 
     /// @param numbers those that differ from a senior's own
     Candidate(String design, String numbers) {
         interview = interview(design);
-        does(CandidateAction.Kind.BEGIN, Map.of("level", "senior", "numbers", numbers, "groundwork", "yes"));
+        does(new DesignEvent.Begin(design, Optional.of(Level.SENIOR), numbers, "", true, List.of(), "", "", ""));
     }
 
     /// With a senior's own numbers, and the budget that they get.
@@ -34,22 +32,18 @@ final class Candidate {
 
     /// In an interview that also asks how the design works.
     Candidate withWalkthrough(int seed) {
-        var fields = new HashMap<>(acts.removeFirst().fields());
-        fields.put("seed", String.valueOf(seed));
-        fields.put(
-                "walkthrough",
-                String.join(
-                        " ",
-                        interview.walkthrough().stream()
-                                .map(WalkthroughQuiz.Question::id)
-                                .toList()));
-        return does(CandidateAction.Kind.BEGIN, fields);
+        var first = (DesignEvent.Begin) acts.removeFirst().event();
+        List<String> questions = interview.walkthrough().stream()
+                .map(WalkthroughQuiz.Question::id)
+                .toList();
+        return does(new DesignEvent.Begin(
+                first.design(), first.level(), first.numbers(), String.valueOf(seed), true, questions, "", "", ""));
     }
 
     Candidate chooses(boolean right) {
         WalkthroughQuiz.Question open = now().walkthrough().open().orElseThrow();
         String text = right ? open.right() : open.wrong().getFirst().say();
-        return does(CandidateAction.Kind.CHOOSE, Map.of("id", open.id(), "text", text, "right", right ? "yes" : ""));
+        return does(new DesignEvent.Choose(open.id(), text, right));
     }
 
     static DesignInterview interview(String design) {
@@ -65,7 +59,7 @@ final class Candidate {
     }
 
     DesignSession now() {
-        return new DesignSession(interview, acts, number -> outcomes.get(Integer.parseInt(number)));
+        return new DesignSession(interview, acts);
     }
 
     Candidate at(int minute) {
@@ -73,17 +67,21 @@ final class Candidate {
         return this;
     }
 
-    Candidate does(CandidateAction.Kind kind, Map<String, String> fields) {
-        acts.add(new CandidateAction(kind, fields, now));
+    Candidate does(DesignEvent event) {
+        acts.add(new Timed<>(event, now));
         return this;
     }
 
+    Candidate says(String text) {
+        return does(new DesignEvent.Say(text, List.of(), List.of(), ""));
+    }
+
     Candidate asks(String facts) {
-        return does(CandidateAction.Kind.SAY, Map.of("text", "?", "facts", facts));
+        return does(new DesignEvent.Say("?", facts.isEmpty() ? List.of() : List.of(facts.split(" ")), List.of(), ""));
     }
 
     Candidate estimates(String id, String text) {
-        return does(CandidateAction.Kind.ESTIMATE, Map.of("id", id, "text", text));
+        return does(new DesignEvent.Estimate(id, text));
     }
 
     /// Asks for every fact, and gets every estimate right.
@@ -102,11 +100,11 @@ final class Candidate {
     }
 
     Candidate goes(DesignPhase step) {
-        return does(CandidateAction.Kind.GO, Map.of("step", step.id()));
+        return does(new DesignEvent.Go(step));
     }
 
     Candidate draws(String text) {
-        return does(CandidateAction.Kind.DRAW, Map.of("text", text));
+        return does(new DesignEvent.Draw(text));
     }
 
     /// @param dive empty for the busiest hour
@@ -114,11 +112,8 @@ final class Candidate {
         CandidateDesign drawing = ReferenceDesign.read(now().drawing(), interview, now().scale());
         var trial = new DesignSimulator(interview, now().scale(), drawing);
         Optional<DeepDive> event = interview.dive(dive);
-        var fields = new HashMap<>(predicted);
-        fields.put("dive", dive);
-        fields.put("outcome", kept(event.map(trial::run).orElseGet(trial::peak)));
-        fields.put(DiveRun.UNMET, drawing.hint(event));
-        return does(CandidateAction.Kind.RUN, fields);
+        SimulationOutcome outcome = event.map(trial::run).orElseGet(trial::peak);
+        return does(new DesignEvent.Run(dive, outcome, drawing.hint(event), predicted));
     }
 
     /// Expects nothing to happen in either fault.
@@ -128,19 +123,12 @@ final class Candidate {
     }
 
     DesignScorecard ends() {
-        var fields = new HashMap<String, String>();
-        now().measure().forEach((key, outcome) -> fields.put(key, kept(outcome)));
-        return DesignScorecard.of(does(CandidateAction.Kind.MEASURE, fields)
-                .does(CandidateAction.Kind.END, Map.of())
+        return DesignScorecard.of(does(new DesignEvent.Measure(now().measure()))
+                .does(new DesignEvent.End(""))
                 .now());
     }
 
     String heard() {
         return now().lines().getLast().text();
-    }
-
-    private String kept(SimulationOutcome outcome) {
-        outcomes.add(outcome);
-        return String.valueOf(outcomes.size() - 1);
     }
 }

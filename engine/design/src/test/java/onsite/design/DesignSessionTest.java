@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.coach.session.Timed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,23 +79,22 @@ class DesignSessionTest {
 
     @Test
     void anInterviewerWhoNeverAskedForCalculationsAcceptsALoadThatIsClose() {
-        List<CandidateAction> acts = List.of(
-                new CandidateAction(CandidateAction.Kind.BEGIN, Map.of("numbers", "links=3000000"), Instant.EPOCH),
-                new CandidateAction(
-                        CandidateAction.Kind.ESTIMATE, Map.of("id", "requests", "text", "6000"), Instant.EPOCH),
-                new CandidateAction(CandidateAction.Kind.GO, Map.of("step", "design"), Instant.EPOCH));
-        var now = new DesignSession(candidate.now().interview(), acts, _ -> {
-            throw new AssertionError("Nothing ran.");
-        });
+        Stream<DesignEvent> events = Stream.of(
+                new DesignEvent.Begin("", Optional.empty(), "links=3000000", "", false, List.of(), "", "", ""),
+                new DesignEvent.Estimate("requests", "6000"),
+                new DesignEvent.Go(DesignPhase.DESIGN));
+        var now = new DesignSession(
+                candidate.now().interview(),
+                events.map(event -> new Timed<>(event, Instant.EPOCH)).toList());
         assertThat(now.step()).isEqualTo(DesignPhase.DESIGN);
         assertThat(now.didGroundwork()).isTrue();
     }
 
     @Test
     void aFollowUpQuestionComesOnce() {
-        Map<String, String> said = Map.of("text", "We add replicas.", "reply", "How many?");
-        assertThat(candidate.does(CandidateAction.Kind.SAY, said).heard()).isEqualTo("How many?");
-        assertThat(candidate.does(CandidateAction.Kind.SAY, said).heard()).isEqualTo("Noted. Go on.");
+        var said = new DesignEvent.Say("We add replicas.", List.of(), List.of(), "How many?");
+        assertThat(candidate.does(said).heard()).isEqualTo("How many?");
+        assertThat(candidate.does(said).heard()).isEqualTo("Noted. Go on.");
     }
 
     @Test
@@ -132,10 +134,10 @@ class DesignSessionTest {
         candidate.prepares();
         finishes(DESIGN.formatted(6, 2));
         for (int i = 0; i < 3; i++) {
-            candidate.does(CandidateAction.Kind.NEXT, Map.of());
+            candidate.does(new DesignEvent.Next());
         }
         DeepDive dive = candidate.now().current().orElseThrow();
-        candidate.does(CandidateAction.Kind.SAY, Map.of("text", "Random codes never collide."));
+        candidate.says("Random codes never collide.");
         assertThat(candidate.heard()).isEqualTo("Compare that with a strong answer: " + dive.strong());
         assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
     }

@@ -30,13 +30,13 @@ class UnearnedPointsTest {
     private final Candidate candidate = new Candidate("url-shortener", "links=200000 budget=5500");
 
     private Candidate says(String text) {
-        return candidate.does(CandidateAction.Kind.SAY, Map.of("text", text));
+        return candidate.says(text);
     }
 
     private void getsToTheQuestionInWords() {
         candidate.prepares().draws(PLAIN).goes(DesignPhase.DEEP_DIVE);
         for (int i = 0; i < 3; i++) {
-            candidate.does(CandidateAction.Kind.NEXT, Map.of());
+            candidate.does(new DesignEvent.Next());
         }
     }
 
@@ -50,11 +50,11 @@ class UnearnedPointsTest {
 
     @Test
     void nonsenseGetsNeitherASuggestionNorAnAnswer() {
-        candidate.does(CandidateAction.Kind.SAY, Map.of("text", "banana peak banana?", "maybe", "peak"));
+        candidate.does(new DesignEvent.Say("banana peak banana?", List.of(), List.of("peak"), ""));
         assertThat(candidate.now().lines().getLast().choices()).isEmpty();
-        candidate.does(CandidateAction.Kind.SAY, Map.of("text", "how fast banana redirect?", "facts", "latency"));
+        candidate.does(new DesignEvent.Say("how fast banana redirect?", List.of("latency"), List.of(), ""));
         assertThat(candidate.now().confirmed()).isEmpty();
-        candidate.does(CandidateAction.Kind.SAY, Map.of("text", "Peak?", "maybe", "peak"));
+        candidate.does(new DesignEvent.Say("Peak?", List.of(), List.of("peak"), ""));
         assertThat(candidate.now().lines().getLast().choices()).hasSize(1);
     }
 

@@ -46,7 +46,7 @@ class WalkthroughQuizTest {
 
     @Test
     void skippingTheQuestionsDoesNotGetAroundThem() {
-        Candidate candidate = drawn().does(CandidateAction.Kind.NEXT, Map.of());
+        Candidate candidate = drawn().does(new DesignEvent.Next());
         assertThat(candidate.now().current()).isEmpty();
         DesignScorecard marks = candidate.goes(DesignPhase.WRAP_UP).ends();
         assertThat(marks.points()).isEqualTo(3);
@@ -57,7 +57,7 @@ class WalkthroughQuizTest {
     void aWrongAnswerHearsWhatGoesWrongAndCannotBeTakenBack() {
         Candidate candidate = drawn().chooses(false);
         assertThat(candidate.now().lines()).anyMatch(line -> line.text().startsWith("A click only has the code"));
-        candidate.does(CandidateAction.Kind.CHOOSE, Map.of("id", "shard", "text", "x", "right", "yes"));
+        candidate.does(new DesignEvent.Choose("shard", "x", true));
         assertThat(candidate.now().walkthrough().right()).isZero();
     }
 

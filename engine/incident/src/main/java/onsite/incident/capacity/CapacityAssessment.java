@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import onsite.coach.memory.Rating;
 import onsite.incident.shift.DebriefPhrases;
-import onsite.incident.shift.DrillRating;
 
 /// The grade for a capacity answer, based on load test runs.
 ///
 /// @param level empty if the runs are inconclusive
 /// @param sentences the measurements, then the explanation
-public record CapacityAssessment(String headline, List<String> sentences, Optional<DrillRating.Level> level) {
+public record CapacityAssessment(String headline, List<String> sentences, Optional<Rating> level) {
 
     /// The allowed relative error of a prediction.
     private static final double TOLERANCE = 0.15;
@@ -66,7 +66,7 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
             return new CapacityAssessment(
                     at.meetsObjective() ? "The shop can take more than you think" : "The shop can't take that many",
                     sentences,
-                    Optional.of(DrillRating.Level.AGAIN));
+                    Optional.of(Rating.AGAIN));
         }
         int earliest = (int) Math.floor(months(at.setup().load()));
         int latest = (int) Math.ceil(months(above.setup().load()));
@@ -78,7 +78,7 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
         return new CapacityAssessment(
                 right ? "You found the limit, and when you'll hit it" : "You found the limit, but not the month",
                 sentences,
-                Optional.of(right ? DrillRating.Level.GOOD : DrillRating.Level.HARD));
+                Optional.of(right ? Rating.GOOD : Rating.HARD));
     }
 
     private static CapacityAssessment predictions(List<Integer> answer, List<LoadTestResult> runs) {
@@ -103,10 +103,7 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
                                 ? "None of your predictions was close"
                                 : close + " of your 3 predictions " + (close == 1 ? "was" : "were") + " close",
                 sentences,
-                Optional.of(
-                        close == runs.size()
-                                ? DrillRating.Level.GOOD
-                                : close == 2 ? DrillRating.Level.HARD : DrillRating.Level.AGAIN));
+                Optional.of(close == runs.size() ? Rating.GOOD : close == 2 ? Rating.HARD : Rating.AGAIN));
     }
 
     private static CapacityAssessment pool(List<LoadTestResult> runs) {
@@ -124,12 +121,12 @@ public record CapacityAssessment(String headline, List<String> sentences, Option
                         .formatted(CapacityExercise.POOL_LOAD));
         if (!runs.getFirst().meetsObjective()) {
             return new CapacityAssessment(
-                    "Your pool is too small when a server dies", sentences, Optional.of(DrillRating.Level.AGAIN));
+                    "Your pool is too small when a server dies", sentences, Optional.of(Rating.AGAIN));
         }
         boolean smallest = runs.size() == 1 || !runs.getLast().meetsObjective();
         return new CapacityAssessment(
                 smallest ? "That's the smallest pool that holds" : "Your pool holds, but so does a smaller one",
                 sentences,
-                Optional.of(smallest ? DrillRating.Level.GOOD : DrillRating.Level.HARD));
+                Optional.of(smallest ? Rating.GOOD : Rating.HARD));
     }
 }

@@ -1,10 +1,16 @@
 package onsite.incident.shift;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import onsite.coach.memory.Rating;
+import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionState;
+import onsite.coach.session.Timed;
+import onsite.exercise.interview.Grade;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.AnticipatedAction;
 import onsite.incident.drill.Drill;
@@ -13,7 +19,7 @@ import onsite.incident.drill.Signal;
 
 /// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
 /// from the drill's file. The interviewer's lines are derived from the stored entries.
-public final class DrillConversation {
+public final class DrillConversation implements SessionState {
 
     private static final int FOLLOW_UPS = 2;
 
@@ -30,6 +36,7 @@ public final class DrillConversation {
 
     private final Drill drill;
     private final List<ShiftEvent> entries;
+    private final Instant latest;
     private final List<Line> lines = new ArrayList<>();
     private final List<Signal> heard = new ArrayList<>();
     private final List<OperatorAction> actions = new ArrayList<>();
@@ -38,9 +45,10 @@ public final class DrillConversation {
     private Optional<ShiftEvent> cause = Optional.empty();
     private boolean askedBeforeFix;
 
-    public DrillConversation(Drill drill, List<ShiftEvent> entries) {
+    public DrillConversation(Drill drill, List<Timed<ShiftEvent>> events) {
         this.drill = drill;
-        this.entries = List.copyOf(entries);
+        entries = events.stream().map(Timed::event).toList();
+        latest = events.getLast().at();
         reply(
                 "You're on call for an online tea shop. It has a catalog service, orders, payments, a mailer and one database. A colleague left you this note: “"
                         + drill.handover().strip().replace('\n', ' ')
@@ -169,7 +177,7 @@ public final class DrillConversation {
         return List.copyOf(lines);
     }
 
-    public Optional<ShiftEvent> last(ShiftEvent.Type type) {
+    private Optional<ShiftEvent> last(ShiftEvent.Type type) {
         return entries.reversed().stream().filter(entry -> entry.type() == type).findFirst();
     }
 
@@ -177,6 +185,31 @@ public final class DrillConversation {
         return cause.isPresent();
     }
 
+    @Override
+    public String mockRound() {
+        return entries.getFirst().get("round");
+    }
+
+    @Override
+    public Optional<Grade> guess() {
+        return last(ShiftEvent.Type.GUESS).flatMap(entry -> Grade.of(entry.get("guess")));
+    }
+
+    @Override
+    public SessionResult result() {
+        var score = new DrillConversationScore(this);
+        int seconds = Math.min(entries.getLast().second(), 120 * drill.minutes());
+        return new SessionResult(
+                score.points(),
+                score.vote(),
+                List.of(score.headline()),
+                standing().level(),
+                standing().reason(),
+                DrillRating.practiceTime(seconds),
+                latest);
+    }
+
+    @Override
     public boolean isOver() {
         return last(ShiftEvent.Type.END).isPresent();
     }
@@ -231,7 +264,7 @@ public final class DrillConversation {
     /// Returns the unmet conditions for a strong yes, other than points.
     public List<String> lacks() {
         List<String> lacks = new ArrayList<>();
-        if (standing().level() != DrillRating.Level.EASY) {
+        if (standing().level() != Rating.EASY) {
             lacks.add("a complete diagnosis");
             lacks.add("a repair without detours");
         }

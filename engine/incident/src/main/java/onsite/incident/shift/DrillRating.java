@@ -1,5 +1,8 @@
 package onsite.incident.shift;
 
+import java.time.Duration;
+import onsite.coach.memory.Rating;
+
 /// The inputs to a drill's rating, with a running shop or as a conversation.
 ///
 /// @param fine whether customers were fine in the end
@@ -16,26 +19,23 @@ public record DrillRating(
     /// With this many wasted actions, finding the right one was trial and error.
     static final int GUESSING = 3;
 
-    /// The same ratings as in the study plan.
-    public enum Level {
-        AGAIN,
-        HARD,
-        GOOD,
-        EASY
+    /// The time that counts as practice: between a minute and two hours.
+    public static Duration practiceTime(int seconds) {
+        return Duration.ofSeconds(Math.clamp(seconds, 60, 2 * 3600));
     }
 
     public boolean isGuessing() {
         return wasted >= GUESSING;
     }
 
-    public Level level() {
+    public Rating level() {
         if (!fine) {
-            return Level.AGAIN;
+            return Rating.AGAIN;
         }
         if (!fixed || !named || !proven || isGuessing() || harmful > 1) {
-            return Level.HARD;
+            return Rating.HARD;
         }
-        return harmful == 0 && wasted <= 1 && !slow && blind <= 1 ? Level.EASY : Level.GOOD;
+        return harmful == 0 && wasted <= 1 && !slow && blind <= 1 ? Rating.EASY : Rating.GOOD;
     }
 
     /// The reason for the level.

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import onsite.coach.memory.Rating;
 import onsite.incident.drill.ShopService;
-import onsite.incident.shift.DrillRating;
 import org.junit.jupiter.api.Test;
 
 class CapacityAssessmentTest {
@@ -29,10 +29,10 @@ class CapacityAssessmentTest {
     @Test
     void theHighestLoadHasToHoldAndAQuarterMoreMustNot() {
         CapacityExercise study = CapacityExercise.HOW_MANY_CUSTOMERS;
-        assertThat(assess(study, List.of(18, 13), false, 3, 200).level()).contains(DrillRating.Level.GOOD);
-        assertThat(assess(study, List.of(18, 30), false, 0, 200).level()).contains(DrillRating.Level.HARD);
-        assertThat(assess(study, List.of(10, 2), false, 0, 0).level()).contains(DrillRating.Level.AGAIN);
-        assertThat(assess(study, List.of(22, 15), false, 4, 200).level()).contains(DrillRating.Level.AGAIN);
+        assertThat(assess(study, List.of(18, 13), false, 3, 200).level()).contains(Rating.GOOD);
+        assertThat(assess(study, List.of(18, 30), false, 0, 200).level()).contains(Rating.HARD);
+        assertThat(assess(study, List.of(10, 2), false, 0, 0).level()).contains(Rating.AGAIN);
+        assertThat(assess(study, List.of(22, 15), false, 4, 200).level()).contains(Rating.AGAIN);
     }
 
     @Test
@@ -54,13 +54,13 @@ class CapacityAssessmentTest {
     void aPoolIsOnlyTheSmallestIfOneConnectionLessFails() {
         assertThat(assess(CapacityExercise.SMALLEST_POOL, List.of(4), false, 0, 90)
                         .level())
-                .contains(DrillRating.Level.GOOD);
+                .contains(Rating.GOOD);
         assertThat(assess(CapacityExercise.SMALLEST_POOL, List.of(9), false, 0, 0)
                         .level())
-                .contains(DrillRating.Level.HARD);
+                .contains(Rating.HARD);
         assertThat(assess(CapacityExercise.SMALLEST_POOL, List.of(2), false, 90, 300)
                         .level())
-                .contains(DrillRating.Level.AGAIN);
+                .contains(Rating.AGAIN);
     }
 
     @Test

@@ -3,10 +3,13 @@ package onsite.incident.shift;
 import static onsite.incident.shift.Recording.paged;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.coach.memory.Rating;
+import onsite.coach.session.Timed;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.RootCause;
@@ -38,7 +41,7 @@ class ShiftEvaluationTest {
     void waitingForMinutesWithTheEvidenceCostsTheBestRating() {
         ShiftEvaluation findings = paged().pin("pool").pass(274, 6).fix().end();
         assertThat(findings.headline()).isEqualTo("You knew the cause 4 minutes before you acted");
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.GOOD);
+        assertThat(findings.standing().level()).isEqualTo(Rating.GOOD);
     }
 
     @Test
@@ -55,7 +58,7 @@ class ShiftEvaluationTest {
         ShiftEvaluation findings = paged().pin("quiet-error").pass(95, 6).fix().end("stopped", "small-pool");
         assertThat(findings.headline()).isEqualTo("You fixed it, but missed the cause");
         assertThat(findings.knew()).isEmpty();
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.HARD);
+        assertThat(findings.standing().level()).isEqualTo(Rating.HARD);
     }
 
     @Test
@@ -63,7 +66,7 @@ class ShiftEvaluationTest {
         ShiftEvaluation findings = paged().fix().pass(100, 0).pin("release").end();
         assertThat(findings.headline()).isEqualTo("You fixed it, and found the evidence afterward");
         assertThat(findings.standing().reason()).endsWith("The evidence came only after the fix.");
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.EASY);
+        assertThat(findings.standing().level()).isEqualTo(Rating.EASY);
     }
 
     @Test
@@ -113,7 +116,7 @@ class ShiftEvaluationTest {
                 .fix()
                 .pin("pool")
                 .end();
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.GOOD);
+        assertThat(findings.standing().level()).isEqualTo(Rating.GOOD);
         assertThat(findings.standing().reason())
                 .isEqualTo(
                         "You fixed it and named the cause, but it took 3 tries. One of your actions did no lasting good. The evidence came only after the fix.");
@@ -129,7 +132,7 @@ class ShiftEvaluationTest {
                 .fix()
                 .end();
         assertThat(findings.headline()).isEqualTo("You found the cause and fixed it");
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.EASY);
+        assertThat(findings.standing().level()).isEqualTo(Rating.EASY);
     }
 
     @Test
@@ -163,7 +166,7 @@ class ShiftEvaluationTest {
 
     @Test
     void aRightGuessWithoutEvidenceIsNotGood() {
-        assertThat(paged().pin("declined").fix().end().standing().level()).isEqualTo(DrillRating.Level.HARD);
+        assertThat(paged().pin("declined").fix().end().standing().level()).isEqualTo(Rating.HARD);
         ShiftEvaluation unpinned = paged().pin("pool")
                 .add(ShiftEvent.Type.UNPIN, "key", "pool")
                 .fix()
@@ -182,7 +185,7 @@ class ShiftEvaluationTest {
         for (ShiftEvaluation findings :
                 List.of(before.fix().end(), after.pass(20, 0).end())) {
             assertThat(findings.headline()).isEqualTo("You fixed it, but 3 of your 4 actions did no good");
-            assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.HARD);
+            assertThat(findings.standing().level()).isEqualTo(Rating.HARD);
         }
     }
 
@@ -200,7 +203,7 @@ class ShiftEvaluationTest {
         assertThat(restart.before()).contains(100);
         assertThat(restart.after()).contains(0);
         assertThat(findings.headline()).endsWith("before you did what helped");
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.EASY);
+        assertThat(findings.standing().level()).isEqualTo(Rating.EASY);
     }
 
     @Test
@@ -208,7 +211,7 @@ class ShiftEvaluationTest {
         ShiftEvaluation findings =
                 paged().pin("pool").act("restart orders", 6, 0).pass(15, 0).end();
         assertThat(findings.headline()).isEqualTo("You stopped before it was clearly over");
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.AGAIN);
+        assertThat(findings.standing().level()).isEqualTo(Rating.AGAIN);
     }
 
     @Test
@@ -218,7 +221,7 @@ class ShiftEvaluationTest {
                 .pass(70, 0)
                 .end("held", "connection-leak");
         assertThat(findings.headline()).isEqualTo("You stopped the symptoms, but not the cause");
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.HARD);
+        assertThat(findings.standing().level()).isEqualTo(Rating.HARD);
     }
 
     @Test
@@ -229,7 +232,7 @@ class ShiftEvaluationTest {
                 .fix()
                 .end();
         assertThat(findings.moves().getFirst().note()).isEqualTo("It made things worse: 12 of 27 page views failed.");
-        assertThat(findings.standing().level()).isEqualTo(DrillRating.Level.GOOD);
+        assertThat(findings.standing().level()).isEqualTo(Rating.GOOD);
     }
 
     @Test
@@ -322,15 +325,20 @@ class ShiftEvaluationTest {
                             cause.what().getFirst().choice().id(),
                             "since",
                             cause.since().getFirst())));
-            assertThat(new DrillConversation(drill, entries).standing().level())
+            assertThat(conversation(drill, entries).standing().level())
                     .as(drill.name())
-                    .isEqualTo(DrillRating.Level.EASY);
+                    .isEqualTo(Rating.EASY);
             var answer = new ShiftEvent(ShiftEvent.Type.SAY, 0, Map.of("text", "With an alert."));
             entries.add(answer);
-            assertThat(new DrillConversation(drill, entries).lacks())
-                    .containsExactly("an answer to every follow-up question");
+            assertThat(conversation(drill, entries).lacks()).containsExactly("an answer to every follow-up question");
             entries.add(answer);
-            assertThat(new DrillConversation(drill, entries).lacks()).isEmpty();
+            assertThat(conversation(drill, entries).lacks()).isEmpty();
         }
+    }
+
+    private static DrillConversation conversation(Drill drill, List<ShiftEvent> entries) {
+        return new DrillConversation(
+                drill,
+                entries.stream().map(entry -> new Timed<>(entry, Instant.EPOCH)).toList());
     }
 }

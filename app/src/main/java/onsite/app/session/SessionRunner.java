@@ -1,0 +1,184 @@
+package onsite.app.session;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.rounds.MockRoundLinker;
+import onsite.app.rounds.ResultGuessView;
+import onsite.app.rounds.RoundPlan;
+import onsite.app.session.SessionType.GuessStep;
+import onsite.app.session.SessionType.StartPage;
+import onsite.app.store.SubmissionId;
+import onsite.app.web.FormParams;
+import onsite.app.web.FormattedTime;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.app.web.Routes;
+import onsite.coach.session.SessionState;
+import onsite.exercise.Exercise;
+import onsite.exercise.interview.Grade;
+
+/// Serves one [SessionType]: `/KIND/SLUG` starts a session, and `/KIND/SLUG/ID` shows its room, then the guess, then
+/// the
+/// debrief.
+public final class SessionRunner<V, S extends SessionState> implements Routes {
+    private static final int RECENT = 20;
+
+    /// Handles a form of an open session.
+    public interface Action<V, S extends SessionState> {
+        /// @return the suffix of the redirect URL, such as `?at=feed`
+        String handle(Context request, Session<V, S> session);
+    }
+
+    private final AppContext app;
+    private final String kind;
+    private final SessionType<V, S> type;
+
+    /// @param kind the prefix of the exercises' ids
+    public SessionRunner(AppContext app, String kind, SessionType<V, S> type) {
+        this.app = app;
+        this.kind = kind;
+        this.type = type;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        type.startPage().ifPresent(page -> {
+            routes.get("/" + kind + "/{slug}", request -> showStart(request, page));
+            routes.post("/" + kind + "/{slug}", this::begin);
+            routes.get(path(""), this::show);
+        });
+        type.guessStep().ifPresent(step -> routes.post(path(step.path()), request -> guess(request, step)));
+        type.addActions(routes, this);
+    }
+
+    /// The route of a session, followed by `suffix`.
+    public String path(String suffix) {
+        return "/" + kind + "/{slug}/{id}" + suffix;
+    }
+
+    /// Adds a form's route. Once the session is over, it only redirects to the debrief.
+    public void post(RoutesConfig routes, String suffix, Action<V, S> action) {
+        routes.post(path(suffix), request -> {
+            Session<V, S> session = load(request);
+            String rest = session.state().isOver() ? "" : action.handle(request, session);
+            request.redirect(session.address() + rest, HttpStatus.SEE_OTHER);
+        });
+    }
+
+    /// Loads the session whose id is in the URL.
+    public Session<V, S> load(Context request) {
+        UserContext user = app.user(request);
+        return sessions(user, exercise(request, user)).get(request.pathParam("id"));
+    }
+
+    private Exercise exercise(Context request, UserContext user) {
+        return user.practice().exercises().named(kind, request.pathParam("slug"));
+    }
+
+    private SessionStore<V, S> sessions(UserContext user, Exercise exercise) {
+        return new SessionStore<>(type.format(exercise), user.journal(), app.clock(), Optional.of(mockRounds(user)));
+    }
+
+    private MockRoundLinker mockRounds(UserContext user) {
+        return app.rooms().apply(user.person());
+    }
+
+    private void showStart(Context request, StartPage<S> page) {
+        UserContext user = app.user(request);
+        Exercise exercise = exercise(request, user);
+        var recent = sessions(user, exercise)
+                .all()
+                .limit(RECENT)
+                .map(session -> attempt(session, page))
+                .toList();
+        Object view = page.view().apply(user, new SessionStartView<>(exercise, recent));
+        app.show(request, page.template(), exercise.name(), PageLayout.Section.PRACTICE, view);
+    }
+
+    private SessionStartView.Attempt<S> attempt(Session<V, S> session, StartPage<S> page) {
+        S state = session.state();
+        String summary = !state.isOver()
+                ? "Unfinished"
+                : pendingGuess(state).isPresent() ? "Ended" : page.summary().apply(state);
+        FormattedTime at = FormattedTime.of(session.began(), app.now(), app.zone());
+        return new SessionStartView.Attempt<>(session.address(), state, !state.isOver(), summary, at);
+    }
+
+    /// Starts a session. A mock round passes its id in the `round` query parameter.
+    public void begin(Context request) {
+        UserContext user = app.user(request);
+        request.redirect(begin(request, user, exercise(request, user)), HttpStatus.SEE_OTHER);
+    }
+
+    /// Returns the new session's URL.
+    public String begin(Context request, UserContext user, Exercise exercise) {
+        SessionStore<V, S> sessions = sessions(user, exercise);
+        Function<String, List<V>> first = type.begin(request, user, exercise, sessions);
+        SubmissionId id = SubmissionId.next(app.now(), app.random());
+        var item = new RoundPlan.Item(exercise.rounds().getFirst(), exercise.id(), exercise.minutes());
+        user.journal().inTransaction(() -> {
+            String round = Optional.ofNullable(request.queryParam("round"))
+                    .or(() -> Optional.of("").filter(_ -> type.isInterview()))
+                    .map(sender -> mockRounds(user)
+                            .enter(sender, item, sessions.address(id))
+                            .text())
+                    .orElse("");
+            sessions.begin(id, first.apply(round));
+        });
+        return sessions.address(id);
+    }
+
+    public void show(Context request) {
+        UserContext user = app.user(request);
+        Session<V, S> session = load(request);
+        S state = session.state();
+        Optional<GuessStep<V, S>> guess = pendingGuess(state);
+        if (!state.isOver()) {
+            type.showRoom(request, user, session);
+        } else if (guess.isPresent()) {
+            var view = ResultGuessView.hiring(
+                    guess.get().subject().apply(state),
+                    session.address() + guess.get().path());
+            app.show(
+                    request,
+                    "rounds/guess",
+                    "Debrief: " + exercise(request, user).name(),
+                    PageLayout.Section.MOCK,
+                    view);
+        } else {
+            reveal(user, state); // in case the guess never reached the mock round
+            type.showDebrief(request, user, session, mockRounds(user).onward(state.mockRound()));
+        }
+    }
+
+    private Optional<GuessStep<V, S>> pendingGuess(S state) {
+        return type.guessStep()
+                .filter(_ -> state.isOver()
+                        && !state.mockRound().isEmpty()
+                        && state.guess().isEmpty());
+    }
+
+    /// Only the first guess counts.
+    private void guess(Context request, GuessStep<V, S> step) {
+        Session<V, S> session = load(request);
+        Grade guess = Grade.of(FormParams.field(request, "guess"))
+                .orElseThrow(() -> new HttpErrorException(422, "No such grade", "Choose one of the four grades."));
+        if (session.state().isOver() && session.state().guess().isEmpty()) {
+            reveal(
+                    app.user(request),
+                    session.append(step.event().apply(session, guess)).state());
+        }
+        request.redirect(session.address(), HttpStatus.SEE_OTHER);
+    }
+
+    /// Lets other pages show the result, once the candidate has guessed it.
+    private void reveal(UserContext user, S state) {
+        state.guess().ifPresent(guess -> mockRounds(user).guessed(state.mockRound(), guess));
+    }
+}

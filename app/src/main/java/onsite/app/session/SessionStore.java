@@ -1,0 +1,111 @@
+package onsite.app.session;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.rounds.MockRoundLinker;
+import onsite.app.rounds.RoundItem;
+import onsite.app.store.ConversationLog;
+import onsite.app.store.ConversationLog.SessionEvent;
+import onsite.app.store.ConversationLog.StoredConversation;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Journal;
+import onsite.app.store.PracticeEntry;
+import onsite.app.store.SubmissionId;
+import onsite.app.web.HttpErrorException;
+import onsite.coach.session.SessionResult;
+import onsite.coach.session.SessionState;
+import onsite.coach.session.Timed;
+import onsite.exercise.ExerciseId;
+
+/// One person's sessions of one exercise.
+///
+/// @param mockRounds empty in a command, whose sessions never belong to a mock round
+public record SessionStore<V, S extends SessionState>(
+        Format<V, S> format, Journal journal, Clock clock, Optional<MockRoundLinker> mockRounds) {
+    /// How an exercise's sessions are stored and replayed.
+    ///
+    /// @param replay gets at least one event; empty if they're about another exercise
+    public record Format<V, S>(
+            ExerciseId exercise,
+            EntryKind<EntryKind.Fields> entries,
+            EventCodec<V> codec,
+            Function<List<Timed<V>>, Optional<S>> replay) {}
+
+    private ConversationLog log() {
+        return journal.conversations(format.entries());
+    }
+
+    String address(SubmissionId id) {
+        return ExerciseRegistry.address(format.exercise()) + "/" + id.text();
+    }
+
+    public Session<V, S> begin(SubmissionId id, List<V> first) {
+        log().begin(new StoredConversation(id, first.stream().map(this::stored).toList()));
+        return get(id.text());
+    }
+
+    private SessionEvent stored(V event) {
+        return new SessionEvent(format.codec().write(event), clock.instant());
+    }
+
+    public Optional<Session<V, S>> find(SubmissionId id) {
+        return log().find(id).flatMap(this::replay);
+    }
+
+    /// @throws HttpErrorException if the person has no such session of this exercise
+    public Session<V, S> get(String id) {
+        return SubmissionId.of(id)
+                .flatMap(this::find)
+                .orElseThrow(() -> new HttpErrorException(404, "No such attempt", "This attempt doesn't exist."));
+    }
+
+    /// Newest first. Replays each session when the stream reaches it.
+    public Stream<Session<V, S>> all() {
+        return log().latest(Integer.MAX_VALUE).stream().flatMap(each -> replay(each).stream());
+    }
+
+    private Optional<Session<V, S>> replay(StoredConversation stored) {
+        List<Timed<V>> events = format.codec().read(stored);
+        return Optional.of(events)
+                .filter(_ -> !events.isEmpty())
+                .flatMap(format.replay())
+                .map(state -> new Session<>(this, stored.id(), stored.said().size(), events, state));
+    }
+
+    /// If the events end the session, their transaction also stores its vote and rating.
+    Session<V, S> append(Session<V, S> before, List<V> more) {
+        Optional<SessionResult> result = Optional.of(before.after(more))
+                .filter(after -> after.isOver() && !before.state().isOver())
+                .map(SessionState::result);
+        log().ifUnchanged(before.id(), before.version(), () -> {
+            more.forEach(event -> appendAnyway(before.id(), event));
+            result.ifPresent(it -> storeResult(before, it));
+        });
+        return get(before.id().text());
+    }
+
+    /// Appends an event even if others arrived meanwhile, such as autosaves during a test run. It must not be the
+    /// event that ends the session.
+    public void appendAnyway(SubmissionId id, V event) {
+        log().append(id, stored(event));
+    }
+
+    private void storeResult(Session<V, S> session, SessionResult result) {
+        mockRounds.ifPresent(rounds -> rounds.leave(
+                session.state().mockRound(),
+                session.address(),
+                new RoundItem.Result(result.points(), result.vote(), String.join(" ", result.headline()))));
+        if (result.vote().isPresent()) {
+            ExerciseId exercise = format.exercise();
+            PracticeEntry entry = result.reason().isEmpty()
+                    ? PracticeEntry.rated(exercise, result.rating(), result.spent(), result.ended())
+                    : PracticeEntry.scored(
+                            exercise, session.id(), result.rating(), result.reason(), result.spent(), result.ended());
+            journal.done().add(entry);
+        }
+    }
+}

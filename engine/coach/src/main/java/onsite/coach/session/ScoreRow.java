@@ -1,0 +1,12 @@
+package onsite.coach.session;
+
+/// One row of a debrief's score table.
+///
+/// @param most the maximum points; 0 for an informational row, which shows no boxes
+/// @param value such as `3 of 4` or `$12,000`; may be empty
+/// @param measured the reason for the points; each line is a paragraph, or a calculation
+public record ScoreRow(String name, int points, int most, String value, String measured) {
+    public ScoreRow(String name, int points, int most, String measured) {
+        this(name, points, most, most == 0 ? "" : points + " of " + most, measured);
+    }
+}
