@@ -1,8 +1,10 @@
 package onsite.app.mock;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
@@ -12,6 +14,7 @@ import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
+import onsite.exercise.interview.RoundOutline;
 
 /// Builds the debrief's section for each exercise: the candidate's answer beside a strong one, the follow-up questions,
 /// and the conversation.
@@ -62,11 +65,14 @@ record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
     }
 
     private String stages(RoundItem item) {
-        return SessionViewBuilder.stages(
-                        mock.mocks(), round, item, round.endedAt().orElse(round.startedAt()))
-                .stream()
-                .filter(stage -> stage.usedSeconds() > 0)
-                .map(stage -> stage.name() + " " + SessionView.clock(stage.usedSeconds()))
-                .collect(Collectors.joining(", "));
+        List<RoundOutline.Stage> stages = mock.mocks().stages(item);
+        var times = new StringJoiner(", ");
+        for (int i = 0; i < stages.size(); i++) {
+            long seconds = item.millisByStage().getOrDefault(i, 0L) / 1000;
+            if (seconds > 0) {
+                times.add(stages.get(i).name() + " " + HumanFormat.clock(Duration.ofSeconds(seconds)));
+            }
+        }
+        return times.toString();
     }
 }

@@ -87,7 +87,7 @@ public record InterviewPages(MockContext mocks) implements Routes {
         if (room.isPresent()) {
             context.redirect(room.get(), HttpStatus.SEE_OTHER);
         } else if (!round.ended()) {
-            SessionView view = new SessionViewBuilder(mock, round).view();
+            SessionView view = SessionView.of(mock, round);
             RequestGuard.allowRecording(context);
             show(context, "session", view.title(), view);
         } else if (!round.isRevealed()) {

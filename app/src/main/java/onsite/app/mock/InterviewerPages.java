@@ -22,7 +22,6 @@ import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Company;
-import onsite.exercise.interview.RoundOutline;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
 
@@ -87,12 +86,7 @@ public final class InterviewerPages implements Routes {
     private InterviewerView.Round round(MockUserContext mock, LoopState loop, RoundState round) {
         var debrief = RoundDebriefBuilder.of(mock, round);
         return new InterviewerView.Round(
-                round,
-                round.used(mocks.app().now()),
-                round.current()
-                        .flatMap(mocks::currentStage)
-                        .map(RoundOutline.Stage::name)
-                        .orElse(""),
+                RoundTimer.of(mocks, round),
                 loop.loop().rounds().get(round.plan().number() - 1).round().lookedFor(),
                 round.items().stream().map(item -> script(mock, round, item)).toList(),
                 mock.sessions().codes(round.id()).stream().findFirst(),

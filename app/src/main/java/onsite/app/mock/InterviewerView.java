@@ -1,12 +1,10 @@
 package onsite.app.mock;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundItem;
-import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.interview.Rubric;
@@ -26,9 +24,7 @@ public record InterviewerView(
     /// @param code the latest text in the candidate's editor
     /// @param effect explains how the saved grades affect the result
     public record Round(
-            RoundState state,
-            Duration used,
-            String stage,
+            RoundTimer timer,
             List<String> lookedFor,
             List<Script> scripts,
             Optional<Draft> code,

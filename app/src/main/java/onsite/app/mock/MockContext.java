@@ -48,11 +48,6 @@ public record MockContext(
         return outline(item.plan().type()).map(RoundOutline::stages).orElse(List.of());
     }
 
-    /// Empty past the last stage.
-    Optional<RoundOutline.Stage> currentStage(RoundItem item) {
-        return stages(item).stream().skip(item.stage()).findFirst();
-    }
-
     Optional<Rubric> rubric(RoundState round) {
         return Optional.ofNullable(app.interview().rubrics().get(round.plan().type()));
     }

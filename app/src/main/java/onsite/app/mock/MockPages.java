@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
@@ -90,16 +89,7 @@ public record MockPages(MockContext mocks) implements Routes {
     /// Starts a timed round with one exercise.
     private void single(Context context) {
         MockUserContext mock = mocks.user(context);
-        String type = SessionForms.text(context, "type");
-        RoundPlan plan = switch (type) {
-            case "threads" -> mock.draws().threads();
-            case "reviews" -> RoundPlan.single(RoundType.CODE_REVIEW, ExerciseRegistry.SOLUTION_REVIEWS, 10);
-            case "incident" -> mock.draws().incident();
-            case "lab" -> mock.draws().lab();
-            case "assisted" -> mock.draws().assisted();
-            case "squash" -> mock.draws().debugging();
-            default -> mock.draws().single(RoundType.of(type).orElse(RoundType.BEHAVIORAL));
-        };
+        RoundPlan plan = mock.draws().single(SessionForms.text(context, "type"));
         enter(mock, context, mock.sessions().begin(plan));
     }
 
@@ -108,7 +98,7 @@ public record MockPages(MockContext mocks) implements Routes {
     private static void enter(MockUserContext mock, Context context, SessionId id) {
         mock.sessions()
                 .round(id)
-                .flatMap(round -> new SessionViewBuilder(mock, round).entrance())
+                .flatMap(mock::entrance)
                 .ifPresentOrElse(
                         room -> context.redirect(room, HttpStatus.TEMPORARY_REDIRECT),
                         () -> context.redirect("/interview/session/" + id, HttpStatus.SEE_OTHER));

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
@@ -59,6 +60,22 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
                 .loop()
                 .filter(id -> mocks.live().has(id, LiveRooms.Side.INTERVIEWER))
                 .isPresent();
+    }
+
+    /// The POST URL that starts the current exercise on its own page, if it has one.
+    Optional<String> entrance(RoundState round) {
+        return round.current()
+                .filter(item ->
+                        !round.ended() && item.room().isEmpty() && item.notes().isBlank())
+                .filter(item -> ExerciseRegistry.hasRoom(item.exercise())
+                        && exercise(item).isPresent())
+                .map(item ->
+                        ExerciseRegistry.address(item.exercise()) + "?round=" + round.id() + "&level=" + level(round));
+    }
+
+    private String level(RoundState round) {
+        Optional<LoopState> loop = round.plan().loop().flatMap(sessions::loop);
+        return loop.map(it -> it.loop().level()).orElseGet(draws()::level).id();
     }
 
     Optional<Exercise> exercise(RoundItem item) {

@@ -138,8 +138,39 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
         return exercise.id().is(ExerciseId.QUESTION) && exercise.rounds().contains(RoundType.DESIGN);
     }
 
-    /// A round with one exercise, drawn as for a whole loop.
-    RoundPlan single(RoundType type) {
+    /// A round with one exercise.
+    ///
+    /// @param type a round type's id, or the name of a more specific round
+    RoundPlan single(String type) {
+        ExerciseRegistry all = user.practice().exercises();
+        return switch (type) {
+            case "threads" ->
+                RoundPlan.single(RoundType.DOMAIN, fresh(all.all(ExerciseRegistry.KATA)), THREADS_MINUTES);
+            case "reviews" -> RoundPlan.single(RoundType.CODE_REVIEW, ExerciseRegistry.SOLUTION_REVIEWS, 10);
+            case "incident" ->
+                RoundPlan.single(RoundType.DOMAIN, fresh(all.all(ExerciseRegistry.DRILL)), INCIDENT_MINUTES);
+            case "lab" ->
+                fullLength(
+                        RoundType.DOMAIN, all.all(ExerciseRegistry.LAB).filter(it -> it.minutes() <= LAB_MINUTES_MAX));
+            case "assisted" ->
+                fullLength(RoundType.ASSISTED, all.in(languages(), _ -> false).all(ExerciseRegistry.ASSISTED));
+            case "squash" -> {
+                ExerciseId id = fresh(askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING)));
+                yield RoundPlan.single(RoundType.DEBUGGING, id, DEBUGGING_MINUTES);
+            }
+            default -> single(RoundType.of(type).orElse(RoundType.BEHAVIORAL));
+        };
+    }
+
+    /// A round that lasts as long as its exercise.
+    private RoundPlan fullLength(RoundType type, Stream<Exercise> exercises) {
+        ExerciseId id = fresh(exercises);
+        return RoundPlan.single(
+                type, id, user.practice().exercises().find(id).orElseThrow().minutes());
+    }
+
+    /// Draws the exercise as for a whole loop.
+    private RoundPlan single(RoundType type) {
         ExerciseId exercise = Stream.concat(company().stream(), content.companies().values().stream())
                 .map(each -> new LoopRequest(each, level(), true, random.nextInt(SEEDS)))
                 .flatMap(request -> loop(request).rounds().stream())
@@ -165,41 +196,6 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
                 ? drawn
                 : RoundPlan.single(
                         drawn.type(), fresh(user.practice().exercises().all(kind)), drawn.minutes());
-    }
-
-    /// A concurrency round with a kata.
-    RoundPlan threads() {
-        ExerciseId kata = fresh(user.practice().exercises().all(ExerciseRegistry.KATA));
-        return RoundPlan.single(RoundType.DOMAIN, kata, THREADS_MINUTES);
-    }
-
-    /// A round about distributed systems, which lasts as long as its lab.
-    RoundPlan lab() {
-        ExerciseRegistry all = user.practice().exercises();
-        ExerciseId lab = fresh(all.all(ExerciseRegistry.LAB).filter(each -> each.minutes() <= LAB_MINUTES_MAX));
-        return RoundPlan.single(
-                RoundType.DOMAIN, lab, all.find(lab).orElseThrow().minutes());
-    }
-
-    RoundPlan debugging() {
-        Stream<Exercise> all = askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING));
-        return RoundPlan.single(RoundType.DEBUGGING, fresh(all), DEBUGGING_MINUTES);
-    }
-
-    /// An AI-assisted round.
-    RoundPlan assisted() {
-        ExerciseId id =
-                fresh(user.practice().exercises().in(languages(), _ -> false).all(ExerciseRegistry.ASSISTED));
-        return RoundPlan.single(
-                RoundType.ASSISTED,
-                id,
-                user.practice().exercises().find(id).orElseThrow().minutes());
-    }
-
-    /// A production round, in which the candidate talks through an incident.
-    RoundPlan incident() {
-        ExerciseId drill = fresh(user.practice().exercises().all(ExerciseRegistry.DRILL));
-        return RoundPlan.single(RoundType.DOMAIN, drill, INCIDENT_MINUTES);
     }
 
     /// Picks one at random, preferably one that isn't done.

@@ -1,41 +1,34 @@
 package onsite.app.mock;
 
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
-import onsite.app.text.HumanFormat;
 
-/// The view model of a mock round in progress.
+/// The candidate's view model of a mock round in progress.
 ///
-/// @param usedSeconds of the whole round
 /// @param counts whether the round would count if it ended now
 /// @param room the POST URL that starts the exercise on its own page; empty if it has none
 public record SessionView(
         RoundState round,
+        RoundTimer timer,
         boolean interviewerThere,
-        long usedSeconds,
         boolean counts,
-        List<Stage> stages,
         String room,
         Optional<CodingView> coding,
         Optional<QuestionView> question,
         Optional<InterviewConversation> conversation) {
 
-    /// @param minutes such as `2–3`
-    /// @param mostSeconds the upper end of its time budget
-    public record Stage(
-            int index,
-            String name,
-            String minutes,
-            long mostSeconds,
-            long usedSeconds,
-            boolean current,
-            boolean done) {}
-
-    public SessionView {
-        stages = List.copyOf(stages);
+    static SessionView of(MockUserContext mock, RoundState round) {
+        Optional<RoundItem> current = round.current();
+        return new SessionView(
+                round,
+                RoundTimer.of(mock.mocks(), round),
+                mock.hasInterviewer(round),
+                mock.sessions().result(round).counts(),
+                mock.entrance(round).orElse(""),
+                current.flatMap(item -> new CodingViewBuilder(mock).view(round, item)),
+                current.filter(item -> !item.isProblem()).map(item -> QuestionView.of(mock, item)),
+                current.map(item -> new ModelInterviewer(mock, round, item).conversation()));
     }
 
     public String address() {
@@ -54,31 +47,9 @@ public record SessionView(
     /// The first exercise that the candidate hasn't reached.
     public Optional<Integer> unseen() {
         return round.items().stream()
-                .filter(item -> item.index() != round.item()
-                        && item.millisByStage().isEmpty()
-                        && item.room().isEmpty())
+                .filter(item -> item.index() != round.item())
+                .filter(item -> item.millisByStage().isEmpty() && item.room().isEmpty())
                 .map(RoundItem::index)
                 .findFirst();
-    }
-
-    /// The time remaining, or the overtime.
-    public String clock() {
-        return clock(Math.abs(60L * round.plan().minutes() - usedSeconds));
-    }
-
-    public boolean late() {
-        return usedSeconds > 60L * round.plan().minutes();
-    }
-
-    public static String clock(long seconds) {
-        return HumanFormat.clock(Duration.ofSeconds(seconds));
-    }
-
-    public int stageIndex() {
-        return stages.stream()
-                .filter(Stage::current)
-                .map(Stage::index)
-                .findFirst()
-                .orElse(0);
     }
 }

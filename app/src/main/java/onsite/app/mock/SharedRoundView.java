@@ -58,11 +58,7 @@ public record SharedRoundView(
     /// @param lookedFor in the current stage
     /// @param strong the points of a strong answer
     public record Guide(
-            long usedSeconds,
-            int minutes,
-            String left,
-            List<SessionView.Stage> stages,
-            int stage,
+            RoundTimer timer,
             List<String> lookedFor,
             List<Prompt> answers,
             List<Prompt> hints,

@@ -1,7 +1,5 @@
 package onsite.app.mock;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,20 +94,11 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     private SharedRoundView.Guide guide(SharedRound shared, Brief brief) {
         RoundState round = shared.round();
         RoundItem item = shared.item();
-        Instant now = rounds.app().now();
         InterviewerNotes secrets = brief.secrets();
-        Duration used = round.used(now);
+        var timer = RoundTimer.of(rounds.mocks(), round);
         return new SharedRoundView.Guide(
-                used.toSeconds(),
-                round.plan().minutes(),
-                HumanFormat.clock(
-                        Duration.ofMinutes(round.plan().minutes()).minus(used).abs()),
-                SessionViewBuilder.stages(rounds.mocks(), round, item, now),
-                item.stage(),
-                rounds.mocks()
-                        .currentStage(item)
-                        .map(RoundOutline.Stage::lookedFor)
-                        .orElse(List.of()),
+                timer,
+                timer.stage().map(RoundOutline.Stage::lookedFor).orElse(List.of()),
                 prompts(shared, secrets.clarifications(), SharedRoundActions::answer),
                 IntStream.range(0, secrets.hints().size())
                         .mapToObj(i -> new Prompt(

@@ -5,11 +5,11 @@
 @import onsite.exercise.interview.Grade
 @param InterviewerView view
 @param InterviewerView.Round round
-!{var state = round.state(); var plan = state.plan();}
+!{var timer = round.timer(); var state = timer.round(); var plan = state.plan();}
 <div class="row" id="round-head">
   <h2>${plan.title()}</h2>
-  <span>${state.status()}${round.stage().isEmpty() || state.ended() ? "" : ", " + round.stage()}</span>
-  <span class="clock" data-seconds="${round.used().toSeconds()}" data-most="${60L * plan.minutes()}" data-ticking="${state.runningSince().isPresent() ? "true" : null}"><span class="time">${HumanFormat.clock(round.used())}</span> of ${plan.minutes()}:00</span>
+  <span>${state.status()}${timer.stage().isEmpty() || state.ended() ? "" : ", " + timer.stage().get().name()}</span>
+  <span class="clock" data-seconds="${timer.usedSeconds()}" data-most="${timer.mostSeconds()}" data-ticking="${state.runningSince().isPresent() ? "true" : null}"><span class="time">${HumanFormat.clock(state.used(timer.now()))}</span> of ${plan.minutes()}:00</span>
 </div>
 @if(!round.lookedFor().isEmpty())
 <p class="hint-line">What to look for: ${String.join(" ", round.lookedFor())}</p>

@@ -4,16 +4,12 @@
 <header class="top" id="session-head" data-follows>
   <h1 class="brand">${Icons.of("circle-check")}<span>${seat.title()}</span></h1>
   @if(view.guide().isPresent())
-  !{var guide = view.guide().get();}
-  <ol class="road" aria-label="Stages">
-    @for(var stage : guide.stages())
-    <li class="${stage.done() ? "done" : null}" aria-current="${stage.current() ? "step" : null}"><span>@if(stage.done())${Icons.of("check")}@endif${stage.name()}</span><progress max="${stage.mostSeconds()}" value="${stage.done() ? stage.mostSeconds() : stage.usedSeconds()}" data-ticking="${stage.current() && !view.paused() ? "true" : null}" aria-label="${stage.name()}, ${stage.minutes()} minutes"></progress></li>
-    @endfor
-  </ol>
-  @if(running && guide.stage() + 1 < guide.stages().size())
-  <form method="post" action="${seat.address()}/stage" data-acts><button id="next-stage" name="stage" value="${guide.stage() + 1}" aria-label="Next stage" title="Next stage"><span class="wide-only">Next stage</span>${Icons.of("arrow-right")}</button></form>
+  !{var timer = view.guide().get().timer();}
+  @template.mock.stages(timer = timer)
+  @if(running && timer.hasNextStage())
+  <form method="post" action="${seat.address()}/stage" data-acts><button id="next-stage" name="stage" value="${timer.index() + 1}" aria-label="Next stage" title="Next stage"><span class="wide-only">Next stage</span>${Icons.of("arrow-right")}</button></form>
   @endif
-  <p class="clock left" role="timer" data-seconds="${guide.usedSeconds()}" data-most="${60L * guide.minutes()}" data-ticking="${!view.paused() ? "true" : null}"><strong class="time">${guide.left()}</strong> <span class="unit">left</span></p>
+  <p class="clock left" role="timer" data-seconds="${timer.usedSeconds()}" data-most="${timer.mostSeconds()}" data-ticking="${!view.paused() ? "true" : null}"><strong class="time">${timer.left()}</strong> <span class="unit">left</span></p>
   <form method="post" action="${seat.address()}/${!running ? "begin" : view.paused() ? "resume" : "pause"}" data-acts><button id="pause" class="${view.paused() ? "primary" : null}">${!running ? "Start the clock" : view.paused() ? "Resume" : "Pause"}</button></form>
   @else
   <span class="space"></span>

@@ -39,7 +39,7 @@
   @endif
   </div>
   !{boolean due = coding.approach().isEmpty() || coding.doubted();}
-  <details class="more ${due ? "awaited" : ""}" id="explain" open="${coding.doubted() || due && view.stageIndex() > 0}">
+  <details class="more ${due ? "awaited" : ""}" id="explain" open="${coding.doubted() || due && view.timer().index() > 0}">
     <summary>${due ? "Explain your approach" : "Change your approach"}</summary>
     <form method="post" action="${view.address()}/approach" class="stack" data-parts="session-head talk-log explain" data-focus="approach-reply">
       <input type="hidden" name="item" value="${view.round().item()}">
