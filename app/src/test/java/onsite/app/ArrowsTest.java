@@ -71,6 +71,7 @@ class ArrowsTest {
             "lifecycle",
             "models",
             "practice",
+            "report",
             "rounds",
             "store",
             "submissions",

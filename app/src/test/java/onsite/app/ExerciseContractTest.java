@@ -27,6 +27,9 @@ import onsite.app.lifecycle.TypeFeature;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.report.TerminalReport;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.ExportArchive;
@@ -37,8 +40,12 @@ import onsite.app.store.SessionId;
 import onsite.app.store.SessionLog;
 import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.Store;
+import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
+import onsite.app.terminal.Terminal;
+import onsite.app.terminal.TerminalColors;
 import onsite.app.toy.ToyType;
+import onsite.app.web.Html;
 import onsite.catalog.snapshot.Content;
 import onsite.coach.loop.Discipline;
 import onsite.coach.memory.Rating;
@@ -71,7 +78,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 final class ExerciseContractTest {
     /// One for each test that calls [#fresh].
-    private static final int COPIES = 8;
+    private static final int COPIES = 9;
 
     /// A lab's rules are registered under its slug, so other labs stand in for its copies.
     private static final List<String> LABS = List.of(
@@ -82,7 +89,8 @@ final class ExerciseContractTest {
             "shared-rate-limiter",
             "only-one-writer",
             "group-chat",
-            "b-tree");
+            "b-tree",
+            "raft");
 
     /// Progress only shows the rounds of the target company, so this one has all that the tests need.
     private static final String COMPANY = """
@@ -146,6 +154,8 @@ final class ExerciseContractTest {
 
     private static List<ExerciseCollection> registered;
     private static ExerciseRegistry exercises;
+    private static CommandContext context;
+    private static Content content;
     private static Server server;
     private static ApiClient api;
     private static Store elsewhere;
@@ -153,7 +163,7 @@ final class ExerciseContractTest {
     @BeforeAll
     static void start() throws Exception {
         CommandContext usual = ServerTest.surroundings(home, System.err);
-        var context = new CommandContext(
+        context = new CommandContext(
                 usual.terminal(),
                 usual.environment(),
                 usual.userHome(),
@@ -165,7 +175,7 @@ final class ExerciseContractTest {
         server = Server.start(context, 0);
         api = new ApiClient(server);
         elsewhere = Store.open(home.resolve("elsewhere.db"));
-        Content content = context.loadContent();
+        content = context.loadContent();
         registered = context.features().stream()
                 .map(feature -> feature.shelf(content, server.store().journal()))
                 .toList();
@@ -399,6 +409,33 @@ final class ExerciseContractTest {
         for (Type other : Type.values()) {
             String address = ExerciseRegistry.address(other.original()) + submission;
             assertThat(api.get(address).statusCode()).as(address).isEqualTo(404);
+        }
+    }
+
+    /// Problems have their own result page and terminal output.
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PROBLEM")
+    void thePageAndTheTerminalShowTheSameReport(Type type) throws Exception {
+        ExerciseId exercise = fresh(type);
+        for (Verdict verdict : List.of(Verdict.WRONG_ANSWER, Verdict.JUDGE_ERROR, Verdict.ACCEPTED)) {
+            SubmissionId id = submit(firstStage(exercise), verdict);
+            StoredSubmission stored =
+                    server.store().journal().history().find(id).orElseThrow();
+            var graded = new GradedSubmission(
+                    stored.submission(), stored.scope(), stored.judgement().orElseThrow(), Optional.empty());
+            Report report = context.report(graded, content);
+            List<String> lines = TerminalReport.lines(report, "The title", graded, TerminalColors.NONE);
+            String result = first("(<div id=\"result\".*?)my attempt", get("/submissions/" + id));
+            boolean accepted = verdict == Verdict.ACCEPTED;
+
+            for (String shown : List.of(new Html(result).plain(), String.join("\n", lines))) {
+                assertThat(shown).contains(report.badge().label(), report.summary());
+                assertThat(shown.contains("wrong result")).as(shown).isEqualTo(!accepted);
+                assertThat(shown.contains("Your manners")).as(shown).isEqualTo(type == Type.TOY);
+            }
+            assertThat(result.contains("verdict v-ac")).as(result).isEqualTo(accepted);
+            assertThat(lines.getFirst().startsWith("✓")).as(lines.getFirst()).isEqualTo(accepted);
+            assertThat(lines).allMatch(line -> line.length() <= Terminal.WIDTH);
         }
     }
 

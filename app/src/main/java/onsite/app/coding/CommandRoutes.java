@@ -109,7 +109,10 @@ public final class CommandRoutes implements Routes {
         }
         Language language = task.submission().language();
         LanguageLookup.require(app.toolchains().apply(language), language, BadInputException::new);
-        return task.run((_, _, progress) -> judge(task, progress, output), client.terminal());
+        return task.run(
+                (_, _, progress) -> judge(task, progress, output),
+                graded -> client.report(graded, app.content()),
+                client.terminal());
     }
 
     private static JudgeTask task(CommandContext client, CommandRequest request) {

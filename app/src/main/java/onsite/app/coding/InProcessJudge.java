@@ -1,5 +1,6 @@
 package onsite.app.coding;
 
+import java.util.Optional;
 import onsite.app.command.CommandContext;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.submissions.SharedProgramRunner;
@@ -7,6 +8,7 @@ import onsite.app.submissions.StallRetryingGrader;
 import onsite.app.submissions.VerdictOnlyGrader;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.Terminal;
+import onsite.catalog.snapshot.Content;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
@@ -27,13 +29,18 @@ final class InProcessJudge implements AutoCloseable {
     /// @return the exit code
     /// @throws BadInputException if the exercise has no grader, or the language isn't installed
     int run(JudgeTask task, Terminal terminal) throws InterruptedException {
+        // A coding problem is already loaded, and needs no other content.
+        Optional<Content> content = task.problem().isPresent() ? Optional.empty() : Optional.of(context.loadContent());
         Grader grader = task.problem()
                 .<Grader>map(each -> new ProblemGrader(each, own::judge))
-                .orElseGet(() -> grader(task.submission().exercise()));
+                .orElseGet(() -> grader(task.submission().exercise(), content.orElseThrow()));
         Language language = task.submission().language();
         LanguageLookup.require(own.runner().toolchain(language), language, BadInputException::new);
         Grader wanted = task.explain() ? grader : new VerdictOnlyGrader(grader);
-        return task.run(new StallRetryingGrader(wanted, context.clock()), terminal);
+        return task.run(
+                new StallRetryingGrader(wanted, context.clock()),
+                graded -> context.report(graded, content.orElseThrow()),
+                terminal);
     }
 
     /// Generates tests in the background. Never asks whether code may run without a sandbox.
@@ -43,8 +50,8 @@ final class InProcessJudge implements AutoCloseable {
         }
     }
 
-    private Grader grader(ExerciseId exercise) {
-        return context.grader(exercise, context.loadContent(), own)
+    private Grader grader(ExerciseId exercise, Content content) {
+        return context.grader(exercise, content, own)
                 .orElseThrow(() ->
                         new BadInputException("There's no exercise " + exercise + " that you can submit code for."));
     }

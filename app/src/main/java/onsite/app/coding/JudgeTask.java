@@ -1,9 +1,14 @@
 package onsite.app.coding;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import onsite.app.context.TerminalExercise;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.report.TerminalReport;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.app.terminal.Terminal;
@@ -14,12 +19,13 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
 
 /// A submission from `judge` or `watch`, and how to print its result. The server and [InProcessJudge] both use it, so
 /// their output is identical.
 ///
 /// @param problem empty for another exercise type
-/// @param text that type's terminal formatting, if it has any
+/// @param text that type's terminal adapter, if it has one
 /// @param json whether to print one JSON object
 /// @param explain false to stop at the verdict
 record JudgeTask(
@@ -29,47 +35,47 @@ record JudgeTask(
         boolean json,
         boolean explain) {
 
-    /// @return the exit code
-    int run(Grader grader, Terminal terminal) throws InterruptedException {
-        Judgement judgement = json ? printJson(grader, terminal) : print(grader, terminal);
-        return ExitCode.of(judgement.verdict());
-    }
-
     /// Prints the verdict as soon as it is known, and the evidence once it is complete.
-    private Judgement print(Grader grader, Terminal terminal) throws InterruptedException {
+    ///
+    /// @param reports describes a judgement; not called for a coding problem
+    /// @return the exit code
+    int run(Grader grader, Function<GradedSubmission, Report> reports, Terminal terminal) throws InterruptedException {
         var printed = new AtomicInteger();
         Judgement judgement;
         try (var progress = new ProgressLine(terminal, verdict -> {
-            if (printed.getAndSet(1) == 0) {
-                terminal.out().println(headline(verdict, terminal.paint()));
+            if (!json && printed.getAndSet(1) == 0) {
+                String headline = problem.isPresent()
+                        ? JudgementFormatter.headline(verdict, terminal.paint())
+                        : lines(verdict, reports, terminal.paint()).getFirst();
+                terminal.out().println(headline);
                 terminal.out().flush();
             }
         })) {
             judgement = grader.grade(submission, new TestScope.All(), progress);
         }
-        var lines = new ArrayList<String>();
-        if (text.map(TerminalExercise::followsUsualLines).orElse(true)) {
-            Judgement shown =
-                    explain || submission.statedTime().isPresent() ? judgement : judgement.withoutComplexity();
-            lines.addAll(JudgementFormatter.lines(shown, problem, submission, terminal.paint()));
+        if (json) {
+            terminal.out().println(JudgementJson.write(judgement));
+        } else {
+            lines(judgement, reports, terminal.paint()).stream()
+                    .skip(printed.get())
+                    .forEach(terminal.out()::println);
         }
-        text.ifPresent(words -> lines.addAll(words.lines(judgement, terminal.paint())));
-        lines.stream().skip(printed.get()).forEach(terminal.out()::println);
-        return judgement;
+        return ExitCode.of(judgement.verdict());
     }
 
-    private String headline(Judgement verdict, TerminalColors paint) {
-        return text.filter(words -> !words.followsUsualLines())
-                .map(words -> words.lines(verdict, paint).getFirst())
-                .orElseGet(() -> JudgementFormatter.headline(verdict, paint));
-    }
-
-    private Judgement printJson(Grader grader, Terminal terminal) throws InterruptedException {
-        Judgement judgement;
-        try (var progress = new ProgressLine(terminal)) {
-            judgement = grader.grade(submission, new TestScope.All(), progress);
+    private List<String> lines(Judgement judgement, Function<GradedSubmission, Report> reports, TerminalColors paint) {
+        if (problem.isPresent()) {
+            boolean measured = explain || submission.statedTime().isPresent();
+            Judgement shown = measured ? judgement : judgement.withoutComplexity();
+            return JudgementFormatter.lines(shown, problem.get(), submission, paint);
         }
-        terminal.out().println(JudgementJson.write(judgement));
-        return judgement;
+        var graded = new GradedSubmission(submission, new TestScope.All(), judgement, Optional.empty());
+        String title = text.map(it -> it.title(graded.stage(it.stages())))
+                .orElse(submission.exercise().text());
+        var lines = new ArrayList<>(TerminalReport.lines(reports.apply(graded), title, graded, paint));
+        text.filter(_ -> judgement.verdict() == Verdict.ACCEPTED)
+                .flatMap(it -> it.next(graded.stage(it.stages()), submission.language()))
+                .ifPresent(next -> lines.addAll(("\n" + next.indent(2)).lines().toList()));
+        return lines;
     }
 }

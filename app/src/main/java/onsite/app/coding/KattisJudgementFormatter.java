@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.app.report.TerminalWriter;
 import onsite.app.terminal.Terminal;
 import onsite.app.terminal.TerminalColors;
 import onsite.app.text.TextLayout;
@@ -43,7 +44,7 @@ public final class KattisJudgementFormatter {
         judgement.score().ifPresent(score -> text.scores(judgement, score));
         text.notes(Stream.concat(judgement.notes().stream(), remarks.stream()).toList());
         text.lines.add("");
-        text.lines.add(JudgementFormatter.circumstances(judgement, name, paint));
+        text.lines.add(TerminalWriter.circumstances(judgement, name, paint));
         return List.copyOf(text.lines);
     }
 
@@ -52,8 +53,7 @@ public final class KattisJudgementFormatter {
         lines.add(JudgementFormatter.verdict(
                         judgement.verdict(), judgement.verdict().label(), paint)
                 + TextLayout.padded(tests, 18)
-                + TextLayout.right(
-                        JudgementFormatter.duration(judgement.timings().run()), 8));
+                + TextLayout.right(TerminalWriter.duration(judgement.timings().run()), 8));
     }
 
     /// A package's grading may accept a submission that fails some tests.

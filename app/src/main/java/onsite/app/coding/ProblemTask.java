@@ -3,6 +3,7 @@ package onsite.app.coding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.editor.CodeTask;
@@ -10,6 +11,7 @@ import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
 import onsite.app.editor.InterviewTabView;
 import onsite.app.editor.StageGuidance;
+import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.app.text.HumanFormat;
@@ -71,6 +73,12 @@ final class ProblemTask implements CodeTask<Problem> {
                         .map(each -> new InterviewTabView.FollowUp(each.question(), Markdown.render(each.answer())))
                         .toList(),
                 Optional.of("/interview/" + problem.slug())));
+    }
+
+    @Override
+    public Html result(EditorRequest<Problem> request, StoredSubmission stored) {
+        var view = request.user().results().view(stored, Optional.of(request.exercise()));
+        return new Html(request.app().templates().text("submissions/result", Map.of("result", view)));
     }
 
     @Override

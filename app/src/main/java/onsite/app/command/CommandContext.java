@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.context.Feature;
 import onsite.app.practice.PracticeHistory;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
 import onsite.app.rounds.PastRounds;
 import onsite.app.store.DataFolder;
 import onsite.app.store.Journal;
@@ -97,6 +99,13 @@ public record CommandContext(
         return features.stream()
                 .flatMap(feature -> feature.grader(exercise, everything, shared).stream())
                 .findFirst();
+    }
+
+    public Report report(GradedSubmission graded, Content everything) {
+        return features.stream()
+                .flatMap(feature -> feature.report(graded, everything).stream())
+                .findFirst()
+                .orElseGet(() -> Report.of(graded.judgement()));
     }
 
     /// A program runner that always requires a sandbox, even if the data folder or the environment waives it.

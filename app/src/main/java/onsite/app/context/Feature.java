@@ -6,6 +6,8 @@ import java.util.Optional;
 import onsite.app.practice.ExerciseCheck;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
@@ -34,6 +36,11 @@ public interface Feature {
     ///
     /// @param shared only use it once there's a submission, because it may still be starting
     default Optional<Grader> grader(ExerciseId exercise, Content content, SharedProgramRunner shared) {
+        return Optional.empty();
+    }
+
+    /// Describes a judgement for the terminal. Empty if the exercise is of another type.
+    default Optional<Report> report(GradedSubmission graded, Content content) {
         return Optional.empty();
     }
 

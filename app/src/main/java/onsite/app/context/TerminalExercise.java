@@ -6,9 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.app.terminal.TerminalColors;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 
 /// Adapts an exercise that isn't a coding problem to the `start`, `judge` and `watch` commands.
@@ -18,7 +16,14 @@ public interface TerminalExercise {
     String name();
 
     /// At least 1.
-    int stages();
+    default int stages() {
+        return 1;
+    }
+
+    /// Such as `Like counter, stage 2 of 3`.
+    default String title(int stage) {
+        return name() + (stages() == 1 ? "" : ", stage " + stage + " of " + stages());
+    }
 
     /// Empty if the candidate chooses the language.
     default Optional<Language> language() {
@@ -51,11 +56,6 @@ public interface TerminalExercise {
         return new TreeMap<>();
     }
 
-    /// Whether [#lines] follows the standard verdict output, rather than replacing it.
-    default boolean followsUsualLines() {
-        return false;
-    }
-
     /// The statement's path: a content file, or the name of a file in the [#starter].
     ///
     /// @param stage 1-based
@@ -69,6 +69,8 @@ public interface TerminalExercise {
     /// @throws onsite.app.terminal.BadInputException if this file or folder mustn't be judged yet
     default void requireJudgeable(Path file) {}
 
-    /// Formats a result: first the verdict line, which an explanation doesn't change, then the evidence.
-    List<String> lines(Judgement judgement, TerminalColors paint);
+    /// Says how to go on after passing a stage, in a line or two.
+    default Optional<String> next(int passed, Language language) {
+        return Optional.empty();
+    }
 }

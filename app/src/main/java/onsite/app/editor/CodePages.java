@@ -80,7 +80,7 @@ public final class CodePages<E> implements Routes {
         UserContext user = app.user(context);
         Exercise listed = listed(user, context);
         E exercise = exercises.apply(listed.id().slug());
-        StagedAttempt attempt = attempt(user, listed.id(), task.stages(exercise));
+        StagedAttempt attempt = attempt(user, listed.id(), task.stages(exercise).size());
         int stage = attempt.asked(context);
         List<Language> languages = listed.languages();
         Language language = requestedLanguage(context)
@@ -119,7 +119,7 @@ public final class CodePages<E> implements Routes {
                         task.runsSamples(),
                         task.controls(request)),
                 new EditorView.Result(
-                        attempt.lastRun(stage).map(run -> task.report(request, run)),
+                        attempt.lastRun(stage).map(run -> task.result(request, run)),
                         task.advice(request),
                         task.counted()),
                 task.tabs(request));
@@ -213,7 +213,7 @@ public final class CodePages<E> implements Routes {
         E exercise = exercises.apply(id.slug());
         StoredSubmission stored = user.lookup().submission(context);
         ExerciseId submitted = stored.submission().exercise();
-        StagedAttempt attempt = attempt(user, id, task.stages(exercise));
+        StagedAttempt attempt = attempt(user, id, task.stages(exercise).size());
         int stage = ExerciseStage.number(submitted, attempt.stages())
                 .filter(_ -> ExerciseStage.whole(submitted).equals(id))
                 .orElseThrow(() -> new HttpErrorException(
@@ -221,6 +221,6 @@ public final class CodePages<E> implements Routes {
         Language language = stored.submission().language();
         var request = new EditorRequest<>(
                 app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
-        SubmissionView.show(app, context, stored, attempt.address(stage, ""), task.report(request, stored));
+        SubmissionView.show(app, context, stored, attempt.address(stage, ""), task.result(request, stored));
     }
 }

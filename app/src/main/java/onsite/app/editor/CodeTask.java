@@ -4,9 +4,13 @@ import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.practice.NextStep;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
 import onsite.app.store.StoredSubmission;
 import onsite.app.web.Html;
 import onsite.exercise.Language;
+import onsite.exercise.Verdict;
 
 /// Adapts an exercise type to the shared editor, which [CodePages] serves. Stages are 1-based.
 ///
@@ -21,8 +25,9 @@ public interface CodeTask<E> {
     /// stage's. Join several files with [EditorCode#join].
     Optional<String> starter(E exercise, int stage, Language language);
 
-    default int stages(E exercise) {
-        return 1;
+    /// Each stage's title: the interviewer's prompt. A single stage needs none.
+    default List<String> stages(E exercise) {
+        return List.of("");
     }
 
     default EditorView.Files files(E exercise, int stage) {
@@ -34,15 +39,24 @@ public interface CodeTask<E> {
         return Optional.empty();
     }
 
-    /// Renders the result of a run or a submission. A custom template should use the layout
-    /// `submissions/frame.jte`.
-    default Html report(EditorRequest<E> request, StoredSubmission stored) {
-        var view = request.user()
-                .results()
-                .view(
-                        stored,
-                        request.app().catalog().problem(stored.submission().exercise()));
-        return new Html(request.app().templates().text("submissions/result", Map.of("result", view)));
+    /// Describes the result of a run or a submission, for both the page and the terminal.
+    default Report report(E exercise, GradedSubmission graded) {
+        return Report.of(graded.judgement());
+    }
+
+    /// Renders the [#report] for the page. Only coding problems override it.
+    default Html result(EditorRequest<E> request, StoredSubmission stored) {
+        return request.part("editor/result", ResultView.of(request, stored));
+    }
+
+    /// Shown in place of the evidence while the grader explains a verdict; empty if it never does.
+    default String explaining(Verdict verdict) {
+        return "";
+    }
+
+    /// The recommendation after the last stage.
+    default Optional<NextStep> next(EditorRequest<E> request) {
+        return request.user().next(request.attempt().exercise());
     }
 
     /// Shown in place of the result until the first run.

@@ -2,13 +2,10 @@ package onsite.app.editor;
 
 import io.javalin.http.Context;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.practice.NextStep;
 import onsite.app.store.HintLog;
-import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
 import onsite.exercise.Language;
@@ -50,15 +47,5 @@ public record EditorRequest<E>(
     /// The questions, hints and solution that the candidate has opened.
     public HintLog.Revealed revealed() {
         return user.journal().hints().of(HintLog.name(attempt.exercise()));
-    }
-
-    /// Whether the verdict or its explanation is still pending, and will arrive on its own.
-    public boolean isAwaited(StoredSubmission stored) {
-        return app.submissions().awaited(stored.id());
-    }
-
-    /// The recommendation after this exercise. It ranks every exercise, so ask only after a success.
-    public Optional<NextStep> next() {
-        return user.next(attempt.exercise());
     }
 }

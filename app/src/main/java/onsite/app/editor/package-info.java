@@ -7,6 +7,8 @@
 /// ([StageGuidance]), and a mock round locks the solution. Drafts, versions, conflicts between tabs, reset, shortcuts
 /// and the phone layout come with the page (`editor.jte`, `workbench.js`).
 ///
+/// [ResultView] frames the report with the judge's progress, the next stage and the next exercise.
+///
 /// After a verdict or a language switch, the script refetches [EditorView#address] with `language=…`, and replaces the
 /// parts that have changed.
 @NullMarked

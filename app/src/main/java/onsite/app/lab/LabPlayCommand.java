@@ -76,10 +76,8 @@ public final class LabPlayCommand implements Callable<Integer> {
         Lab lab = lab();
         SourceFile code = SourceFile.read(file);
         Language written = code.language(language);
-        String text = code.submission(LabStageRef.exercise(lab), written)
-                .files()
-                .firstEntry()
-                .getValue();
+        String text =
+                code.submission(LabType.id(lab), written).files().firstEntry().getValue();
         if (broker == Broker.real && !BackingService.RABBITMQ.isUp()) {
             throw new BadInputException("RabbitMQ isn't running. Start it: ./onsite system engines start");
         }

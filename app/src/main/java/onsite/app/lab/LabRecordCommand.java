@@ -41,7 +41,7 @@ public final class LabRecordCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new BadInputException(folder + " can't be recorded: " + e.getMessage() + ".", e);
         }
-        out.println("Check the lab: ./onsite content check " + LabStageRef.exercise(lab));
+        out.println("Check the lab: ./onsite content check " + LabType.id(lab));
         return ExitCode.DONE;
     }
 

@@ -6,8 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import onsite.app.command.CommandContext;
 import onsite.app.command.SourceFile;
+import onsite.app.practice.ExerciseStage;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.report.TerminalReport;
 import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
@@ -22,6 +27,7 @@ import onsite.catalog.text.ErrorText;
 import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.labs.Lab;
 import onsite.labs.LabCatalog;
 import onsite.labs.LabGrader;
 import org.jspecify.annotations.Nullable;
@@ -64,35 +70,40 @@ public final class LabReplayCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Earlier earlier = Files.isRegularFile(Path.of(id)) ? printed() : stored();
         TestScope story = earlier.judgement()
-                .flatMap(LabOutcome::story)
+                .flatMap(LabReport::story)
                 .orElseThrow(() ->
                         new BadInputException(id + " has no story to replay. Only a lab that goes wrong has one."));
         var exercise = earlier.judgement().orElseThrow().exercise();
-        LabStageRef task = LabStageRef.of(exercise, LabOrder.of(LabCatalog.read(context.content())))
-                .orElseThrow(() -> new BadInputException("There's no lab " + exercise + " anymore."));
+        Supplier<BadInputException> gone = () -> new BadInputException("There's no lab " + exercise + " anymore.");
+        Lab lab = LabCatalog.read(context.content()).labs().values().stream()
+                .filter(each -> LabType.id(each).equals(ExerciseStage.whole(exercise)))
+                .findFirst()
+                .orElseThrow(gone);
+        int stage = ExerciseStage.number(exercise, lab.stages().size()).orElseThrow(gone);
         Submission code = Optional.ofNullable(file)
                 .map(SourceFile::read)
                 .map(source -> source.submission(exercise, source.language(language)))
                 .or(earlier::code)
                 .orElseThrow(
                         () -> new BadInputException(id + " has no code. Name the file with your solution after it."));
-        Judgement judgement = played(task, code, story);
+        Judgement judgement = played(lab, stage, code, story);
+        var graded = new GradedSubmission(code, story, judgement, Optional.empty());
+        Report report = new LabTask().report(lab, graded);
         var terminal = context.terminal();
         if (json) {
             terminal.out().println(JudgementJson.write(judgement));
         } else {
-            new LabTerminalView(task.lab(), context.content())
-                    .lines(judgement, story, terminal.paint())
-                    .forEach(terminal.out()::println);
+            String title = new TerminalLab(lab, context.content()).title(stage);
+            TerminalReport.lines(report, title, graded, terminal.paint()).forEach(terminal.out()::println);
         }
-        return ExitCode.of(LabOutcome.of(judgement, story).verdict());
+        return ExitCode.of(report.verdict());
     }
 
-    private Judgement played(LabStageRef task, Submission code, TestScope story) throws InterruptedException {
+    private Judgement played(Lab lab, int stage, Submission code, TestScope story) throws InterruptedException {
         try (SharedProgramRunner shared = context.runnerForOneSubmission(code.language());
                 var progress = new ProgressLine(context.terminal())) {
             LanguageLookup.require(shared.runner().toolchain(code.language()), code.language(), BadInputException::new);
-            var grader = new LabGrader(task.lab(), task.stage(), shared::runner);
+            var grader = new LabGrader(lab, lab.stages().get(stage - 1), shared::runner);
             return new StallRetryingGrader(grader, context.clock()).grade(code, story, progress);
         }
     }

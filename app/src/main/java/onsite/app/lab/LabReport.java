@@ -1,106 +1,134 @@
 package onsite.app.lab;
 
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.function.Supplier;
-import onsite.app.practice.CompilerMessageView;
-import onsite.app.practice.NextStep;
-import onsite.app.store.StoredSubmission;
+import onsite.app.report.Block;
+import onsite.app.report.Report;
 import onsite.app.submissions.VerdictBadge;
+import onsite.app.text.DisplaySanitizer;
+import onsite.exercise.Judgement;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.labs.LabGrader;
+import onsite.labs.LabResult;
+import onsite.labs.Stage;
 import onsite.labs.world.Benchmark;
 
-/// The view model of a lab submission: the verdict, then the story that explains it.
-///
-/// @param page the submission's URL
-/// @param editor the URL of its stage, in its language
-/// @param scope `all`, `samples` or `custom`
-/// @param outcome empty until there's a verdict
-/// @param pending whether the verdict is still being computed
-/// @param explaining whether the story is still being shrunk
-/// @param needs a sentence that counts the story's requests and faults; may be empty
-/// @param stage the next stage after a success; `next` is the recommendation after the last one
-public record LabReport(
-        String id,
-        String page,
-        String editor,
-        String language,
-        String scope,
-        Optional<LabOutcome> outcome,
-        boolean pending,
-        boolean explaining,
-        List<CompilerMessageView> messages,
-        String needs,
-        Optional<LabStoryView> story,
-        List<Benchmark> benchmarks,
-        boolean hasAlternatives,
-        Optional<NextStage> stage,
-        Optional<NextStep> next) {
+/// Describes a lab's judgement: the verdict, then the story that explains it, or what the code costs.
+record LabReport(Stage stage, Judgement judgement, TestScope scope) {
+    private static final String VARIES =
+            "This story doesn't end the same way each time. Your code probably depends on the order of a hash map or set."
+                    + " Sort before you loop over one, and the story will repeat.";
+    private static final String ONE_STORY =
+            "That was only one story, and different timing may still break your code. Submit it to try them all.";
+    private static final String SAMPLES =
+            "Samples have few faults or none, and don't pass the stage. Submit your code to try it with all faults.";
 
-    /// @param note such as `Stage 2 of 3`
-    public record NextStage(int number, String note, String title, String address) {}
+    Report build() {
+        return switch (read(judgement)) {
+            case LabResult.Passed passed -> scope instanceof TestScope.Custom ? replayed(passed) : passed(passed);
+            case LabResult.Failed failed -> failed(failed);
+            case LabResult.Refused _ -> report(Verdict.COMPILE_ERROR, "Can't run", "", List.of());
+            case LabResult.Undecided(String why) ->
+                report(Verdict.JUDGE_ERROR, "Undecided", "", List.of(new Block.Paragraph(why)));
+        };
+    }
 
-    /// @param unfolded the first line of a fold that the reader has expanded
-    /// @param next only called after the last stage
-    static LabReport of(
-            StoredSubmission stored,
-            LabStageRef task,
-            boolean awaited,
-            OptionalInt unfolded,
-            Supplier<Optional<NextStep>> next) {
-        Optional<LabOutcome> outcome = stored.judgement().map(judgement -> LabOutcome.of(judgement, stored.scope()));
-        boolean explaining =
-                awaited && stored.judged().filter(judged -> !judged.explained()).isPresent();
-        Optional<StoryNarrative> story = outcome.filter(_ -> !explaining)
-                .flatMap(LabOutcome::replay)
-                .map(replay -> StoryNarrative.of(replay, unfolded));
-        boolean passed = stored.counts()
-                && outcome.filter(it -> it.verdict() == Verdict.ACCEPTED).isPresent();
-        String page = task.path() + "/submissions/" + stored.id();
-        String language = stored.submission().language().id();
-        return new LabReport(
-                stored.id().text(),
-                page,
-                task.address() + "&language=" + language,
-                language,
-                switch (stored.scope()) {
-                    case TestScope.All _ -> "all";
-                    case TestScope.Samples _ -> "samples";
-                    case TestScope.Custom _ -> "custom";
-                },
-                outcome,
-                outcome.isEmpty() && awaited,
-                explaining,
-                stored.judgement().map(CompilerMessageView::of).orElse(List.of()),
-                story.map(StoryNarrative::needs).orElse(""),
-                story.map(it -> LabStoryView.of(it, page)),
-                task.stage().benchmarks(),
-                !task.stage().alternatives().isEmpty(),
-                task.next()
-                        .filter(_ -> passed)
-                        .map(it -> new NextStage(
-                                it.number(),
-                                "Stage " + it.number() + " of " + it.stages(),
-                                it.stage().title(),
-                                it.address() + "&language=" + language)),
-                passed && task.next().isEmpty() ? next.get() : Optional.empty());
+    /// The scope that replays a judgement's story; empty if it has none.
+    static Optional<TestScope> story(Judgement judgement) {
+        Optional<LabResult.Shown> shown = switch (read(judgement)) {
+            case LabResult.Passed passed -> passed.shown();
+            case LabResult.Failed failed -> Optional.of(failed.shown());
+            case LabResult.Refused _, LabResult.Undecided _ -> Optional.empty();
+        };
+        return shown.map(it -> new TestScope.Custom(List.of(it.story().json())));
+    }
+
+    /// Parses leniently: an imported judgement, or one for another exercise, may contain anything.
+    private static LabResult read(Judgement judgement) {
+        try {
+            return LabGrader.read(judgement);
+        } catch (IllegalArgumentException | NoSuchElementException e) {
+            return new LabResult.Undecided("Onsite can't read the details of this result. Submit the code again.");
+        }
     }
 
     /// Passing a single story isn't shown in green, because even code that does nothing passes some.
-    public Optional<VerdictBadge> verdict() {
-        return outcome.map(it -> it.verdict() == Verdict.ACCEPTED && scope.equals("custom")
-                ? new VerdictBadge(it.label(), "circle-dot", VerdictBadge.WAITING.tone())
-                : VerdictBadge.of(it.verdict(), it.label()));
+    private Report report(Verdict verdict, String label, String summary, List<Block> blocks) {
+        VerdictBadge badge = verdict == Verdict.ACCEPTED && scope instanceof TestScope.Custom
+                ? new VerdictBadge(label, "circle-dot", VerdictBadge.WAITING.tone())
+                : VerdictBadge.of(verdict, label);
+        return new Report(verdict, label, badge, summary, judgement.diagnostics(), blocks);
     }
 
-    public boolean failed() {
-        return outcome.filter(it -> it.verdict() == Verdict.WRONG_ANSWER).isPresent();
+    private Report failed(LabResult.Failed failed) {
+        List<Block> story = List.of(new StoryFigure(
+                failed.shown().replay(),
+                true,
+                DisplaySanitizer.of(failed.sentence()),
+                failed.line(),
+                failed.repeats() ? "" : VARIES));
+        String tried = "Onsite tried " + StyledSentence.count(failed.passed() + 1L, "story", "stories") + ".";
+        return scope instanceof TestScope.Custom
+                ? report(Verdict.WRONG_ANSWER, "This story goes wrong", "", story)
+                : report(Verdict.WRONG_ANSWER, "Bug found", tried, story);
     }
 
-    /// Whether it passes the stage.
-    public boolean passed() {
-        return scope.equals("all") && verdict().filter(VerdictBadge::accepted).isPresent();
+    private Report replayed(LabResult.Passed passed) {
+        boolean undecided = passed.undecided() > 0;
+        var blocks = new ArrayList<Block>();
+        if (undecided) {
+            blocks.add(new Block.Paragraph("Onsite can't tell whether the responses in this story are right."));
+        }
+        blocks.add(new Block.Paragraph(ONE_STORY));
+        passed.shown().ifPresent(it -> blocks.add(new StoryFigure(it.replay(), false, "What your servers did", 0, "")));
+        return undecided
+                ? report(Verdict.JUDGE_ERROR, "Undecided", "", blocks)
+                : report(Verdict.ACCEPTED, "No bug in this story", "", blocks);
+    }
+
+    private Report passed(LabResult.Passed passed) {
+        String summary = "Onsite found no bug in "
+                + StyledSentence.count(passed.stories(), "story", "stories")
+                + (passed.undecided() == 0
+                        ? "."
+                        : ", and couldn't decide " + StyledSentence.number(passed.undecided()) + " of them.");
+        return scope instanceof TestScope.All
+                ? report(Verdict.ACCEPTED, "Accepted", summary, List.of(costs(passed.grades())))
+                : report(Verdict.ACCEPTED, "Samples pass", summary, List.of(new Block.Paragraph(SAMPLES)));
+    }
+
+    /// Compares the measurements with those of the reference solution, other designs and real systems.
+    private Block costs(List<LabResult.Grade> grades) {
+        var header = new ArrayList<>(List.of("Lower is better", "Yours", "Ours"));
+        stage.benchmarks().forEach(other -> header.add(other.name()));
+        String note = "All of them ran under the same load. "
+                + (stage.alternatives().isEmpty()
+                        ? "The explanation after the last stage says why they differ."
+                        : "The Solution tab has their code.");
+        return new Block.Table(
+                "What it costs",
+                header,
+                grades.stream().map(this::row).toList(),
+                stage.benchmarks().isEmpty() ? "" : note);
+    }
+
+    private List<String> row(LabResult.Grade grade) {
+        var row = new ArrayList<>(
+                List.of(grade.label(), amount(Optional.of(grade.value()), grade), amount(grade.ours(), grade)));
+        for (Benchmark other : stage.benchmarks()) {
+            row.add(amount(Optional.ofNullable(other.measured().get(grade.label())), grade));
+        }
+        return row;
+    }
+
+    /// Empty if it wasn't measured.
+    private static String amount(Optional<Double> value, LabResult.Grade grade) {
+        return value.map(it ->
+                        (BigDecimal.valueOf(it).stripTrailingZeros().toPlainString() + " " + grade.unit()).strip())
+                .orElse("");
     }
 }

@@ -11,10 +11,12 @@ import onsite.app.web.Html;
 
 /// The view model of a lab story: `story.jte` renders it, and `story.js` lets the reader step through it.
 ///
+/// @param needs a sentence that counts the story's requests and faults; may be empty
 /// @param crowded whether it has too many lanes to fit beside the text on a phone
 /// @param initial the servers' state before the first row, in the format of a [Row]'s `changes`
 /// @param servers their state after the last row
-public record LabStoryView(Html head, boolean crowded, String initial, List<Row> rows, List<Server> servers) {
+public record LabStoryView(
+        String needs, Html head, boolean crowded, String initial, List<Row> rows, List<Server> servers) {
     private static final int LANES_MAX = 5;
 
     /// @param unfold the URL that expands it; empty unless it's a fold
@@ -40,6 +42,7 @@ public record LabStoryView(Html head, boolean crowded, String initial, List<Row>
         var diagram = new SpaceTimeDiagram(story);
         List<Change> known = story.finalState();
         return new LabStoryView(
+                story.needs(),
                 diagram.head(),
                 story.lanes().size() > LANES_MAX,
                 json(story.initial()),

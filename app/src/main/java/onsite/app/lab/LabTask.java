@@ -3,17 +3,20 @@ package onsite.app.lab;
 import io.javalin.http.HttpStatus;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
 import onsite.app.editor.StageGuidance;
-import onsite.app.store.StoredSubmission;
+import onsite.app.practice.NextStep;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.exercise.Language;
+import onsite.exercise.Verdict;
 import onsite.labs.Lab;
+import onsite.labs.Stage;
 
 /// Adapts labs to the shared editor.
 final class LabTask implements CodeTask<Lab> {
@@ -23,25 +26,19 @@ final class LabTask implements CodeTask<Lab> {
     private static final Html ADVICE = Markdown.render(
             "Onsite tests your class in a simulator, with many different requests and failures. If it finds a bug, you get the shortest story that reproduces it.");
 
-    private static LabStageRef stage(EditorRequest<Lab> request) {
-        return new LabStageRef(request.exercise(), request.stage());
-    }
-
     @Override
-    public int stages(Lab lab) {
-        return lab.stages().size();
+    public List<String> stages(Lab lab) {
+        return lab.stages().stream().map(Stage::title).toList();
     }
 
     @Override
     public Html statement(EditorRequest<Lab> request) {
-        return request.part("lab/statement", LabView.of(stage(request), request.attempt(), request.language()));
+        return request.part("lab/statement", new LabView(request));
     }
 
     @Override
     public Html solution(EditorRequest<Lab> request) {
-        boolean whole = request.solved() || request.revealed().editorial();
-        String reveal = request.attempt().address(request.stage(), revealPath(), request.language());
-        return request.part("lab/solution", LabView.Solution.of(stage(request), request.language(), reveal, whole));
+        return request.part("lab/solution", new LabView(request));
     }
 
     @Override
@@ -63,17 +60,19 @@ final class LabTask implements CodeTask<Lab> {
     }
 
     @Override
-    public Html report(EditorRequest<Lab> request, StoredSubmission stored) {
-        boolean settled =
-                stored.judged().filter(StoredSubmission.Judged::explained).isPresent();
-        String unfold = String.valueOf(request.context().queryParam("unfold"));
-        LabReport report = LabReport.of(
-                stored,
-                stage(request),
-                !settled && request.isAwaited(stored),
-                unfold.matches("\\d{1,9}") ? OptionalInt.of(Integer.parseInt(unfold)) : OptionalInt.empty(),
-                () -> NextLabRecommender.after(request.attempt().exercise(), request.user()));
-        return request.part("lab/report", report);
+    public Report report(Lab lab, GradedSubmission graded) {
+        Stage stage = lab.stages().get(graded.stage(lab.stages().size()) - 1);
+        return new LabReport(stage, graded.judgement(), graded.scope()).build();
+    }
+
+    @Override
+    public String explaining(Verdict verdict) {
+        return "Finding the shortest story…";
+    }
+
+    @Override
+    public Optional<NextStep> next(EditorRequest<Lab> request) {
+        return NextLabRecommender.after(request.attempt().exercise(), request.user());
     }
 
     @Override

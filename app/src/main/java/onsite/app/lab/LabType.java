@@ -20,6 +20,7 @@ import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Slug;
@@ -69,7 +70,7 @@ public final class LabType implements ExerciseType<Lab> {
         Stage first = lab.stages().getFirst();
         LabOrder.Chapter chapter = LabOrder.chapter(lab.slug());
         return new Exercise(
-                        LabStageRef.exercise(lab),
+                        id(lab),
                         lab.name(),
                         lab.aliases(),
                         lab.difficulty(),
@@ -108,13 +109,17 @@ public final class LabType implements ExerciseType<Lab> {
     public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
         return Files.isDirectory(folder(content, slug))
                 ? Optional.ofNullable(LabCatalog.read(content).labs().get(slug))
-                        .map(lab -> new LabTerminalView(lab, content))
+                        .map(lab -> new TerminalLab(lab, content))
                 : Optional.empty();
     }
 
     @Override
     public Routes pages(AppContext app, Supplier<SequencedMap<Slug, Lab>> labs) {
         return new ReplayRoutes(app);
+    }
+
+    static ExerciseId id(Lab lab) {
+        return new ExerciseId(ExerciseRegistry.LAB, lab.slug());
     }
 
     static Path folder(Path content, Slug lab) {

@@ -62,7 +62,7 @@ record ReplayRoutes(AppContext app) implements Routes {
 
     private static TestScope story(StoredSubmission stored) {
         return stored.judgement()
-                .flatMap(LabOutcome::story)
+                .flatMap(LabReport::story)
                 .orElseThrow(() -> new HttpErrorException(
                         409, "No story", "Submission " + stored.id() + " has no story to replay."));
     }

@@ -1,6 +1,7 @@
 @import onsite.app.lab.LabView
+@import onsite.app.web.StatementSection
 @param LabView view
-@if(view.parts().size() > 1)@template.editor.stages(parts = view.parts(), stage = view.stage())@endif
-<div class="prose"><h3 id="asks">${view.title()}</h3></div>
-@template.web.passages(passages = view.statement())
-<details class="more" id="world"><summary>What your server can do, in ${view.language().label()}</summary><div class="prose">${view.world()}</div></details>
+@if(view.request().attempt().stages() > 1)@template.editor.stages(parts = view.request().attempt().parts(), stage = view.request().stage())@endif
+<div class="prose"><h3 id="asks">${view.stage().title()}</h3></div>
+@template.web.passages(passages = StatementSection.of(view.stage().statement()))
+<details class="more" id="world"><summary>What your server can do, in ${view.request().language().label()}</summary><div class="prose">${view.world()}</div></details>

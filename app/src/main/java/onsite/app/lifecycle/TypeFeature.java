@@ -19,6 +19,8 @@ import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseStage;
 import onsite.app.practice.LazyContent;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
 import onsite.app.session.SessionRunner;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedProgramRunner;
@@ -100,8 +102,17 @@ public final class TypeFeature<E> implements Feature {
                         .flatMap(stage -> type.grader(exercise, stage, shared)));
     }
 
+    @Override
+    public Optional<Report> report(GradedSubmission graded, Content content) {
+        ExerciseId id = ExerciseStage.whole(graded.submission().exercise());
+        return type.code()
+                .filter(_ -> id.is(names.kind()))
+                .map(task ->
+                        task.report(Objects.requireNonNull(loaded.of(content).get(id.slug())), graded));
+    }
+
     private int stages(E exercise) {
-        return type.code().map(task -> task.stages(exercise)).orElse(1);
+        return type.code().map(task -> task.stages(exercise).size()).orElse(1);
     }
 
     @Override

@@ -10,6 +10,7 @@
 /// - Write one package with a class that implements [ExerciseType]. If it's solved in the editor, return a
 ///   [onsite.app.editor.CodeTask] from [ExerciseType#code]. If it's a timed session, return a
 ///   [onsite.app.session.SessionType] from [ExerciseType#session].
+/// - Describe its results as an [onsite.app.report.Report], which both the page and the terminal show.
 /// - Add a line to `Features.java`.
 ///
 /// Lists, search, the plan, mock interviews, readiness, `content check`, export and import then work unchanged.

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.objects.DesignStage;
+import onsite.objects.ObjectDesign;
 
 /// Generates a design's starter files. For a refactoring, that's working code. Otherwise, it's a stub for each method
 /// of the given interface, and an empty class for each type left to the candidate. For Python and Go, the author
@@ -24,11 +25,11 @@ final class DesignStarterFiles {
 
     private DesignStarterFiles() {}
 
-    static SortedMap<String, String> of(DesignStageRef task) {
-        if (task.stage().translation().isPresent()) {
-            return task.stage().translation().get().starter();
+    static SortedMap<String, String> of(ObjectDesign design, DesignStage stage) {
+        if (stage.translation().isPresent()) {
+            return stage.translation().get().starter();
         }
-        return task.design().refactoring().isPresent() ? task.stage().tangled() : skeletons(task.stage());
+        return design.refactoring().isPresent() ? stage.tangled() : skeletons(stage);
     }
 
     private static SortedMap<String, String> skeletons(DesignStage stage) {

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import onsite.app.report.Block;
+import onsite.app.report.TerminalWriter;
 import onsite.app.web.HighlightedDiff;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
@@ -27,7 +29,9 @@ public record FailingScenario(
         List<String> steps,
         HighlightedDiff expected,
         HighlightedDiff actual,
-        Optional<CrashLocation> place) {
+        Optional<CrashLocation> place)
+        implements Block.Figure {
+    private static final int STEPS_MAX = 40;
     private static final Pattern TIME = Pattern.compile("^([Dd]ay \\d+ )?(\\d\\d:\\d\\d )?");
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -56,6 +60,24 @@ public record FailingScenario(
                 pair.expected(),
                 pair.actual(),
                 verdict == Verdict.RUN_TIME_ERROR ? CrashLocation.in(actual(failure)) : Optional.empty()));
+    }
+
+    @Override
+    public String template() {
+        return "objectdesign/scenario";
+    }
+
+    @Override
+    public void print(TerminalWriter out) {
+        out.paragraph(sentence);
+        out.paragraph(caveat);
+        out.gap();
+        out.section("Scenario", name);
+        out.section("Setup", setup);
+        out.section("Steps", String.join("\n", steps), STEPS_MAX);
+        out.section("Expected", expected.text());
+        out.section("Actual", actual.text());
+        place.ifPresent(crash -> out.source(crash.file(), crash.line(), 0));
     }
 
     private static String actual(Failure failure) {

@@ -27,6 +27,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
+import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 import onsite.objects.ObjectDesignCatalog;
 import onsite.objects.ObjectDesignCheck;
@@ -88,6 +89,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     /// Takes the theme from the interview question about the same design.
     @Override
     public Exercise describe(ObjectDesign design, Content content) {
+        DesignStage first = design.stages().getFirst();
         QuestionBank questions = content.interview().questions();
         Optional<Question> question = Optional.ofNullable(questions
                         .questions()
@@ -106,7 +108,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
                         List.of(RoundType.OBJECT_DESIGN),
                         Duration.ofMinutes(design.minutes()),
                         Optional.empty(),
-                        StageRequirement.asked(design.stages().getFirst()))
+                        first.title() + "\n\n" + ObjectDesignView.prompt(first).strip())
                 .in(design.languages());
     }
 
@@ -152,7 +154,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
         return Files.isDirectory(content.resolve("objects").resolve(slug.text()))
                 ? Optional.ofNullable(
                                 ObjectDesignCatalog.read(content).designs().get(slug))
-                        .map(ObjectDesignTerminalView::new)
+                        .map(TerminalDesign::of)
                 : Optional.empty();
     }
 }

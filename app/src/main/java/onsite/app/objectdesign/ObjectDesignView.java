@@ -3,52 +3,91 @@ package onsite.app.objectdesign;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.editor.StagedAttempt;
+import onsite.app.editor.EditorRequest;
+import onsite.app.store.StoredSubmission;
+import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
+import onsite.app.web.Markdown;
+import onsite.app.web.StatementSection;
 import onsite.exercise.Language;
+import onsite.exercise.Submission;
+import onsite.objects.DesignStage;
+import onsite.objects.ObjectDesign;
 
 /// The view model of one stage of an object design in the editor.
-///
-/// @param refactoring whether the candidate starts with working code
-/// @param onlyJava whether the design exists in no other language
-/// @param given provided files that the candidate's classes use
-/// @param classes the diagram of the code in the editor
-public record ObjectDesignView(
-        boolean refactoring,
-        boolean onlyJava,
-        Language language,
-        int stage,
-        List<StagedAttempt.Part> parts,
-        StageRequirement requirement,
-        List<Given> given,
-        ClassDiagram classes) {
+public record ObjectDesignView(EditorRequest<ObjectDesign> request, DesignStage stage) {
 
-    /// @param changed whether the interviewer changed it at this stage
-    public record Given(String name, String source, boolean changed) {}
+    /// The interviewer's words, as Markdown: everything before the statement's first heading.
+    public static String prompt(DesignStage stage) {
+        int heading = ("\n" + stage.statement()).indexOf("\n## ");
+        return heading < 0 ? stage.statement() : stage.statement().substring(0, heading);
+    }
 
-    /// @param strong the points that a strong candidate makes
-    public record Solution(
-            Language language,
-            int stage,
-            ClassDiagram classes,
-            Map<String, String> files,
-            Optional<Html> strong,
-            Optional<Html> followUps) {}
+    /// Examples and other details.
+    public List<StatementSection> details() {
+        return StatementSection.of(stage.statement().substring(prompt(stage).length()));
+    }
+
+    /// The diagram of the code in the editor. Memoized, because the layout is slow and two tabs show it.
+    public ClassDiagram classes() {
+        return request.shared(ClassDiagram.class, () -> {
+            Optional<Map<String, String>> before = request.attempt()
+                    .passed(stage.number() - 1)
+                    .map(StoredSubmission::submission)
+                    .filter(passed -> passed.language() == stage.language())
+                    .map(Submission::files);
+            return diagram(EditorCode.files(request.code().text()), before);
+        });
+    }
+
+    public ClassDiagram referenceClasses() {
+        return diagram(stage.reference(), previous().map(DesignStage::reference));
+    }
+
+    private ClassDiagram diagram(Map<String, String> files, Optional<Map<String, String>> before) {
+        return new ClassesFigure(request.exercise(), stage, files, before).diagram();
+    }
+
+    private Optional<DesignStage> previous() {
+        return Optional.of(stage.number() - 1)
+                .filter(number -> number > 0)
+                .map(number -> ObjectDesignTask.stage(request.exercise(), number, stage.language()));
+    }
+
+    /// The points that a strong candidate makes. Like the [#followUps], they give away later stages, so they're
+    /// empty until the design is solved.
+    public Optional<Html> strong() {
+        return onceSolved(DesignInterviewNotes.read(request.exercise().talk()).strong());
+    }
+
+    public Optional<Html> followUps() {
+        return onceSolved(DesignInterviewNotes.read(request.exercise().talk()).followUps());
+    }
+
+    private Optional<Html> onceSolved(String markdown) {
+        return request.solved() && !markdown.isEmpty() ? Optional.of(Markdown.render(markdown)) : Optional.empty();
+    }
 
     /// The language's term for a class.
     public String noun() {
-        return language == Language.GO ? "type" : "class";
+        return stage.language() == Language.GO ? "type" : "class";
     }
 
     public String nouns() {
-        return language == Language.GO ? "types" : "classes";
+        return stage.language() == Language.GO ? "types" : "classes";
+    }
+
+    /// Whether the interviewer added or changed this provided file at this stage.
+    public boolean isChanged(String file) {
+        String text = stage.given().getOrDefault(file, "");
+        return previous().filter(old -> text.equals(old.given().get(file))).isEmpty();
     }
 
     /// The files that the interviewer changed at this stage, such as `Size and Vehicle`.
     public String changed() {
-        List<String> names = given.stream()
-                .filter(Given::changed)
-                .map(file -> file.name().replace(".java", ""))
+        List<String> names = stage.given().keySet().stream()
+                .filter(this::isChanged)
+                .map(file -> file.replace(".java", ""))
                 .toList();
         return names.size() < 2
                 ? String.join("", names)

@@ -2,15 +2,15 @@ package onsite.app.practice;
 
 import java.util.List;
 import onsite.app.text.DisplaySanitizer;
-import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CompilerMessage;
 
 /// The view model of a compiler message.
 ///
 /// @param line 0 if it has no line
 public record CompilerMessageView(String file, int line, int column, boolean error, String text) {
 
-    public static List<CompilerMessageView> of(Judgement judgement) {
-        return judgement.diagnostics().stream()
+    public static List<CompilerMessageView> of(List<CompilerMessage> messages) {
+        return messages.stream()
                 .map(message -> new CompilerMessageView(
                         message.file(),
                         message.line(),

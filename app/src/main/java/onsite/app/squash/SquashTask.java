@@ -7,7 +7,8 @@ import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
 import onsite.app.editor.MultiFileDiff;
 import onsite.app.editor.StageGuidance;
-import onsite.app.store.StoredSubmission;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
@@ -50,8 +51,8 @@ final class SquashTask implements CodeTask<BugSquash> {
     }
 
     @Override
-    public Html report(EditorRequest<BugSquash> request, StoredSubmission stored) {
-        return request.part("squash/report", SquashReport.of(stored, request.isAwaited(stored), request::next));
+    public Report report(BugSquash squash, GradedSubmission graded) {
+        return new SquashReport(graded.judgement(), graded.counts()).build();
     }
 
     @Override

@@ -85,6 +85,6 @@ public final class SquashType implements ExerciseType<BugSquash> {
 
     @Override
     public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
-        return SquashCatalog.read(content, slug, new Diagnostics()).map(SquashTerminalView::new);
+        return SquashCatalog.read(content, slug, new Diagnostics()).map(TerminalSquash::new);
     }
 }

@@ -98,7 +98,7 @@ public final class ResultViewBuilder {
                         .map(ResultViewBuilder::sentence)
                         .orElse(""),
                 failure.flatMap(Failure::firstLine),
-                judged.map(CompilerMessageView::of).orElse(List.of()),
+                judged.map(Judgement::diagnostics).map(CompilerMessageView::of).orElse(List.of()),
                 all ? failure.map(f -> evidence(f, signature)).orElse(List.of()) : List.of(),
                 all
                         ? List.of()

@@ -1,17 +1,23 @@
 package onsite.app.threads;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
-import onsite.app.practice.ExerciseRegistry;
-import onsite.app.store.StoredSubmission;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.submissions.VerdictBadge;
+import onsite.app.text.DisplaySanitizer;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Language;
+import onsite.exercise.Verdict;
 import onsite.explorer.Kata;
 import onsite.listening.models.Model;
 
@@ -58,10 +64,30 @@ final class KataTask implements CodeTask<Kata> {
         return new EditorView.Files.One(names);
     }
 
+    /// Names the bug, then shows the interleaving that explains it.
     @Override
-    public Html report(EditorRequest<Kata> request, StoredSubmission stored) {
-        String address = ExerciseRegistry.address(stored.submission().exercise());
-        return request.part("threads/report", KataReport.of(stored, address, request.isAwaited(stored), request::next));
+    public Report report(Kata kata, GradedSubmission graded) {
+        Judgement judgement = graded.judgement();
+        Optional<Failure> failure = judgement.failure();
+        VerdictBadge badge = VerdictBadge.of(
+                judgement.verdict(),
+                switch (judgement.verdict()) {
+                    case ACCEPTED -> "Thread-safe";
+                    case COMPILE_ERROR -> "Doesn't compile";
+                    case JUDGE_ERROR -> "Not judged";
+                    default -> failure.map(Failure::test).orElse(judgement.label());
+                });
+        Optional<InterleavingFigure> figure = failure.flatMap(InterleavingFigure::of);
+        if (figure.isPresent()) {
+            String why = figure.get().table().why();
+            String summary =
+                    why.isEmpty() ? DisplaySanitizer.of(failure.orElseThrow().message()) : why;
+            return Report.of(judgement, badge, summary, List.of(figure.get()));
+        }
+        String summary = judgement.verdict() == Verdict.ACCEPTED && judgement.testsTotal() > 0
+                ? String.format(Locale.ROOT, "Thread orderings tried: %,d.", judgement.testsTotal())
+                : "";
+        return Report.of(judgement, badge, summary, List.of(Report.failure(judgement)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Optional;
+import onsite.app.report.TerminalWriter;
 import onsite.app.terminal.Terminal;
 import onsite.app.terminal.TerminalColors;
 import onsite.exercise.Growth;
@@ -16,8 +17,7 @@ import org.junit.jupiter.api.Test;
 class JudgementFormatterTest {
     private static String text(Judgement judgement, Language language, String source, TerminalColors paint) {
         Submission submission = Submission.of(new Slug("two-sum"), language, source);
-        return String.join(
-                "\n", JudgementFormatter.lines(judgement, Optional.of(Judgements.twoSum()), submission, paint));
+        return String.join("\n", JudgementFormatter.lines(judgement, Judgements.twoSum(), submission, paint));
     }
 
     @Test
@@ -82,7 +82,7 @@ class JudgementFormatterTest {
                 .withStatedTime(Optional.of(Growth.LINEAR));
 
         assertThat(JudgementFormatter.lines(
-                        Judgements.compileError(), Optional.of(Judgements.twoSum()), submission, TerminalColors.NONE))
+                        Judgements.compileError(), Judgements.twoSum(), submission, TerminalColors.NONE))
                 .anyMatch(line -> line.startsWith("  You said O(n). Onsite checks this when"));
     }
 
@@ -133,9 +133,9 @@ class JudgementFormatterTest {
 
     @Test
     void timesAndSizesAreWrittenAsPeopleReadThem() {
-        assertThat(JudgementFormatter.duration(Duration.ofNanos(412_000))).isEqualTo("0.4 ms");
-        assertThat(JudgementFormatter.duration(Duration.ofMillis(12))).isEqualTo("12 ms");
-        assertThat(JudgementFormatter.duration(Duration.ofMillis(1_243))).isEqualTo("1.24 s");
+        assertThat(TerminalWriter.duration(Duration.ofNanos(412_000))).isEqualTo("0.4 ms");
+        assertThat(TerminalWriter.duration(Duration.ofMillis(12))).isEqualTo("12 ms");
+        assertThat(TerminalWriter.duration(Duration.ofMillis(1_243))).isEqualTo("1.24 s");
         assertThat(JudgementFormatter.bytes(820_000)).isEqualTo("820 KB");
         assertThat(JudgementFormatter.bytes(3_100_000)).isEqualTo("3.1 MB");
     }

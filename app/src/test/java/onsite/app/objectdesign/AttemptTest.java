@@ -13,6 +13,8 @@ import java.util.SortedMap;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
 import onsite.app.editor.StagedAttempt;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseStage;
 import onsite.app.store.Draft.Origin;
 import onsite.app.store.Draft.Text;
 import onsite.app.store.DraftKey;
@@ -20,10 +22,12 @@ import onsite.app.store.Person;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.EditorCode;
+import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
+import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 import onsite.objects.ObjectDesignCatalog;
 import org.junit.jupiter.api.AfterEach;
@@ -35,8 +39,20 @@ class AttemptTest {
     private static final SortedMap<Slug, ObjectDesign> ALL =
             ObjectDesignCatalog.read(TestContent.ALL).designs();
     private static final ObjectDesign LOT = Objects.requireNonNull(ALL.get(new Slug("parking-lot")));
-    private static final List<DesignStageRef> TASKS = DesignStageRef.tasks(LOT);
+    private static final List<Task> TASKS =
+            LOT.stages().stream().map(stage -> new Task(LOT, stage)).toList();
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
+
+    private record Task(ObjectDesign design, DesignStage stage) {
+        ExerciseId exercise() {
+            return new ExerciseId(ExerciseRegistry.OBJECT, design.slug());
+        }
+
+        ExerciseId id() {
+            return new ExerciseStage(exercise(), stage.number())
+                    .idAmong(design.stages().size());
+        }
+    }
 
     @TempDir
     private Path directory;
@@ -53,17 +69,17 @@ class AttemptTest {
         store.close();
     }
 
-    private StagedAttempt attempt(DesignStageRef task, Instant since, Instant now) {
+    private StagedAttempt attempt(Task task, Instant since, Instant now) {
         return new StagedAttempt(
                 store.journal(), task.exercise(), task.design().stages().size(), since, now);
     }
 
-    private static EditorCode code(DesignStageRef task, StagedAttempt attempt) {
-        return attempt.code(new ObjectDesignTask(), task.design(), task.number(), Language.JAVA, true);
+    private static EditorCode code(Task task, StagedAttempt attempt) {
+        return attempt.code(new ObjectDesignTask(), task.design(), task.stage().number(), Language.JAVA, true);
     }
 
-    private void pass(DesignStageRef task, Instant at) {
-        SubmissionId id = SubmissionId.next(at, new Random(task.number()));
+    private void pass(Task task, Instant at) {
+        SubmissionId id = SubmissionId.next(at, new Random(task.stage().number()));
         store.submissions()
                 .accept(
                         Person.LOCAL,
@@ -93,7 +109,7 @@ class AttemptTest {
     @Test
     void aRefactoringStartsWithWorkingCode() {
         ObjectDesign rates = Objects.requireNonNull(ALL.get(new Slug("parcel-rates")));
-        DesignStageRef first = DesignStageRef.tasks(rates).getFirst();
+        Task first = new Task(rates, rates.stages().getFirst());
 
         assertThat(code(first, attempt(first, Instant.EPOCH, NOON)).starter())
                 .contains("class PostOffice implements Counter", "if (service == Service.LOCKER)");

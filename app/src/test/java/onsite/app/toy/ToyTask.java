@@ -5,8 +5,14 @@ import java.util.Optional;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.StageGuidance;
+import onsite.app.report.Block;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.submissions.VerdictBadge;
+import onsite.app.submissions.VerdictSummary;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
+import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 
 /// Adapts toys to the shared editor.
@@ -24,6 +30,15 @@ final class ToyTask implements CodeTask<Toy> {
     @Override
     public Optional<String> starter(Toy toy, int stage, Language language) {
         return Optional.of("# Be polite.");
+    }
+
+    @Override
+    public Report report(Toy toy, GradedSubmission graded) {
+        Judgement judgement = graded.judgement();
+        List<String> greetings = List.of("Greetings", String.valueOf(judgement.testsPassed()), "1");
+        var table = new Block.Table("Your manners", List.of("More is better", "Yours", "Ours"), List.of(greetings), "");
+        String summary = VerdictSummary.passed(judgement, "test");
+        return Report.of(judgement, VerdictBadge.of(judgement), summary, List.of(Report.failure(judgement), table));
     }
 
     @Override

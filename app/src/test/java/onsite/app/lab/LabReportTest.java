@@ -3,17 +3,37 @@ package onsite.app.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import onsite.app.TestContent;
+import onsite.app.report.Block;
+import onsite.app.report.Report;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Language;
+import onsite.exercise.Slug;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.labs.LabCatalog;
+import onsite.labs.Stage;
 import onsite.labs.world.Story;
 import org.junit.jupiter.api.Test;
 
-class LabOutcomeTest {
+class LabReportTest {
+    private static final Stage STAGE = Objects.requireNonNull(
+                    LabCatalog.read(TestContent.FEW).labs().get(new Slug("like-counter")))
+            .stages()
+            .getFirst();
+
+    private static Report report(Judgement judgement, TestScope scope) {
+        return new LabReport(STAGE, judgement, scope).build();
+    }
+
+    private static String caveat(Judgement judgement) {
+        return ((StoryFigure) report(judgement, new TestScope.All()).blocks().getFirst()).caveat();
+    }
+
     private static Judgement judged(
             Verdict verdict, int stories, String name, String input, String actual, String message) {
         var only = new CaseResult(
@@ -35,15 +55,15 @@ class LabOutcomeTest {
 
     @Test
     void undecidedStoriesAreCounted() {
-        assertThat(LabOutcome.of(judged(Verdict.ACCEPTED, 1500, "undecided", "", "3.0", ""), new TestScope.All())
-                        .gist())
+        assertThat(report(judged(Verdict.ACCEPTED, 1500, "undecided", "", "3.0", ""), new TestScope.All())
+                        .summary())
                 .isEqualTo("Onsite found no bug in 1,500 stories, and couldn't decide 3 of them.");
     }
 
     @Test
     void aReplayThatIsUndecidedDoesNotEndWell() {
-        LabOutcome outcome =
-                LabOutcome.of(judged(Verdict.ACCEPTED, 1, "undecided", "", "1.0", ""), new TestScope.Custom(List.of()));
+        Report outcome =
+                report(judged(Verdict.ACCEPTED, 1, "undecided", "", "1.0", ""), new TestScope.Custom(List.of()));
 
         assertThat(outcome.label()).isEqualTo("Undecided");
         assertThat(outcome.verdict()).isEqualTo(Verdict.JUDGE_ERROR);
@@ -54,21 +74,17 @@ class LabOutcomeTest {
         Story story = Counters.story(List.of(), List.of());
         String replay = new Counters(0).replay(story).json();
 
-        assertThat(LabOutcome.of(
-                                judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, "varies"),
-                                new TestScope.All())
-                        .caveat())
+        assertThat(caveat(judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, "varies")))
                 .contains("doesn't end the same way each time", "Sort");
-        assertThat(LabOutcome.of(
-                                judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, ""), new TestScope.All())
-                        .caveat())
+        assertThat(caveat(judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, "")))
                 .isEmpty();
     }
 
     @Test
     void aDamagedStoryIsNotShown() {
-        assertThat(LabOutcome.of(judged(Verdict.WRONG_ANSWER, 0, "story", "{", "", ""), new TestScope.All())
-                        .sentence())
-                .startsWith("Onsite can't read the details");
+        assertThat(report(judged(Verdict.WRONG_ANSWER, 0, "story", "{", "", ""), new TestScope.All())
+                        .blocks())
+                .containsExactly(
+                        new Block.Paragraph("Onsite can't read the details of this result. Submit the code again."));
     }
 }

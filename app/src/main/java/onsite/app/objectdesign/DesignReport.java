@@ -1,0 +1,134 @@
+package onsite.app.objectdesign;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import onsite.app.report.Block;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.submissions.VerdictBadge;
+import onsite.app.submissions.VerdictSummary;
+import onsite.exercise.Judgement;
+import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+import onsite.objects.DesignRemark;
+import onsite.objects.DesignStage;
+import onsite.objects.ObjectDesign;
+import onsite.objects.Scenario;
+
+/// Describes a design's judgement: the failing scenario, regressions, the design review, and the rework.
+final class DesignReport {
+    private final ObjectDesign design;
+    private final GradedSubmission graded;
+    private final Judgement judgement;
+    private final DesignStage stage;
+    private final boolean accepted;
+
+    /// The code that passed the previous stage, if it's in the same language.
+    private final Optional<Submission> before;
+
+    DesignReport(ObjectDesign design, GradedSubmission graded) {
+        this.design = design;
+        this.graded = graded;
+        judgement = graded.judgement();
+        int number = graded.stage(design.stages().size());
+        stage = ObjectDesignTask.stage(design, number, graded.submission().language());
+        accepted = judgement.verdict() == Verdict.ACCEPTED;
+        before = graded.previous()
+                .filter(old -> old.language() == graded.submission().language());
+    }
+
+    Report build() {
+        List<CaseResult> cases = judgement.cases();
+        Optional<FailingScenario> scenario =
+                judgement.failure().flatMap(failure -> FailingScenario.of(failure, judgement.verdict()));
+        var blocks = new ArrayList<Block>();
+        blocks.add(scenario.isPresent() ? scenario.get() : Report.failure(judgement));
+        before.ifPresent(_ -> blocks.add(regressions()));
+        blocks.add(new Block.Output(cases.isEmpty() ? "" : cases.getLast().printed()));
+        blocks.add(new Block.Note("unmeasured", accepted ? unmeasured() : ""));
+        blocks.add(new Block.Remarks(
+                "Design review",
+                DesignRemark.of(judgement).stream()
+                        .map(it -> new Block.Remark(it.file(), it.line(), it.principle(), it.advice()))
+                        .toList()));
+        before.ifPresent(old -> blocks.addAll(rework(old)));
+        if (accepted && !cases.isEmpty()) {
+            blocks.add(new ClassesFigure(design, stage, graded.submission().files(), before.map(Submission::files)));
+        }
+        String headline = scenario.flatMap(FailingScenario::place)
+                .flatMap(place -> place.unwritten(graded.submission().files()))
+                .map(method -> "Write " + method + " first")
+                .orElseGet(this::headline);
+        return Report.of(judgement, VerdictBadge.of(judgement.verdict(), headline), summary(), blocks);
+    }
+
+    private String headline() {
+        int number = stage.number();
+        return switch (judgement.verdict()) {
+            case ACCEPTED ->
+                number == design.stages().size()
+                        ? (number == 2 ? "Both" : "All " + number) + " stages passed"
+                        : "Stage " + number + " passed";
+            case COMPILE_ERROR -> "Doesn't compile";
+            case JUDGE_ERROR -> "Not judged";
+            case RUN_TIME_ERROR -> "Your code crashed";
+            case WRONG_ANSWER, TIME_LIMIT_EXCEEDED, MEMORY_LIMIT_EXCEEDED, OUTPUT_LIMIT_EXCEEDED ->
+                judgement.failure().map(FailingScenario::inShort).orElse(judgement.label());
+        };
+    }
+
+    private String summary() {
+        if (judgement.cases().isEmpty()) {
+            return "";
+        }
+        return judgement.testsPassed() == 0
+                ? "0 of " + judgement.testsTotal() + " scenarios passed."
+                : VerdictSummary.passed(judgement, "scenario");
+    }
+
+    /// The things that Onsite didn't check in accepted code, as sentences.
+    private String unmeasured() {
+        String review =
+                "Onsite checked what your code does. It only reviews the design of Java code, so compare yours with the solution.";
+        String rework =
+                "You passed stage %d in another language, so Onsite can't count how many lines this requirement changed."
+                        .formatted(stage.number() - 1);
+        boolean switched = graded.previous().isPresent() && before.isEmpty();
+        return ((stage.isReviewed() ? "" : review) + " " + (switched ? rework : "")).strip();
+    }
+
+    private Block regressions() {
+        List<String> old = stage.scenarios().stream()
+                .filter(scenario -> scenario.stage() < stage.number())
+                .map(Scenario::name)
+                .toList();
+        return new Block.Items(
+                "Passed in stage " + (stage.number() - 1) + ", fails now",
+                judgement.cases().stream()
+                        .filter(played -> played.verdict() != Verdict.ACCEPTED && old.contains(played.name()))
+                        .map(CaseResult::name)
+                        .toList());
+    }
+
+    private List<Block> rework(Submission old) {
+        DesignStage previous = ObjectDesignTask.stage(design, stage.number() - 1, stage.language());
+        ReworkMetric yours =
+                ReworkMetric.between(old.files(), graded.submission().files());
+        var blocks = new ArrayList<Block>();
+        if (accepted) {
+            blocks.add(new ReworkFigure(
+                    yours,
+                    ReworkMetric.between(previous.reference(), stage.reference())
+                            .lines(),
+                    ReworkMetric.between(previous.tangled(), stage.tangled()).lines()));
+        }
+        for (ReworkMetric.File file : yours.files()) {
+            String change = file.change() + " since stage " + previous.number();
+            blocks.add(new Block.Diff(
+                    file.name(), change, file.diff(), accepted && file.change().equals("changed")));
+        }
+        return blocks;
+    }
+}
