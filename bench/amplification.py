@@ -21,7 +21,7 @@ import zlib
 from pathlib import Path
 from typing import Any
 
-RESULT = Path(__file__).parent.parent / "engine/labs/src/main/resources/onsite/labs/rules/amplification.json"
+RESULT = Path(__file__).parent.parent / "engine/labs/src/main/resources/onsite/labs/rules/storage/amplification.json"
 KEYS = 1_000
 PAIR_BYTES = 16 + 50
 CACHE_BYTES = 8_192

@@ -3,4 +3,6 @@ aliases: [job scheduler, task queue, visibility timeout, dead letter queue, expo
 difficulty: medium
 topics: [retries, delivery, failures, durability]
 minutes: 60
+chapter: messaging
+order: 20
 type: Scheduler

@@ -3,4 +3,6 @@ aliases: [consistent hashing, hash ring, virtual nodes, resharding, distributed 
 difficulty: medium
 topics: [consistent-hashing, sharding, caching]
 minutes: 75
+chapter: distributed-systems
+order: 80
 type: Cache

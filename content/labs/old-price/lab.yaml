@@ -3,4 +3,6 @@ aliases: [cache-aside, cache invalidation, cache stampede, thundering herd, writ
 difficulty: medium
 topics: [caching, stampede, races, consistency]
 minutes: 60
+chapter: caching
+order: 10
 type: Shop

@@ -3,4 +3,6 @@ aliases: [idempotency key, transactional outbox, idempotent consumer, exactly on
 difficulty: medium
 topics: [idempotency, delivery, retries, durability]
 minutes: 50
+chapter: messaging
+order: 10
 type: Shop

@@ -25,7 +25,7 @@ public final class LabListCommand implements Runnable {
 
     @Override
     public void run() {
-        List<Lab> labs = LabOrder.of(LabCatalog.read(context.content()));
+        List<Lab> labs = LabCatalog.read(context.content()).inOrder();
         if (labs.isEmpty()) {
             throw new BadInputException("There are no labs at "
                     + context.content()
@@ -38,7 +38,7 @@ public final class LabListCommand implements Runnable {
         }
         String chapter = "";
         for (Lab lab : labs) {
-            String own = LabOrder.chapter(lab.slug()).name();
+            String own = lab.chapter().title();
             if (!own.equals(chapter)) {
                 out.println(chapter.isEmpty() ? own : "\n" + own);
                 chapter = own;
@@ -62,7 +62,7 @@ public final class LabListCommand implements Runnable {
             ArrayNode stages = all.addObject()
                     .put("slug", lab.slug().text())
                     .put("name", lab.name())
-                    .put("area", LabOrder.chapter(lab.slug()).name())
+                    .put("area", lab.chapter().title())
                     .put("difficulty", lab.difficulty().id())
                     .put("minutes", lab.minutes())
                     .putArray("stages");

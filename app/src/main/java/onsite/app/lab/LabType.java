@@ -3,7 +3,6 @@ package onsite.app.lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -27,6 +26,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.RoundType;
 import onsite.labs.Lab;
 import onsite.labs.LabCatalog;
+import onsite.labs.LabChapter;
 import onsite.labs.LabCheck;
 import onsite.labs.LabGrader;
 import onsite.labs.Stage;
@@ -49,15 +49,14 @@ public final class LabType implements ExerciseType<Lab> {
                 .alsoCalled("Labs")
                 .inChapters(
                         Exercise::group,
-                        LabOrder.CHAPTERS.stream().map(LabOrder.Chapter::name).toList())
-                .sorted(Comparator.comparingInt(
-                        exercise -> LabOrder.place(exercise.id().slug())));
+                        Stream.of(LabChapter.values()).map(LabChapter::title).toList())
+                .sorted((_, _) -> 0); // labs are read in learning order
     }
 
     @Override
     public Loaded<Lab> read(Path content) {
         LabCatalog read = LabCatalog.read(content);
-        return new Loaded<>(LabOrder.of(read), read.diagnostics());
+        return new Loaded<>(read.inOrder(), read.diagnostics());
     }
 
     @Override
@@ -68,13 +67,13 @@ public final class LabType implements ExerciseType<Lab> {
     @Override
     public Exercise describe(Lab lab, Content content) {
         Stage first = lab.stages().getFirst();
-        LabOrder.Chapter chapter = LabOrder.chapter(lab.slug());
+        LabChapter chapter = lab.chapter();
         return new Exercise(
                         id(lab),
                         lab.name(),
                         lab.aliases(),
                         lab.difficulty(),
-                        chapter.name(),
+                        chapter.title(),
                         Stream.concat(Stream.of(chapter.theme()), lab.topics().stream())
                                 .distinct()
                                 .toList(),

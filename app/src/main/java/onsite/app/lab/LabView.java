@@ -19,8 +19,8 @@ public record LabView(EditorRequest<Lab> request) {
     }
 
     public Html world() {
-        return Markdown.render(
-                WorldApiReference.in(request.language(), stage().rules().isStorageLab()));
+        return Markdown.render(WorldApiReference.in(
+                request.language(), stage().rules().settings().isStorageLab()));
     }
 
     /// @param number of a stage, 1-based

@@ -2,6 +2,7 @@ package onsite.app.lab;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
@@ -22,7 +23,7 @@ final class NextLabRecommender {
                 .map(Exercise::id)
                 .toList();
         PracticeState remembered = user.practice().now();
-        return LabOrder.after(done, all)
+        return following(done, all)
                 .filter(id -> !remembered.isDone(id))
                 .findFirst()
                 .flatMap(user.practice().exercises()::find)
@@ -38,5 +39,13 @@ final class NextLabRecommender {
                         Optional.empty(),
                         false))
                 .or(() -> user.next(done));
+    }
+
+    /// The labs that follow this one, and then those before it.
+    ///
+    /// @param all in order
+    static <T> Stream<T> following(T lab, List<T> all) {
+        int place = all.indexOf(lab);
+        return Stream.concat(all.stream().skip(place + 1L), all.stream().limit(Math.max(0, place)));
     }
 }

@@ -39,8 +39,9 @@ record TerminalLab(ExerciseId id, String name, int stages, Lab lab, Path content
             String title = lab.stages().get(passed).title();
             return Optional.of("Up next, with --stage " + (passed + 1) + ": " + title + "\n" + statement(passed + 1));
         }
-        return LabOrder.of(LabCatalog.read(content)).stream()
-                .filter(next -> LabOrder.place(next.slug()) > LabOrder.place(lab.slug()))
+        return LabCatalog.read(content).inOrder().stream()
+                .dropWhile(each -> !each.slug().equals(lab.slug()))
+                .skip(1)
                 .findFirst()
                 .map(next -> "Up next: ./onsite start " + LabType.id(next).text());
     }

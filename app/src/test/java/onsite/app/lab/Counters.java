@@ -6,14 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.HandlerCall;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
 import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.Replay;
@@ -22,6 +21,7 @@ import onsite.labs.world.ServerAction;
 import onsite.labs.world.ServerAction.Kind;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
 
 /// Three servers that count, in the real simulator and without a sandbox. The last `total` is wrong
 /// unless it's 1.
@@ -33,7 +33,7 @@ record Counters(int heartbeat, int clientLatencyMillis) implements LabRules {
     }
 
     @Override
-    public Story story(Random random, int size) {
+    public Story story(StoryRandom random, int size) {
         var requests = new ArrayList<ClientRequest>();
         for (int i = 0; i < size; i++) {
             String method = List.of("like", "save", "total", "shy", "mute").get(random.nextInt(5));
@@ -52,8 +52,12 @@ record Counters(int heartbeat, int clientLatencyMillis) implements LabRules {
     }
 
     @Override
-    public Set<Fault.Kind> faults() {
-        return EnumSet.allOf(Fault.Kind.class);
+    public LabSettings settings() {
+        return LabSettings.of(400, EnumSet.allOf(Fault.Kind.class))
+                .clientLatencyMillis(clientLatencyMillis)
+                .clientsTryOthers()
+                .maySpreadRequests()
+                .build();
     }
 
     @Override
@@ -62,7 +66,7 @@ record Counters(int heartbeat, int clientLatencyMillis) implements LabRules {
                 .filter(CompletedRequest::last)
                 .filter(answer -> !Long.valueOf(1).equals(answer.result()))
                 .findFirst()
-                .map(answer -> RuleViolation.in(answer, answer.server() + " counts wrong."));
+                .flatMap(answer -> RuleViolation.in(answer).because("%s counts wrong.", answer.server()));
     }
 
     @Override
@@ -75,7 +79,7 @@ record Counters(int heartbeat, int clientLatencyMillis) implements LabRules {
     }
 
     /// With up to six faults of any kind.
-    Replay replay(Random random) {
+    Replay replay(StoryRandom random) {
         var chaos = new RandomFaultInjector(this, random, 1 + random.nextInt(6), Map.of());
         return replay(play(SimulatedRun.of(this, chaos.prepared(story(random, 6)), chaos))
                 .recordedStory());

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Random;
 import java.util.stream.IntStream;
 import onsite.app.lab.NarrativeLine.Change;
 import onsite.app.lab.NarrativeLine.Mark;
@@ -17,6 +16,7 @@ import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Replay;
+import onsite.labs.world.StoryRandom;
 import org.junit.jupiter.api.Test;
 
 class StoryNarrativeTest {
@@ -175,7 +175,7 @@ class StoryNarrativeTest {
 
     @Test
     void randomStoriesTellEverythingOnceAndInOrder() {
-        var random = new Random(1);
+        var random = new StoryRandom(1);
         for (int i = 0; i < 150; i++) {
             Replay replay = new Counters(i % 2 * 150).replay(random);
             List<NarrativeLine> lines = StoryNarrator.of(replay).storyline.lines;

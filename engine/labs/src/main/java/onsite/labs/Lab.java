@@ -10,6 +10,7 @@ import onsite.labs.program.LabSource;
 /// An exercise in which candidates build a backend component in stages.
 ///
 /// @param minutes for all stages
+/// @param order within its chapter, from easiest to hardest
 /// @param type the name of the class, such as `LikeCounter`
 /// @param starters one for each language
 /// @param interview the interview questions that it prepares for, in Markdown
@@ -21,6 +22,8 @@ public record Lab(
         Difficulty difficulty,
         List<String> topics,
         int minutes,
+        LabChapter chapter,
+        int order,
         String type,
         Map<Language, String> starters,
         List<Stage> stages,

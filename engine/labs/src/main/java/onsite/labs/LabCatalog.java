@@ -3,6 +3,7 @@ package onsite.labs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +42,21 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
     }
 
     private record About(
-            String name, List<String> aliases, Difficulty difficulty, List<String> topics, int minutes, String type) {}
+            String name,
+            List<String> aliases,
+            Difficulty difficulty,
+            List<String> topics,
+            int minutes,
+            LabChapter chapter,
+            int order,
+            String type) {}
+
+    /// Returns the labs in learning order: by chapter, then by [Lab#order], then by slug.
+    public List<Lab> inOrder() {
+        return labs.values().stream()
+                .sorted(Comparator.comparing(Lab::chapter).thenComparingInt(Lab::order))
+                .toList();
+    }
 
     /// Reads every folder below `labs/`. An author's mistake becomes a diagnostic.
     public static LabCatalog read(Path contentRoot) {
@@ -84,6 +99,8 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
                 String yaml = text("lab.yaml");
                 Optional<About> about = new YamlBinder(diagnostics.in(current))
                         .defaultValue("aliases", List.of())
+                        .defaultValue("chapter", LabChapter.DISTRIBUTED_SYSTEMS)
+                        .defaultValue("order", Integer.MAX_VALUE)
                         .range("minutes", 10, 300)
                         .read(yaml, About.class);
                 return about.isEmpty() ? Optional.empty() : Optional.of(lab(about.get()));
@@ -113,6 +130,8 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
                     about.difficulty(),
                     about.topics(),
                     about.minutes(),
+                    about.chapter(),
+                    about.order(),
                     about.type(),
                     starters,
                     stages,

@@ -121,7 +121,7 @@ public record LabCheck(Slot slot, Lab lab) {
                 LabResult result = broken.story().isPresent() ? replayed(stage, broken) : new LabResult.Undecided("");
                 if (!(result instanceof LabResult.Failed)) {
                     var plan = new FailureSearch.Plan(
-                            List.of(), PATIENCE * stage.rules().stories(), 0);
+                            List.of(), PATIENCE * stage.rules().settings().stories(), 0);
                     result = judged(stage, broken.source(), plan, true);
                 }
                 if (result instanceof LabResult.Failed failed) {

@@ -50,7 +50,7 @@ public final class LabJudge implements AutoCloseable {
 
     /// Returns the search plan that a submission has to pass.
     public static FailureSearch.Plan plan(Stage stage) {
-        return new FailureSearch.Plan(stage.known(), stage.rules().stories(), 0);
+        return new FailureSearch.Plan(stage.known(), stage.rules().settings().stories(), 0);
     }
 
     public LabProcess program() {

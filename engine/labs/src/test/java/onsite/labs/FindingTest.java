@@ -53,7 +53,8 @@ class FindingTest {
         try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, stage, source)) {
             for (int order = 1; order <= ORDERS; order++) {
-                var plan = new FailureSearch.Plan(known, stage.rules().stories(), order);
+                var plan =
+                        new FailureSearch.Plan(known, stage.rules().settings().stories(), order);
                 failures += judge.judge(plan, JudgingListener.NONE, _ -> false) instanceof LabResult.Failed ? 1 : 0;
             }
         }

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 import onsite.catalog.Diagnostic;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,9 +29,9 @@ class LabCatalogTest {
                 assertThat(stage.hints()).as(name).hasSizeGreaterThan(1);
                 assertThat(stage.known()).as(name).hasSameSizeAs(stage.broken()).allMatch(stage.rules()::isFair);
                 for (int seed = 0; seed < 24; seed++) {
-                    Story story = stage.rules().story(new Random(seed), 2 + seed % 12);
+                    Story story = stage.rules().story(new StoryRandom(seed), 2 + seed % 12);
                     assertThat(Story.read(story.json())).as(name).isEqualTo(story);
-                    assertThat(stage.rules().story(new Random(seed), 2 + seed % 12))
+                    assertThat(stage.rules().story(new StoryRandom(seed), 2 + seed % 12))
                             .as(name)
                             .isEqualTo(story);
                 }
@@ -48,14 +48,7 @@ class LabCatalogTest {
                     stage-1/solution/measured.json | [1]           | these aren't measurements
                     """)
     void anAuthorsMistakeNamesItsFile(String file, String text, String sentence) throws IOException {
-        Path from = Fixture.CONTENT.resolve("labs/like-counter");
-        Path to = Files.createDirectory(root.resolve("labs")).resolve("like-counter");
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path each : files.toList()) {
-                Files.copy(each, to.resolve(from.relativize(each)));
-            }
-        }
-        Files.writeString(to.resolve(file), text);
+        Files.writeString(copy("like-counter").resolve(file), text);
 
         LabCatalog read = LabCatalog.read(root);
 
@@ -64,5 +57,29 @@ class LabCatalogTest {
                 .extracting(Diagnostic::file)
                 .isEqualTo(List.of(Path.of("labs/like-counter", file)));
         assertThat(read.diagnostics().getFirst().message()).startsWith(sentence);
+    }
+
+    @Test
+    void aLabWithoutChapterOrOrderComesLastInTheFirstChapter() throws IOException {
+        Path yaml = copy("like-counter").resolve("lab.yaml");
+        Files.writeString(yaml, Files.readString(yaml).replaceAll("(?m)^(chapter|order):.*\\n", ""));
+        for (String lab : List.of("b-tree", "two-banks", "unique-ids")) {
+            var _ = copy(lab);
+        }
+
+        assertThat(LabCatalog.read(root).inOrder())
+                .extracting(it -> it.slug().text())
+                .containsExactly("unique-ids", "two-banks", "like-counter", "b-tree");
+    }
+
+    private Path copy(String lab) throws IOException {
+        Path from = Fixture.CONTENT.resolve("labs").resolve(lab);
+        Path to = Files.createDirectories(root.resolve("labs")).resolve(lab);
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path each : files.toList()) {
+                Files.copy(each, to.resolve(from.relativize(each)));
+            }
+        }
+        return to;
     }
 }

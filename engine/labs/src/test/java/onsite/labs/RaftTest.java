@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -22,6 +21,7 @@ import onsite.labs.world.LabRules;
 import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
 import onsite.workshop.Slot;
 import org.junit.jupiter.api.Test;
 
@@ -132,7 +132,7 @@ class RaftTest {
         LabRules rules = LAST.rules();
         var directed = new ArrayList<SimulatedRun>();
         for (int seed = 0; seed < 60; seed++) {
-            var random = new Random(seed * 7_919L);
+            var random = new StoryRandom(seed * 7_919L);
             rules.director(random)
                     .ifPresent(director -> directed.add(SimulatedRun.directed(
                             rules,

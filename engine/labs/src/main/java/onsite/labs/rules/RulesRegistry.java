@@ -1,6 +1,25 @@
 package onsite.labs.rules;
 
 import java.util.Optional;
+import onsite.labs.rules.bookatrip.BookATripRules;
+import onsite.labs.rules.delayedjobs.DelayedJobsRules;
+import onsite.labs.rules.groupchat.GroupChatRules;
+import onsite.labs.rules.growingcache.GrowingCacheRules;
+import onsite.labs.rules.likecounter.LikeCounterRules;
+import onsite.labs.rules.oldprice.OldPriceRules;
+import onsite.labs.rules.onlyonewriter.OnlyOneWriterRules;
+import onsite.labs.rules.raft.RaftRules;
+import onsite.labs.rules.ratelimiter.RateLimiterRules;
+import onsite.labs.rules.shiponce.ShipOnceRules;
+import onsite.labs.rules.smallkafka.SmallKafkaRules;
+import onsite.labs.rules.storage.BTreeRules;
+import onsite.labs.rules.storage.LsmTreeRules;
+import onsite.labs.rules.storage.PowerFailureRules;
+import onsite.labs.rules.transactions.IsolationRules;
+import onsite.labs.rules.twobanks.TwoBanksRules;
+import onsite.labs.rules.uniqueids.UniqueIdsRules;
+import onsite.labs.rules.whosalive.WhosAliveRules;
+import onsite.labs.rules.writelater.WriteLaterRules;
 import onsite.labs.world.LabRules;
 
 /// Looks up the rules of a lab's stage.

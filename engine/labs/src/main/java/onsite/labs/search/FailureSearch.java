@@ -6,7 +6,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -17,12 +16,15 @@ import onsite.labs.world.LabRules;
 import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
 import onsite.labs.world.StoryScript;
 
 /// Searches for a failing run: first without faults, then with variations of known failing stories, and then at random.
 public final class FailureSearch {
-    /// The number of stories without injected faults.
-    public static final int CALM = 12;
+    private static final int SIZES = LabRules.SIZE_MAX - LabRules.SIZE_MIN + 1;
+
+    /// The number of stories without injected faults: one of each size.
+    public static final int CALM = SIZES;
 
     /// A program that needs more CPU time than this for every 1,000 stories gets no verdict.
     private static final Duration CPU_MAX = Duration.ofMinutes(2);
@@ -39,7 +41,7 @@ public final class FailureSearch {
         }
 
         public int total(LabRules rules) {
-            return CALM + rules.variations() * known.size() + stories;
+            return CALM + rules.settings().variations() * known.size() + stories;
         }
     }
 
@@ -80,7 +82,7 @@ public final class FailureSearch {
     public Optional<SimulatedRun> run()
             throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {
         play(CALM, this::calm);
-        play(rules.variations() * plan.known().size(), this::varied);
+        play(rules.settings().variations() * plan.known().size(), this::varied);
         play(plan.stories(), this::atRandom);
         return simplest;
     }
@@ -130,14 +132,14 @@ public final class FailureSearch {
     }
 
     private SimulatedRun calm(int number) {
-        return SimulatedRun.of(rules, rules.story(random(0, number), 2 + number));
+        return SimulatedRun.of(rules, rules.story(random(0, number), LabRules.SIZE_MIN + number));
     }
 
     /// Returns each known story unchanged, and then variations. Half of them get one or two more faults.
     private SimulatedRun varied(int number) {
         Story known = plan.known().get(number % plan.known().size());
         int round = number / plan.known().size();
-        Random random = random(1, number);
+        StoryRandom random = random(1, number);
         Story story = round == 0 ? known : StoryMutator.of(known, random);
         return round % 2 == 0
                 ? SimulatedRun.of(rules, story)
@@ -145,11 +147,11 @@ public final class FailureSearch {
     }
 
     private SimulatedRun atRandom(int number) {
-        Random random = random(2, number);
-        Story story = rules.story(random, 2 + number % 12);
+        StoryRandom random = random(2, number);
+        Story story = rules.story(random, LabRules.SIZE_MIN + number % SIZES);
         Optional<Consumer<StoryScript>> director = rules.director(random);
         if (director.isPresent()) {
-            var little = new RandomFaultInjector(rules, random, random.nextInt(3) == 0 ? 2 : 0, habits);
+            var little = new RandomFaultInjector(rules, random, random.oneIn(3) ? 2 : 0, habits);
             return SimulatedRun.directed(rules, story.servers(), story.seed(), little, director.get());
         }
         var chaos = new RandomFaultInjector(rules, random, 1 + random.nextInt(8), habits);
@@ -157,7 +159,7 @@ public final class FailureSearch {
     }
 
     /// Scrambles the seed, because adjacent seeds give nearly the same first numbers.
-    private Random random(int part, int number) {
-        return new Random(((plan.order() * 3 + part) * 1_000_003 + number) * 0x9E3779B97F4A7C15L >>> 16);
+    private StoryRandom random(int part, int number) {
+        return new StoryRandom(((plan.order() * 3 + part) * 1_000_003 + number) * 0x9E3779B97F4A7C15L >>> 16);
     }
 }

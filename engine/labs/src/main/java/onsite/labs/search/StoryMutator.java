@@ -3,17 +3,17 @@ package onsite.labs.search;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
 
 /// Mutates a story that exposed a bug before: other servers, another seed, and slightly shifted times. The variations
 /// find the same bug in other solutions.
 final class StoryMutator {
     private StoryMutator() {}
 
-    static Story of(Story story, Random random) {
+    static Story of(Story story, StoryRandom random) {
         List<String> names = Story.names(story.servers());
         var others = new ArrayList<>(names);
         if (random.nextBoolean()) {
@@ -23,12 +23,8 @@ final class StoryMutator {
         int shift = random.nextInt(100);
         IntUnaryOperator when = time -> Math.max(1, (int) (time * speed) + shift + random.nextInt(11) - 5);
         Story among = story.among(name -> names.contains(name) ? others.get(names.indexOf(name)) : name);
-        return among.with(
-                        among.requests().stream()
-                                .map(it -> it.at(when.applyAsInt(it.at())))
-                                .toList(),
-                        among.faults().stream().map(it -> moved(it, when)).toList())
-                .with(random.nextInt(1_000_000));
+        return among.map(it -> it.at(when.applyAsInt(it.at())), it -> moved(it, when))
+                .with(random.storySeed());
     }
 
     private static Fault moved(Fault fault, IntUnaryOperator when) {

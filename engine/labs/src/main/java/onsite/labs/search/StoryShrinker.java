@@ -71,7 +71,7 @@ public final class StoryShrinker {
     private StoryShrinker(LabRules rules, LabProcess program, SimulatedRun failed) {
         this.rules = rules;
         this.program = program;
-        this.callsMax = program.calls() + rules.shrinkingCalls();
+        this.callsMax = program.calls() + rules.settings().shrinkingCalls();
         this.best = failed;
         this.cost = new Cost(Integer.MAX_VALUE, 0, 0, 0);
     }
@@ -90,13 +90,7 @@ public final class StoryShrinker {
 
     /// Drops everything planned for after the run's end. Needs no new run.
     public static Story untilItsEnd(SimulatedRun run) {
-        Story story = run.recordedStory();
-        return new Story(
-                story.servers(),
-                story.seed(),
-                story.requests().stream().filter(it -> it.at() <= run.now()).toList(),
-                story.faults().stream().filter(it -> it.at() <= run.now()).toList(),
-                story.last());
+        return run.recordedStory().until(run.now());
     }
 
     private void shrink() throws IOException, InterruptedException, CodeRejectedException, LabProcess.Halted {

@@ -8,7 +8,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.labs.world.ClientRequest;
-import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
@@ -90,25 +89,17 @@ final class StorySimplifier {
     /// Pins each request to its actual time and server, which otherwise depend on the client's previous request and
     /// on refusals. Then one request can be dropped without changing the others.
     static Story atActualTimes(SimulatedRun run) {
-        Map<ClientRequest, CompletedRequest> answers = new HashMap<>();
-        run.answers().forEach(each -> answers.putIfAbsent(each.request(), each));
-        var requests = new ArrayList<ClientRequest>();
-        for (ClientRequest request : run.story().requests()) {
-            CompletedRequest answer = answers.get(request);
-            requests.add(answer == null ? request : request.at(answer.start()).to(answer.server()));
-        }
-        return run.story().with(requests, run.story().faults());
+        Map<ClientRequest, ClientRequest> actual = new HashMap<>();
+        run.answers()
+                .forEach(it -> actual.putIfAbsent(
+                        it.request(), it.request().at(it.start()).to(it.server())));
+        return run.story().map(it -> actual.getOrDefault(it, it), fault -> fault);
     }
 
     /// Moves everything that begins at `from` or later earlier.
     private static Story earlier(Story story, int from, int by) {
-        return story.with(
-                story.requests().stream()
-                        .map(it -> it.at() < from ? it : it.at(it.at() - by))
-                        .toList(),
-                story.faults().stream()
-                        .map(it -> it.at() < from ? it : it.at(it.at() - by))
-                        .toList());
+        return story.map(
+                it -> it.at() < from ? it : it.at(it.at() - by), it -> it.at() < from ? it : it.at(it.at() - by));
     }
 
     private static Stream<Fault> milder(Fault fault) {

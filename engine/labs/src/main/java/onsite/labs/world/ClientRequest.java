@@ -1,6 +1,7 @@
 package onsite.labs.world;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A planned client request, sent at `at` or as soon as the client's previous request has ended.
@@ -19,6 +20,30 @@ public record ClientRequest(int at, int client, String server, String method, Li
 
     public static ClientRequest of(int at, int client, String server, String method, Object... arguments) {
         return new ClientRequest(at, client, server, method, List.of(arguments));
+    }
+
+    /// Returns the same request for every server, each from a different client.
+    public static List<ClientRequest> toEach(int servers, int firstClient, String method, Object... arguments) {
+        return IntStream.range(0, servers)
+                .mapToObj(i -> of(0, firstClient + i, "n" + (i + 1), method, arguments))
+                .toList();
+    }
+
+    public boolean is(String wanted) {
+        return method.equals(wanted);
+    }
+
+    /// Returns an argument as a string.
+    public String argument(int index) {
+        return String.valueOf(arguments.get(index));
+    }
+
+    public int number(int index) {
+        return Integer.parseInt(argument(index));
+    }
+
+    public ClientRequest with(Object... otherArguments) {
+        return of(at, client, server, method, otherArguments);
     }
 
     public ClientRequest at(int time) {

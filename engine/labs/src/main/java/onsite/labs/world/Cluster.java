@@ -113,7 +113,7 @@ final class Cluster {
         String lucky = faults.isLuckShared(now) ? "" : server.name;
         var next = new HandlerCall(
                 server.name,
-                run.rules.epoch() + now - faults.amount(Fault.Kind.CLOCK, server.name, now),
+                run.settings.epoch() + now - faults.amount(Fault.Kind.CLOCK, server.name, now),
                 Seeds.ofCall(lucky, now, server.called(now), run.story().seed()),
                 method,
                 arguments,

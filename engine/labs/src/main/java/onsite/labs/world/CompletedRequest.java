@@ -32,12 +32,51 @@ public record CompletedRequest(
         return outcome == Outcome.OK;
     }
 
+    public boolean isRefused() {
+        return outcome == Outcome.REFUSED;
+    }
+
+    public boolean isUnknown() {
+        return outcome == Outcome.UNKNOWN;
+    }
+
     public boolean is(String method) {
-        return request.method().equals(method);
+        return request.is(method);
+    }
+
+    public int client() {
+        return request.client();
+    }
+
+    public String method() {
+        return request.method();
+    }
+
+    public String argument(int index) {
+        return request.argument(index);
+    }
+
+    public boolean returned(Object value) {
+        return value.equals(result);
+    }
+
+    /// Formats the result for a message.
+    public String resultText() {
+        return JsonValues.text(result);
+    }
+
+    /// The response time.
+    public int millis() {
+        return end - start;
     }
 
     /// Whether the client had its response when the other request began.
     public boolean before(CompletedRequest other) {
         return outcome != Outcome.UNKNOWN && endPosition < other.startPosition;
+    }
+
+    public CompletedRequest endingAt(int time) {
+        return new CompletedRequest(
+                request, address, last, server, start, time, outcome, result, startPosition, endPosition);
     }
 }

@@ -1,6 +1,6 @@
 package onsite.labs.world;
 
-/// One recorded operation of a server in a [storage lab][LabRules#isStorageLab].
+/// One recorded operation of a server in a [storage lab][LabSettings#isStorageLab].
 ///
 /// @param cause the address of a client, [HandlerCall#START], or empty for a timer
 /// @param stored the total bytes in all `files` afterward

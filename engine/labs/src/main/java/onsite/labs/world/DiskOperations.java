@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/// Applies the servers' disk operations and the disk faults. In a [storage lab][LabRules#isStorageLab], it also counts
+/// Applies the servers' disk operations and the disk faults. In a [storage lab][LabSettings#isStorageLab], it also
+/// counts
 /// every byte.
 final class DiskOperations {
     private static final Pattern OFFSET = Pattern.compile("\\d{1,8}");
@@ -22,7 +23,7 @@ final class DiskOperations {
 
     DiskOperations(SimulatedRun run) {
         this.run = run;
-        this.counts = run.rules.isStorageLab();
+        this.counts = run.settings.isStorageLab();
     }
 
     /// Returns the free bytes for the call that begins now; empty if the disk isn't full.
@@ -37,12 +38,7 @@ final class DiskOperations {
     }
 
     private Optional<Fault> active(Fault.Kind kind, SimulatedServer server) {
-        for (Fault fault : run.faults.all()) {
-            if (fault.hits(kind, server.name) && run.isActive(fault)) {
-                return Optional.of(fault);
-            }
-        }
-        return Optional.empty();
+        return run.faults.firstActive(run.now(), it -> it.hits(kind, server.name));
     }
 
     void count(SimulatedServer server, DiskEvent.Kind kind, String cause, int bytes) {

@@ -1,6 +1,7 @@
 package onsite.labs.world;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// An injected fault, active from `at` to just before `until`.
@@ -13,6 +14,18 @@ public record Fault(Kind kind, int at, int until, List<String> servers, int amou
 
     /// The `amount` of a crash that lets the server finish its actions in this millisecond.
     public static final int AFTER_EVERYTHING = 999;
+
+    /// The longest delay in labs that promise delivery within 2 seconds.
+    public static final int DELAY_MAX = 1_990;
+
+    /// A duration that exceeds the timeouts that people treat as infinite.
+    public static final int VERY_LONG_MILLIS = 65_000;
+
+    public static final Set<Kind> LINKS = Set.of(Kind.LOST, Kind.LATE, Kind.TWICE);
+    public static final Set<Kind> NETWORK = Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE);
+    public static final Set<Kind> NETWORK_AND_CRASHES = Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH);
+    public static final Set<Kind> NETWORK_AND_SERVERS =
+            Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH, Kind.PAUSE, Kind.SLOW_DISK);
 
     public enum Kind {
         /// The server crashes after `amount` more actions in this millisecond.
@@ -69,6 +82,11 @@ public record Fault(Kind kind, int at, int until, List<String> servers, int amou
 
     public boolean hits(Kind some, String server) {
         return kind == some && server().equals(server);
+    }
+
+    /// Whether it's a partition with these servers on different sides.
+    public boolean separates(String one, String other) {
+        return kind == Kind.CUT && servers.contains(one) != servers.contains(other);
     }
 
     public boolean lasts(int time) {

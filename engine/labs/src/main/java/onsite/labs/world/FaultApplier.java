@@ -23,7 +23,7 @@ final class FaultApplier {
     FaultApplier(SimulatedRun run, Optional<RandomFaultInjector> chaos) {
         this.run = run;
         this.chaos = chaos;
-        this.powerCuts = chaos.filter(_ -> run.rules.isStorageLab()).map(it -> it.powerCuts(run.story()));
+        this.powerCuts = chaos.filter(_ -> run.settings.isStorageLab()).map(it -> it.powerCuts(run.story()));
     }
 
     /// Gives the fault injectors a chance to strike before an action.
@@ -99,7 +99,7 @@ final class FaultApplier {
             server.crash();
             run.disks.crash(server, fault);
             run.agenda.at(fault.until(), () -> run.cluster.start(server));
-            if (run.rules.isStorageLab()) {
+            if (run.settings.isStorageLab()) {
                 run.clients.disconnect(server.name);
             }
         }

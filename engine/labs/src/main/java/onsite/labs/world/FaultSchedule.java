@@ -3,6 +3,8 @@ package onsite.labs.world;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The faults of one run, and the time at which they all heal.
 final class FaultSchedule {
@@ -59,12 +61,16 @@ final class FaultSchedule {
         return amount;
     }
 
-    boolean isLuckShared(int now) {
+    Optional<Fault> firstActive(int now, Predicate<Fault> wanted) {
         for (Fault fault : all) {
-            if (fault.kind() == Fault.Kind.SAME_LUCK && isActive(fault, now)) {
-                return true;
+            if (wanted.test(fault) && isActive(fault, now)) {
+                return Optional.of(fault);
             }
         }
-        return false;
+        return Optional.empty();
+    }
+
+    boolean isLuckShared(int now) {
+        return firstActive(now, it -> it.kind() == Fault.Kind.SAME_LUCK).isPresent();
     }
 }

@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import onsite.labs.world.Fault.Kind;
@@ -16,9 +14,6 @@ import onsite.labs.world.Fault.Kind;
 /// Most bugs need two or three faults that fit together. So the network may be bad all the time, while the other faults
 /// are targeted.
 public final class RandomFaultInjector {
-    public static final Set<Kind> NETWORK = Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE);
-    public static final Set<Kind> NETWORK_AND_SERVERS =
-            Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH, Kind.PAUSE, Kind.SLOW_DISK);
 
     /// Faults cluster: 30 times as likely for 60 ms after another one.
     private static final int TROUBLE = 60;
@@ -44,7 +39,8 @@ public final class RandomFaultInjector {
     record Moment(int at, SimulatedServer server, ServerAction action, boolean mayLose) {}
 
     private final LabRules rules;
-    private final Random random;
+    private final LabSettings settings;
+    private final StoryRandom random;
     private final Map<String, Double> habits;
     private final List<Kind> kinds = new ArrayList<>();
     private final int faults;
@@ -56,13 +52,14 @@ public final class RandomFaultInjector {
 
     /// @param faults the maximum number, besides those that [#prepared] adds
     /// @param habits how often each kind of action occurs in a run without faults
-    public RandomFaultInjector(LabRules rules, Random random, int faults, Map<String, Double> habits) {
+    public RandomFaultInjector(LabRules rules, StoryRandom random, int faults, Map<String, Double> habits) {
         this.rules = rules;
+        this.settings = rules.settings();
         this.random = random;
         this.faults = faults;
         this.habits = habits;
         var possible = EnumSet.noneOf(Kind.class);
-        possible.addAll(rules.faults());
+        possible.addAll(settings.faults());
         // Runs with a few kinds of faults find more than runs with all of them (Groce et al.,
         // "Swarm Testing", 2012).
         possible.stream().filter(_ -> random.nextBoolean()).forEach(kinds::add);
@@ -72,13 +69,13 @@ public final class RandomFaultInjector {
         left = kinds.isEmpty() ? 0 : faults;
         target = random.nextBoolean() ? Target.LEADERS : Target.RARE_ACTIONS;
         List<String> actions = List.copyOf(new TreeSet<>(habits.keySet()));
-        favorite = random.nextBoolean() || actions.isEmpty() ? "" : any(actions);
+        favorite = random.nextBoolean() || actions.isEmpty() ? "" : random.pick(actions);
     }
 
     /// Adds the faults that are scheduled in advance, rather than triggered by a server's action.
     public Story prepared(Story story) {
         List<ClientRequest> later = story.requests();
-        if (target == Target.LEADERS && rules.maySpreadRequests()) {
+        if (target == Target.LEADERS && settings.maySpreadRequests()) {
             later = IntStream.range(0, later.size())
                     .mapToObj(i -> story.requests().get(i).at((i + 1) * ELECTION + random.nextInt(100)))
                     .toList();
@@ -87,7 +84,7 @@ public final class RandomFaultInjector {
         var all = new ArrayList<>(story.faults());
         var names = new ArrayList<>(Story.names(story.servers()));
         names.addAll(new TreeSet<>(rules.services().keySet()));
-        if (kinds.containsAll(List.of(Kind.CRASH, Kind.LATE)) && random.nextInt(3) == 0) {
+        if (kinds.containsAll(List.of(Kind.CRASH, Kind.LATE)) && random.oneIn(3)) {
             List<Fault> ghosts = StaleReplies.of(story.with(later, all), names, random);
             if (!ghosts.isEmpty()) {
                 left = Math.min(left, random.nextInt(2));
@@ -104,7 +101,12 @@ public final class RandomFaultInjector {
             }
         }
         if (kinds.contains(Kind.SLOW_DISK) && random.nextBoolean()) {
-            all.add(Fault.of(Kind.SLOW_DISK, 1, at + ELECTION, logUniform(10, 100), any(Story.names(story.servers()))));
+            all.add(Fault.of(
+                    Kind.SLOW_DISK,
+                    1,
+                    at + ELECTION,
+                    random.logUniform(10, 100),
+                    random.pick(Story.names(story.servers()))));
         }
         return story.with(later, all);
     }
@@ -122,7 +124,7 @@ public final class RandomFaultInjector {
             found.add(new Fault(Kind.CUT, at, until, List.copyOf(part), 0, 0));
         }
         if (kinds.contains(Kind.LATE) && random.nextBoolean()) {
-            int by = logUniform(20, 600);
+            int by = random.logUniform(20, 600);
             int senders = random.nextBoolean() ? 1 : Math.min(names.size() - 1, 4);
             for (String from : names.subList(1, 1 + senders)) {
                 found.add(Fault.of(Kind.LATE, at, until, by, from, names.getFirst()));
@@ -135,7 +137,7 @@ public final class RandomFaultInjector {
     }
 
     StorageCrashInjector powerCuts(Story story) {
-        return new StorageCrashInjector(rules, story, random, faults);
+        return new StorageCrashInjector(settings.faults(), story, random, faults);
     }
 
     boolean hasMore() {
@@ -143,7 +145,7 @@ public final class RandomFaultInjector {
     }
 
     List<Fault> strike(Moment moment, List<String> servers) {
-        if (isExposed(moment) && random.nextInt(4) == 0) {
+        if (isExposed(moment) && random.oneIn(4)) {
             left--;
             last = moment.at();
             int done = random.nextBoolean() ? moment.server().done(last) + 1 : Fault.AFTER_EVERYTHING;
@@ -152,8 +154,8 @@ public final class RandomFaultInjector {
         if (moment.at() == 0 || random.nextDouble() >= chance(moment)) {
             return List.of();
         }
-        Kind kind = any(kinds);
-        boolean spared = moment.server().service.isPresent() && kind != Kind.PAUSE && !NETWORK.contains(kind);
+        Kind kind = random.pick(kinds);
+        boolean spared = moment.server().service.isPresent() && kind != Kind.PAUSE && !Fault.NETWORK.contains(kind);
         if (spared || kind == Kind.SAME_LUCK || (kind.hitsLink() && !moment.mayLose())) {
             return List.of();
         }
@@ -178,15 +180,22 @@ public final class RandomFaultInjector {
         return switch (kind) {
             case CRASH -> crashes(moment, servers);
             case CUT ->
-                List.of(new Fault(kind, at + 1, until(at + 1, logUniform(50, 800)), part(server, servers), 0, 0));
-            case PAUSE -> List.of(Fault.of(kind, at + 1, until(at + 1, logUniform(10, 400)), 0, server));
+                List.of(new Fault(
+                        kind, at + 1, until(at + 1, random.logUniform(50, 800)), part(server, servers), 0, 0));
+            case PAUSE -> List.of(Fault.of(kind, at + 1, until(at + 1, random.logUniform(10, 400)), 0, server));
             case LOST -> List.of(Fault.of(kind, at, until(at, often()), 0, server, to));
-            case LATE -> List.of(Fault.of(kind, at, until(at, often()), logUniform(5, 400), server, to));
-            case TWICE -> List.of(Fault.of(kind, at, until(at, often()), logUniform(1, 400), server, to));
+            case LATE -> List.of(Fault.of(kind, at, until(at, often()), random.logUniform(5, 400), server, to));
+            case TWICE -> List.of(Fault.of(kind, at, until(at, often()), random.logUniform(1, 400), server, to));
             case SLOW_DISK ->
-                List.of(Fault.of(kind, at + 1, until(at + 1, logUniform(50, 800)), logUniform(10, 100), server));
+                List.of(Fault.of(
+                        kind, at + 1, until(at + 1, random.logUniform(50, 800)), random.logUniform(10, 100), server));
             case CLOCK ->
-                List.of(Fault.of(kind, at + 1, until(at + 1, logUniform(50, 2_000)), logUniform(1, 2_000), server));
+                List.of(Fault.of(
+                        kind,
+                        at + 1,
+                        until(at + 1, random.logUniform(50, 2_000)),
+                        random.logUniform(1, 2_000),
+                        server));
             case SAME_LUCK, FULL_DISK, TORN, REORDERED -> List.of();
         };
     }
@@ -207,7 +216,7 @@ public final class RandomFaultInjector {
 
     private Fault crash(int at, String server, int done) {
         int kept = random.nextBoolean() ? 0 : random.nextInt(3);
-        return new Fault(Kind.CRASH, at, until(at, logUniform(10, 400)), List.of(server), done, kept);
+        return new Fault(Kind.CRASH, at, until(at, random.logUniform(10, 400)), List.of(server), done, kept);
     }
 
     private double chance(Moment moment) {
@@ -234,25 +243,16 @@ public final class RandomFaultInjector {
                 .orElse(at + milliseconds);
     }
 
-    /// Log-uniform between min and max.
-    private int logUniform(int min, int max) {
-        return (int) (min * StrictMath.pow((double) max / min, random.nextDouble()));
-    }
-
     /// Picks a link fault's duration. Half of the time, it hits only one message.
     private int often() {
-        return random.nextBoolean() ? 1 : logUniform(2, 800);
-    }
-
-    private <T> T any(List<T> all) {
-        return all.get(random.nextInt(all.size()));
+        return random.nextBoolean() ? 1 : random.logUniform(2, 800);
     }
 
     /// Picks one side of a partition: the server and maybe others, but never a majority.
     private List<String> part(String server, List<String> servers) {
         var part = new TreeSet<>(List.of(server));
         for (String each : servers) {
-            if (part.size() < servers.size() / 2 && random.nextInt(3) == 0) {
+            if (part.size() < servers.size() / 2 && random.oneIn(3)) {
                 part.add(each);
             }
         }

@@ -95,7 +95,7 @@ final class SimulatedClients {
     }
 
     private int soon() {
-        return run.now() + run.rules.clientLatencyMillis();
+        return run.now() + run.settings.clientLatencyMillis();
     }
 
     private void finish() {
@@ -113,7 +113,8 @@ final class SimulatedClients {
 
     private void askLast() {
         run.agenda.at(
-                run.now() + run.rules.recoveryMillis(), () -> begin(run.story().last()));
+                run.now() + run.settings.recoveryMillis(),
+                () -> begin(run.story().last()));
     }
 
     private void ask(ClientRequest request) {
@@ -126,7 +127,7 @@ final class SimulatedClients {
         waiting.put(address, client);
         send(address, client);
         run.agenda.at(
-                run.now() + run.rules.clientTimeoutMillis(),
+                run.now() + run.settings.clientTimeoutMillis(),
                 () -> end(address, CompletedRequest.Outcome.UNKNOWN, null));
     }
 
@@ -166,7 +167,7 @@ final class SimulatedClients {
         client.asked = false;
         run.recording.responded(address, run.now(), server, true, reason);
         List<String> servers = run.servers();
-        if (run.rules.clientsTryOthers() && servers.contains(client.server)) {
+        if (run.settings.clientsTryOthers() && servers.contains(client.server)) {
             run.agenda.at(run.now() + RETRY, () -> {
                 client.server = servers.get((servers.indexOf(client.server) + 1) % servers.size());
                 send(address, client);

@@ -114,13 +114,6 @@ public final class SimulatedNetwork {
     }
 
     private boolean isCut(String from, String to) {
-        for (Fault fault : run.faults()) {
-            if (fault.kind() == Fault.Kind.CUT
-                    && run.isActive(fault)
-                    && fault.servers().contains(from) != fault.servers().contains(to)) {
-                return true;
-            }
-        }
-        return false;
+        return run.faults.firstActive(run.now(), it -> it.separates(from, to)).isPresent();
     }
 }

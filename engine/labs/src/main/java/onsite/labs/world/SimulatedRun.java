@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// One simulated run: servers with their disks, the network between them, and the faults.
@@ -21,6 +22,7 @@ public final class SimulatedRun {
     private static final int CALLS_MAX = 100_000;
 
     final LabRules rules;
+    final LabSettings settings;
     final EventScheduler agenda;
     final ReplayRecorder recording;
     final FaultSchedule faults = new FaultSchedule();
@@ -37,6 +39,7 @@ public final class SimulatedRun {
 
     private SimulatedRun(LabRules rules, Story story, Optional<RandomFaultInjector> chaos, boolean shown) {
         this.rules = rules;
+        this.settings = rules.settings();
         this.story = story;
         this.agenda = new EventScheduler(story.seed());
         this.recording = new ReplayRecorder(shown);
@@ -95,6 +98,14 @@ public final class SimulatedRun {
         return Collections.unmodifiableList(clients.answers);
     }
 
+    public List<CompletedRequest> answers(Predicate<CompletedRequest> wanted) {
+        return clients.answers.stream().filter(wanted).toList();
+    }
+
+    public List<CompletedRequest> answers(String method) {
+        return answers(it -> it.is(method));
+    }
+
     public List<LoggedEvent> notes() {
         return Collections.unmodifiableList(cluster.notes);
     }
@@ -102,6 +113,10 @@ public final class SimulatedRun {
     /// The run's faults. Those that aren't [permanent][Fault#FOREVER] end at [#calmSince] at the latest.
     public List<Fault> faults() {
         return faults.all();
+    }
+
+    public boolean hasFault(Predicate<Fault> wanted) {
+        return faults().stream().anyMatch(wanted);
     }
 
     /// When the faults healed; [Fault#FOREVER] if the run didn't wait for that.
@@ -127,7 +142,7 @@ public final class SimulatedRun {
         return cluster.server(server).disk.content();
     }
 
-    /// The disk events, in order. Empty unless this is a [storage lab][LabRules#isStorageLab].
+    /// The disk events, in order. Empty unless this is a [storage lab][LabSettings#isStorageLab].
     public List<DiskEvent> diskUses() {
         return Collections.unmodifiableList(disks.uses);
     }

@@ -2,7 +2,6 @@ package onsite.labs.world;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 
 /// Generates stale replies from before a restart: a server crashes during its first request, and the responses to that
 /// one arrive just when it waits for those to a later one.
@@ -16,7 +15,7 @@ final class StaleReplies {
 
     /// @param names of all servers and services
     /// @return none if no server gets two requests with time for a crash between them
-    static List<Fault> of(Story story, List<String> names, Random random) {
+    static List<Fault> of(Story story, List<String> names, StoryRandom random) {
         var pairs = new ArrayList<List<ClientRequest>>();
         for (String server : Story.names(story.servers())) {
             List<ClientRequest> own = story.requests().stream()
@@ -32,7 +31,7 @@ final class StaleReplies {
         if (pairs.isEmpty()) {
             return List.of();
         }
-        List<ClientRequest> pair = pairs.get(random.nextInt(pairs.size()));
+        List<ClientRequest> pair = random.pick(pairs);
         String server = pair.getFirst().server();
         int first = pair.getFirst().at();
         int second = pair.getLast().at();

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import onsite.labs.world.Fault.Kind;
 
-/// Injects crashes into one run of a [storage lab][LabRules#isStorageLab], in place of [RandomFaultInjector]: before or
+/// Injects crashes into one run of a [storage lab][LabSettings#isStorageLab], in place of [RandomFaultInjector]: before
+/// or
 /// after any write, sync, rename or reply.
 ///
 /// The rarer a step is, the more likely it's hit. So the sync in a compaction gets nearly as many crashes as the one
@@ -30,7 +30,7 @@ final class StorageCrashInjector {
     /// Counts of unsynced writes from this one up are treated alike.
     private static final int MANY = 5;
 
-    private final Random random;
+    private final StoryRandom random;
     private final Set<Kind> kinds;
     private final double chance;
 
@@ -43,9 +43,9 @@ final class StorageCrashInjector {
     private int last = -1;
 
     /// @param faults as for [RandomFaultInjector]
-    StorageCrashInjector(LabRules rules, Story story, Random random, int faults) {
+    StorageCrashInjector(Set<Kind> kinds, Story story, StoryRandom random, int faults) {
         this.random = random;
-        this.kinds = rules.faults();
+        this.kinds = kinds;
         this.chance = CHANCES[random.nextInt(CHANCES.length)];
         int end = story.requests().stream().mapToInt(ClientRequest::at).max().orElse(0);
         this.from = random.nextBoolean() ? 0 : random.nextInt(end + 1);
@@ -85,15 +85,15 @@ final class StorageCrashInjector {
     }
 
     private List<Fault> cut(int now, String server, int done, int unsynced) {
-        boolean reordered = kinds.contains(Kind.REORDERED) && unsynced > 1 && random.nextInt(3) == 0;
-        int kept = random.nextInt(3) == 0 ? 0 : random.nextInt(unsynced + 1);
+        boolean reordered = kinds.contains(Kind.REORDERED) && unsynced > 1 && random.oneIn(3);
+        int kept = random.oneIn(3) ? 0 : random.nextInt(unsynced + 1);
         var faults = new ArrayList<Fault>();
         if (reordered) {
             faults.add(Fault.of(Kind.REORDERED, now, now + 1, 0, server));
         }
         if (kinds.contains(Kind.TORN) && random.nextInt(3) < (reordered ? 1 : 2)) {
             // A write that lacks only its last byte is the hardest to tell from a complete one.
-            int thousandths = random.nextInt(4) == 0 ? 1_000 : random.nextInt(1_000);
+            int thousandths = random.oneIn(4) ? 1_000 : random.nextInt(1_000);
             faults.add(Fault.of(Kind.TORN, now, now + 1, thousandths, server));
         }
         faults.add(Fault.crash(now, now + DOWN_MILLISECONDS, server).with(done, reordered ? Math.max(1, kept) : kept));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A test scenario: all the inputs that determine a run. The same story always ends the same way.
 ///
@@ -52,12 +53,39 @@ public record Story(
         return requests.size() + faults.size() + last.size();
     }
 
+    /// Whether no message is delayed by more than [Fault#DELAY_MAX], even where delays add up.
+    public boolean hasBoundedDelays() {
+        List<Fault> delays = faults.stream().filter(it -> it.kind().hitsLink()).toList();
+        for (Fault each : delays) {
+            Stream<Fault> together =
+                    delays.stream().filter(it -> it.servers().equals(each.servers()) && it.lasts(each.at()));
+            if (together.mapToInt(Fault::amount).sum() > Fault.DELAY_MAX) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Drops the requests and faults that begin after this time.
+    public Story until(int time) {
+        return with(
+                requests.stream().filter(it -> it.at() <= time).toList(),
+                faults.stream().filter(it -> it.at() <= time).toList());
+    }
+
     public Story with(long otherSeed) {
         return new Story(servers, otherSeed, requests, faults, last);
     }
 
     public Story with(List<ClientRequest> otherRequests, List<Fault> otherFaults) {
         return new Story(servers, seed, otherRequests, otherFaults, last);
+    }
+
+    /// Changes each request, and then each fault. The last requests stay the same.
+    public Story map(UnaryOperator<ClientRequest> request, UnaryOperator<Fault> fault) {
+        return with(
+                requests.stream().map(request).toList(),
+                faults.stream().map(fault).toList());
     }
 
     /// Returns the same story with the servers renamed.

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import onsite.labs.rules.oldprice.OldPriceRules;
+import onsite.labs.rules.ratelimiter.RateLimiterRules;
+import onsite.labs.rules.transactions.IsolationRules;
+import onsite.labs.rules.writelater.WriteLaterRules;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.HandlerCall;
@@ -17,6 +20,7 @@ import onsite.labs.world.RuleViolation;
 import onsite.labs.world.ServerAction;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
 import org.junit.jupiter.api.Test;
 
 /// The limits of Transactions, Shared rate limiter, The old price and Write later.
@@ -57,19 +61,11 @@ class SharedStateRulesTest {
 
     /// An unfair story would pass every program without a word.
     @Test
-    void allTheirOwnStoriesAreFair() {
-        var random = new Random(1);
+    void allIsolationStoriesAreFair() {
+        var random = new StoryRandom(1);
         for (int i = 0; i < 300; i++) {
-            int stage = 1 + i % 3;
-            var isolation = new IsolationRules(stage + 1);
+            var isolation = new IsolationRules(2 + i % 3);
             assertThat(isolation.isFair(isolation.story(random, 2 + i % 12))).isTrue();
-            assertThat(new OldPriceRules(stage).isFair(new OldPriceStoryGenerator(random, stage).aimed()))
-                    .isTrue();
-            assertThat(new WriteLaterRules(stage).isFair(new WriteLaterStoryGenerator(random, stage).aimed()))
-                    .isTrue();
-            int shared = 2 + i % 2;
-            assertThat(new RateLimiterRules(shared).isFair(new RateLimiterStoryGenerator(random, shared).aimed()))
-                    .isTrue();
         }
     }
 

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.BiFunction;
+import onsite.labs.rules.bookatrip.BookATripRules;
+import onsite.labs.rules.twobanks.TwoBanksRules;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.HandlerCall;
@@ -15,6 +16,7 @@ import onsite.labs.world.RuleViolation;
 import onsite.labs.world.ServerAction;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
 import org.junit.jupiter.api.Test;
 
 /// What the broken versions of two-banks and book-a-trip don't show.
@@ -78,7 +80,7 @@ class TransactionRulesTest {
     /// Otherwise, the 5 seconds to recover would begin while messages are still late.
     @Test
     void aStoryGoesOnUntilItsLateMessagesHaveArrived() {
-        var random = new Random(1);
+        var random = new StoryRandom(1);
         for (int i = 0; i < 6_000; i++) {
             int stage = 1 + i / 2_000;
             LabRules rules = i % 2 == 0 ? new TwoBanksRules(stage) : new BookATripRules(stage);
@@ -103,7 +105,8 @@ class TransactionRulesTest {
     }
 
     private static Story transferOf(int amount) {
-        return new Story(3, 1, List.of(new Transfer("n1", "n2", amount).request(10, 1, "n3")), List.of(), List.of());
+        return new Story(
+                3, 1, List.of(ClientRequest.of(10, 1, "n3", "transfer", "n1", "n2", amount)), List.of(), List.of());
     }
 
     private static Story withoutN1(String asked) {

@@ -7,8 +7,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import onsite.labs.world.Fault.Kind;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SimulatedRunTest {
     private static final LabRules RULES = new LabRules() {
         @Override
-        public Story story(Random random, int size) {
+        public Story story(StoryRandom random, int size) {
             var requests = new ArrayList<ClientRequest>();
             for (int i = 0; i < size; i++) {
                 requests.add(
@@ -26,8 +24,11 @@ class SimulatedRunTest {
         }
 
         @Override
-        public Set<Kind> faults() {
-            return EnumSet.allOf(Kind.class);
+        public LabSettings settings() {
+            return LabSettings.of(400, EnumSet.allOf(Kind.class))
+                    .clientsTryOthers()
+                    .maySpreadRequests()
+                    .build();
         }
 
         @Override
@@ -144,7 +145,8 @@ class SimulatedRunTest {
         SimulatedRun run = saving(Fault.crash(30, 2_000, "n3"));
         var _ = play(run);
 
-        assertThat(run.answers().getLast().start()).isGreaterThanOrEqualTo(2_000 + RULES.recoveryMillis());
+        assertThat(run.answers().getLast().start())
+                .isGreaterThanOrEqualTo(2_000 + RULES.settings().recoveryMillis());
     }
 
     @Test
@@ -153,7 +155,7 @@ class SimulatedRunTest {
                         .get(3)
                         .call
                         .clock())
-                .isEqualTo(RULES.epoch() + 3);
+                .isEqualTo(RULES.settings().epoch() + 3);
         assertThat(play(saving()).stream().limit(3).map(it -> it.call.luck()).distinct())
                 .hasSize(3);
         assertThat(play(saving(Fault.of(Kind.SAME_LUCK, 0, 9, 0))).stream()
@@ -166,7 +168,7 @@ class SimulatedRunTest {
     @Test
     void aScriptWaitsForItsMomentAndTellsAnOrdinaryStory() {
         SimulatedRun first = SimulatedRun.directed(
-                RULES, 3, 1, new RandomFaultInjector(RULES, new Random(1), 0, Map.of()), script -> {
+                RULES, 3, 1, new RandomFaultInjector(RULES, new StoryRandom(1), 0, Map.of()), script -> {
                     Fault cut = Fault.of(Kind.CUT, 1, 9_000, 0, "n2");
                     script.add(cut);
                     ClientRequest save = script.ask("n1", "save", List.of());
@@ -192,7 +194,7 @@ class SimulatedRunTest {
     void theStoryThatARunTellsGivesTheSameRunAgain() {
         var kinds = EnumSet.noneOf(Kind.class);
         for (int seed = 0; seed < 2_000; seed++) {
-            var random = new Random(seed * 7_919L);
+            var random = new StoryRandom(seed * 7_919L);
             var chaos = new RandomFaultInjector(
                     RULES, random, 1 + seed % 8, Map.of("SYNC", 5.0, "REPLY", 5.0, "SEND saved", 5.0));
             SimulatedRun first = SimulatedRun.of(RULES, chaos.prepared(RULES.story(random, 2 + seed % 12)), chaos);

@@ -1,0 +1,5 @@
+/// The `book-a-trip` lab. Start with [BookATripRules]; [TripChecker] compares replies with the vendors' orders.
+@NullMarked
+package onsite.labs.rules.bookatrip;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package onsite.labs.rules.delayedjobs;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import onsite.labs.rules.toolkit.ConsistencyChecks;
+import onsite.labs.rules.toolkit.Downtime;
+import onsite.labs.rules.toolkit.PossibleStatesChecker;
+import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
+import onsite.labs.world.Measurement;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+
+/// The delayed jobs lab: customers schedule jobs on one server, and workers take them. A dead worker is one that never
+/// reports. [JobQueueModel] defines the allowed replies.
+public record DelayedJobsRules(int stage) implements LabRules {
+    static final String SCHEDULE = "schedule";
+    static final String TAKE = "take";
+    static final String CANCEL = "cancel";
+    static final String FINISH = "finish";
+    static final String FAIL = "fail";
+    static final String DEAD_LETTERS = "deadLetters";
+
+    @Override
+    public Story story(StoryRandom random, int size) {
+        return new DelayedJobsStoryGenerator(random, stage).of(size);
+    }
+
+    /// Customers cancel only confirmed jobs. A report gets the name of the worker's last job.
+    @Override
+    public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
+        return switch (planned.method()) {
+            case CANCEL -> Optional.of(planned).filter(_ -> earlier.stream().anyMatch(it -> confirms(it, planned)));
+            case FINISH, FAIL -> report(planned, earlier);
+            default -> Optional.of(planned);
+        };
+    }
+
+    private static boolean confirms(CompletedRequest answer, ClientRequest cancel) {
+        return answer.isOk()
+                && answer.is(SCHEDULE)
+                && answer.argument(0).equals(cancel.arguments().getFirst());
+    }
+
+    private static Optional<ClientRequest> report(ClientRequest planned, List<CompletedRequest> earlier) {
+        String worker = planned.argument(0);
+        for (CompletedRequest each : earlier.reversed()) {
+            if (each.is(TAKE)
+                    && each.argument(0).equals(worker)
+                    && each.result() instanceof String job
+                    && !job.isEmpty()) {
+                return Optional.of(planned.with(worker, job));
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public LabSettings settings() {
+        int stories = stage == 1 ? 600 : stage == 2 ? 1_200 : 1_500;
+        return LabSettings.of(stories, stage == 3 ? Set.of(Fault.Kind.CRASH) : Set.of())
+                .build();
+    }
+
+    @Override
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        Downtime downtime = Downtime.of(run);
+        var model = new JobQueueModel(downtime, stage > 1);
+        return ConsistencyChecks.malformed(run, DelayedJobsRules::expected)
+                .or(() -> downtime.unresponsive(run, _ -> false))
+                .or(() -> PossibleStatesChecker.check(run, Map.of(), model::next));
+    }
+
+    private static String expected(CompletedRequest answer) {
+        Object result = answer.result();
+        return switch (answer.method()) {
+            case TAKE -> result instanceof String ? "" : "a job's name or \"\"";
+            case CANCEL, FINISH, FAIL -> result instanceof Boolean ? "" : "true or false";
+            case DEAD_LETTERS -> ConsistencyChecks.isListOfStrings(result) ? "" : "a list of names";
+            default -> "";
+        };
+    }
+
+    /// A worker asks every 20 ms for one job.
+    @Override
+    public List<Measurement> measurements() {
+        int due = 1_010;
+        var load = new StoryBuilder();
+        load.request(9, 1, Downtime.SERVER, SCHEDULE, "tea", due - 10);
+        for (int at = due - 100; at < due + 2 * JobQueueModel.SLACK; at += 20) {
+            load.request(at, 2, Downtime.SERVER, TAKE, "w1");
+        }
+        Story story = load.build(1);
+        return List.of(
+                new Measurement("Time from due to a worker", "ms", story, run -> handedOut(run) - due),
+                Measurement.responseTime(story));
+    }
+
+    private static int handedOut(SimulatedRun run) {
+        return run.answers(it -> it.is(TAKE) && "tea".equals(it.result())).stream()
+                .mapToInt(CompletedRequest::end)
+                .min()
+                .orElse(run.now());
+    }
+}

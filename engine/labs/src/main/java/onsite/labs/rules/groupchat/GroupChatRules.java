@@ -1,0 +1,113 @@
+package onsite.labs.rules.groupchat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import onsite.labs.rules.toolkit.ConsistencyChecks;
+import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
+import onsite.labs.world.Measurement;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+
+/// The group chat lab: clients post and read messages. From stage 2 on, replies must follow their questions (causal
+/// order), and stage 3 has many servers and a message budget.
+public record GroupChatRules(int stage) implements LabRules {
+    static final String POST = "post";
+    static final String READ = "read";
+
+    /// Milliseconds of a working network within which a post must reach every server.
+    static final int SPREAD = 2_000;
+
+    /// The messages allowed at the start, and again for each second.
+    private static final int BUDGET = 500;
+
+    private boolean isLarge() {
+        return stage == 3;
+    }
+
+    private int servers() {
+        return isLarge() ? 15 : 4;
+    }
+
+    @Override
+    public Story story(StoryRandom random, int size) {
+        return new GroupChatStoryGenerator(random, servers(), isLarge()).story(size);
+    }
+
+    @Override
+    public LabSettings settings() {
+        return LabSettings.of(isLarge() ? 84 : 500, Fault.NETWORK)
+                .recoveryMillis(SPREAD)
+                .build();
+    }
+
+    @Override
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return GroupChatChecker.malformed(run)
+                .or(() -> ConsistencyChecks.available(run, 1))
+                .or(() -> {
+                    var history = new GroupChatChecker(run);
+                    return history.surplus()
+                            .or(history::missing)
+                            .or(() -> stage > 1 ? history.replyFirst() : Optional.empty());
+                })
+                .or(() -> isLarge() ? overBudget(run) : Optional.empty());
+    }
+
+    private static Optional<RuleViolation> overBudget(SimulatedRun run) {
+        int allowed = BUDGET + BUDGET * run.now() / 1_000;
+        int sent = run.network().messages();
+        if (!run.faults().isEmpty() || sent <= allowed) {
+            return Optional.empty();
+        }
+        return RuleViolation.at(run.now())
+                .because("Your servers send %,d messages in %,d ms, but the budget is %,d.", sent, run.now(), allowed);
+    }
+
+    @Override
+    public List<Measurement> measurements() {
+        int posts = GroupChatStoryGenerator.POSTS_MAX;
+        var load = new StoryBuilder();
+        for (int i = 0; i < posts; i++) {
+            load.request(10 + 10 * i, 1 + i % 8, "n" + (1 + i % servers()), POST, GroupChatStoryGenerator.text(i));
+        }
+        Story busy = load.build(servers(), 1, ClientRequest.toEach(servers(), 1, READ));
+        ToDoubleFunction<SimulatedRun> messages = run -> (double) run.network().messages() / posts;
+        ToDoubleFunction<SimulatedRun> bytes =
+                run -> Math.round((double) run.network().bytes() / posts);
+        return List.of(
+                new Measurement("Messages per post", "", busy, messages),
+                new Measurement("Bytes per post", "", busy, bytes),
+                new Measurement("Time until everyone has a post", "ms", watched(), GroupChatRules::delay));
+    }
+
+    /// Returns a story with one post, and a reader on each server that polls every 20 ms.
+    private Story watched() {
+        int posted = 1_010;
+        var load = new StoryBuilder();
+        load.request(posted, servers() + 1, "n2", POST, GroupChatStoryGenerator.text(0));
+        for (int at = posted + 20; at <= posted + SPREAD; at += 20) {
+            for (ClientRequest read : ClientRequest.toEach(servers(), 1, READ)) {
+                load.add(read.at(at));
+            }
+        }
+        return load.build(servers());
+    }
+
+    /// Returns the time from the post to the first round of reads that all show it.
+    private static double delay(SimulatedRun run) {
+        int posted = run.story().requests().getFirst().at();
+        int missed = run.answers(it -> it.is(READ) && it.result() instanceof List<?> texts && texts.isEmpty()).stream()
+                .mapToInt(CompletedRequest::start)
+                .max()
+                .orElse(posted);
+        return missed + 20 - posted;
+    }
+}

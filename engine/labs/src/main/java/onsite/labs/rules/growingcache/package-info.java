@@ -1,0 +1,5 @@
+/// The `growing-cache` lab. [GrowingCacheRules] checks runs with [CacheResponseChecker] and [CachePlacementChecker].
+@NullMarked
+package onsite.labs.rules.growingcache;
+
+import org.jspecify.annotations.NullMarked;

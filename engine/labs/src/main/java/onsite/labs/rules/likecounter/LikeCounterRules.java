@@ -1,0 +1,140 @@
+package onsite.labs.rules.likecounter;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import onsite.labs.rules.toolkit.ConsistencyChecks;
+import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
+import onsite.labs.world.Measurement;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+
+/// The replicated counter lab: clients like a video, and read its like count.
+public record LikeCounterRules(int stage) implements LabRules {
+    private static final String LIKE = "like";
+    private static final String TOTAL = "total";
+
+    private boolean isExact() {
+        return stage == 3;
+    }
+
+    private int servers() {
+        return isExact() ? 5 : 3;
+    }
+
+    @Override
+    public Story story(StoryRandom random, int size) {
+        var story = new StoryBuilder();
+        int at = 10;
+        for (int i = 0; i < size; i++) {
+            at += random.pause();
+            String server = random.server(servers());
+            story.request(at, 1 + random.nextInt(3), server, random.nextBoolean() ? LIKE : TOTAL);
+        }
+        String one = random.server(servers());
+        if (random.oneIn(16)) { // counts with two digits, and likes in the same millisecond
+            for (int i = 0; i < 12; i++) {
+                story.request(at + 40 * (i / 2), 1 + i % 2, one, LIKE);
+            }
+        } else if (size > 10 && random.oneIn(4)) { // longer than anybody retries
+            int until = at + 2_000 + random.nextInt(6_000);
+            story.cutOff(1, until, one);
+            story.request(until, 1, one, TOTAL);
+        }
+        return story.build(servers(), random.storySeed(), ClientRequest.toEach(servers(), 4, TOTAL));
+    }
+
+    @Override
+    public LabSettings settings() {
+        return LabSettings.of(stage == 1 ? 600 : 1_500, stage == 1 ? Fault.NETWORK : Fault.NETWORK_AND_SERVERS)
+                .maySpreadRequests()
+                .build();
+    }
+
+    @Override
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return wrongTotal(run)
+                .or(() -> ConsistencyChecks.available(run, isExact() ? 3 : 1))
+                .or(() -> isExact() ? backward(run).or(() -> outOfOrder(run)) : Optional.empty());
+    }
+
+    /// Checks that no total exceeds the likes sent, and that every server eventually counts every confirmed like.
+    private Optional<RuleViolation> wrongTotal(SimulatedRun run) {
+        for (CompletedRequest read : run.answers(it -> it.is(TOTAL) && it.isOk())) {
+            if (!(read.result() instanceof Long total) || total < 0) {
+                return RuleViolation.in(read)
+                        .because("%s returns %s as the number of likes.", read.server(), read.resultText());
+            }
+            List<CompletedRequest> likes = run.answers(it -> it.is(LIKE) && !it.isRefused() && !read.before(it));
+            long confirmed = likes.stream().filter(CompletedRequest::isOk).count();
+            if (total > likes.size() || (read.last() && total < confirmed)) {
+                String known = total > likes.size()
+                        ? "Clients sent " + RuleViolation.count(likes.size(), "like")
+                        : "Your servers confirmed " + RuleViolation.count(confirmed, "like");
+                return RuleViolation.in(read).because("%s, but %s counts %d.", known, read.server(), total);
+            }
+        }
+        return isExact() ? Optional.empty() : disagreement(run);
+    }
+
+    /// Checks convergence: an unanswered like may count or not, but all servers must agree in the end.
+    private static Optional<RuleViolation> disagreement(SimulatedRun run) {
+        List<CompletedRequest> last = run.answers(it -> it.last() && it.isOk());
+        for (CompletedRequest other : last) {
+            CompletedRequest first = last.getFirst();
+            if (!Objects.equals(first.result(), other.result())) {
+                return RuleViolation.in(first, other)
+                        .because(
+                                "In the end, %s counts %s, but %s counts %s.",
+                                first.server(), first.result(), other.server(), other.result());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Finds a total that decreases: the most common linearizability violation, so it gets its own message.
+    private static Optional<RuleViolation> backward(SimulatedRun run) {
+        List<CompletedRequest> reads = run.answers(it -> it.is(TOTAL) && it.isOk());
+        for (CompletedRequest later : reads) {
+            for (CompletedRequest earlier : reads) {
+                if (earlier.before(later)
+                        && earlier.result() instanceof Long high
+                        && later.result() instanceof Long low
+                        && low < high) {
+                    return RuleViolation.in(earlier, later)
+                            .because(
+                                    "The total goes backward: %s returns %d, and then %s returns %d.",
+                                    earlier.server(), high, later.server(), low);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<RuleViolation> outOfOrder(SimulatedRun run) {
+        return ConsistencyChecks.linearizable(
+                run,
+                run.answers(),
+                "counter",
+                answer -> answer.is(LIKE)
+                        ? ConsistencyChecks.operation(answer, "increment", "", null, null)
+                        : ConsistencyChecks.operation(answer, "read", "", null, answer.result()));
+    }
+
+    @Override
+    public List<Measurement> measurements() {
+        var load = new StoryBuilder();
+        for (int i = 0; i < 100; i++) {
+            load.request(10 + 20 * i, "n" + (1 + i % servers()), i % 2 == 0 ? LIKE : TOTAL);
+        }
+        Story story = load.build(servers());
+        return List.of(Measurement.messagesPerRequest(story), Measurement.responseTime(story));
+    }
+}

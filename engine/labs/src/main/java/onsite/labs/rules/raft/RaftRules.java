@@ -1,0 +1,144 @@
+package onsite.labs.rules.raft;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.world.Fault;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
+import onsite.labs.world.LoggedEvent;
+import onsite.labs.world.Measurement;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+import onsite.labs.world.StoryScript;
+
+/// The Raft lab: five servers elect a leader, and act as one key-value store.
+public record RaftRules(int stage) implements LabRules {
+    static final int SERVERS = 5;
+    static final int MAJORITY = 3;
+
+    /// The stage at which each feature is introduced.
+    static final int STORE = 2;
+
+    static final int RESTARTS = 3;
+    static final int APPENDS = 4;
+    static final int SNAPSHOTS = 5;
+
+    /// Milliseconds for which a server's messages are dropped, to measure leader failover.
+    private static final int SILENCE = 2_000;
+
+    /// In every fourth story, requests begin at the time by which a fault-free cluster must be stable.
+    @Override
+    public Story story(StoryRandom random, int size) {
+        var clients = new RaftRequestGenerator(stage, random);
+        var story = new StoryBuilder();
+        int at = size % 4 == 0 ? RaftLivenessChecker.AFTER_THE_START : 250;
+        for (int i = 0; i < size; i++) {
+            at += random.pause();
+            story.add(clients.any().request(at, 1 + random.nextInt(3), random.server(SERVERS)));
+        }
+        if (stage >= SNAPSHOTS && size % 4 == 0) {
+            String server = random.server(SERVERS);
+            for (int i = 0; i < 2; i++) {
+                story.add(clients.put(RaftRequestGenerator.KEY).request(at + 100, 1, server));
+                at += 400;
+                story.add(RaftRequestGenerator.COMPACTION.request(at, 1, server));
+            }
+        }
+        return story.build(SERVERS, random.storySeed(), clients.last());
+    }
+
+    @Override
+    public Optional<Consumer<StoryScript>> director(StoryRandom random) {
+        return random.oneIn(6)
+                ? Optional.empty()
+                : Optional.of(script -> new RaftStoryGenerator(stage, random, script).begin());
+    }
+
+    @Override
+    public LabSettings settings() {
+        var faults = EnumSet.of(Fault.Kind.PAUSE, Fault.Kind.SAME_LUCK);
+        faults.addAll(stage < RESTARTS ? Fault.NETWORK : Fault.NETWORK_AND_SERVERS);
+        return LabSettings.of(500, faults)
+                .recoveryMillis(RaftLivenessChecker.LAG + 100) // followers apply what the last requests added
+                .clientsTryOthers()
+                .maySpreadRequests()
+                .build();
+    }
+
+    @Override
+    public boolean isFair(Story story) {
+        List<Fault> crashes = story.faults().stream()
+                .filter(it -> it.kind() == Fault.Kind.CRASH)
+                .toList();
+        long deaths = crashes.stream().filter(it -> it.until() == Fault.FOREVER).count();
+        return deaths <= SERVERS - MAJORITY && (stage >= RESTARTS || deaths == crashes.size());
+    }
+
+    @Override
+    public boolean repeatsLast(SimulatedRun run) {
+        return new RaftLivenessChecker(run).needsMoreTime();
+    }
+
+    @Override
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        var logs = new RaftSafetyChecker(run);
+        return logs.wrong()
+                .or(() -> new RaftHistoryChecker(run).wrong())
+                .or(logs::leftOnDisk)
+                .or(() -> new RaftLivenessChecker(run).wrong());
+    }
+
+    @Override
+    public List<Measurement> measurements() {
+        var recovery = new Measurement("Time to replace a leader", "ms", silences(), RaftRules::replacement);
+        var clients = new RaftRequestGenerator(stage, new StoryRandom(1));
+        var load = new StoryBuilder();
+        for (int i = 0; i < 40; i++) {
+            RaftRequestGenerator.RequestTemplate wish = i % 2 == 0 ? clients.write() : clients.read();
+            load.add(wish.request(RaftLivenessChecker.AFTER_THE_START + 50 * i, 1 + i % 4, "n" + (1 + i % SERVERS)));
+        }
+        Story story = load.build(SERVERS, 1, clients.last());
+        var traffic = new Measurement(
+                "Messages per second", "", story, run -> 1_000.0 * run.network().messages() / run.now());
+        return stage < STORE
+                ? List.of(recovery, traffic)
+                : List.of(recovery, Measurement.messagesPerRequest(story), Measurement.responseTime(story));
+    }
+
+    /// Returns a story that silences each server in turn, so the leader is hit at least once.
+    private static Story silences() {
+        var load = new StoryBuilder();
+        int at = RaftLivenessChecker.AFTER_THE_START;
+        for (String from : Story.names(SERVERS)) {
+            for (String to : Story.names(SERVERS)) {
+                if (!to.equals(from)) {
+                    load.lose(at, at + SILENCE, from, to);
+                }
+            }
+            at += SILENCE;
+        }
+        load.add(RaftRequestGenerator.QUESTION.request(at, 1, "n1"));
+        return load.build(SERVERS);
+    }
+
+    /// Returns the mean failover time, from the start of a leader's silence to the next leader.
+    private static double replacement(SimulatedRun run) {
+        List<LoggedEvent> leaders = RaftSafetyChecker.notes(run, RaftSafetyChecker.LEADS);
+        var times = new ArrayList<Integer>();
+        for (int i = 1; i < leaders.size(); i++) {
+            String old = leaders.get(i - 1).server();
+            int elected = leaders.get(i).at();
+            run.faults().stream()
+                    .filter(it -> it.server().equals(old) && it.lasts(elected))
+                    .findFirst()
+                    .ifPresent(silence -> times.add(elected - silence.at()));
+        }
+        return times.stream().mapToInt(it -> it).average().orElse(SILENCE);
+    }
+}

@@ -1,0 +1,201 @@
+package onsite.labs.rules.ratelimiter;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import onsite.labs.rules.toolkit.FaultWindow;
+import onsite.labs.rules.toolkit.StoryPlayback;
+import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.Fault;
+import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
+import onsite.labs.world.Measurement;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+import onsite.labs.world.StoryScript;
+
+/// The distributed rate limiter lab: each user may make ten requests a second, across all servers.
+public record RateLimiterRules(int stage) implements LabRules {
+    static final String ALLOW = "allow";
+
+    /// Milliseconds for which the network must be stable before refusals are checked.
+    static final int SETTLING = 3_000;
+
+    private static final int LIMIT = 10;
+    private static final int SECOND = 1_000;
+    private static final int RESPONSE_MAX = 500;
+
+    /// How many milliseconds back the allowed requests that justify a refusal may be.
+    private static final int LOOKBACK = 1_200;
+
+    private static final int SHARED_MIN = 8;
+    private static final int CUT_OFF_MIN = 3;
+
+    private RateLimiterStoryGenerator stories(StoryRandom random) {
+        return new RateLimiterStoryGenerator(random, stage);
+    }
+
+    @Override
+    public Story story(StoryRandom random, int size) {
+        return stories(random).calm(size);
+    }
+
+    @Override
+    public Optional<Consumer<StoryScript>> director(StoryRandom random) {
+        return stage == 1 || random.oneIn(4)
+                ? Optional.empty()
+                : Optional.of(StoryPlayback.of(stories(random).aimed()));
+    }
+
+    @Override
+    public LabSettings settings() {
+        // Stage 2 may reply late during faults, and a late `true` counts, too.
+        return LabSettings.of(stage == 1 ? 800 : 500, stage == 1 ? Set.of() : stage == 2 ? Fault.LINKS : Fault.NETWORK)
+                .clientTimeoutMillis(stage == 2 ? 2 * Fault.DELAY_MAX + RESPONSE_MAX : RESPONSE_MAX)
+                .recoveryMillis(SETTLING + Fault.DELAY_MAX + 100)
+                .build();
+    }
+
+    @Override
+    public boolean isFair(Story story) {
+        return FaultWindow.areWithin(story, settings().faults());
+    }
+
+    @Override
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        List<FaultWindow> disruptions = FaultWindow.all(run);
+        Map<String, List<CompletedRequest>> users = run.answers().stream()
+                .collect(Collectors.groupingBy(RateLimiterRules::user, TreeMap::new, Collectors.toList()));
+        var mistakes = new ArrayList<RuleViolation>();
+        for (List<CompletedRequest> own : users.values()) {
+            overTheLimit(own).ifPresent(mistakes::add);
+            own.stream()
+                    .filter(it -> !it.returned(true) || isOverdue(it))
+                    .flatMap(it -> turnedAway(it, own, disruptions, run.servers()).stream())
+                    .findFirst()
+                    .ifPresent(mistakes::add);
+        }
+        return mistakes.stream().min(Comparator.comparingInt(RuleViolation::at));
+    }
+
+    private static String user(CompletedRequest answer) {
+        return answer.argument(0);
+    }
+
+    /// Checks the limit. A server may decide at any time between a request's arrival and its reply, so a slow
+    /// request may count toward either of two seconds, but those two together allow only 20.
+    private static Optional<RuleViolation> overTheLimit(List<CompletedRequest> own) {
+        List<CompletedRequest> allowed =
+                own.stream().filter(it -> it.returned(true)).toList();
+        return allowed.stream()
+                .flatMap(first -> tooMany(first, allowed).stream())
+                .min(Comparator.comparingInt(List::size))
+                .flatMap(all -> RuleViolation.in(all)
+                        .because(
+                                "%s gets %d requests through within %d ms.",
+                                user(all.getFirst()), all.size(), Math.max(1, span(all))));
+    }
+
+    /// Returns the fewest requests, from `first` on, that exceed the limit for their time span.
+    ///
+    /// @param allowed in the order in which they ended
+    private static Optional<List<CompletedRequest>> tooMany(CompletedRequest first, List<CompletedRequest> allowed) {
+        var since = new ArrayList<CompletedRequest>();
+        for (CompletedRequest each : allowed) {
+            if (each.start() >= first.start()) {
+                since.add(each);
+                if (since.size() > LIMIT * (1 + span(first.start(), each.end()) / SECOND)) {
+                    return Optional.of(since);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static int span(List<CompletedRequest> all) {
+        return span(
+                all.stream().mapToInt(CompletedRequest::start).min().orElseThrow(),
+                all.getLast().end());
+    }
+
+    /// Returns the time span as servers see it: a request and its reply each take a millisecond.
+    private static int span(int start, int end) {
+        return end - start - 2;
+    }
+
+    private static boolean isOverdue(CompletedRequest answer) {
+        return answer.isUnknown() || answer.millis() >= RESPONSE_MAX;
+    }
+
+    /// Returns when it ended, or should have.
+    private static int due(CompletedRequest answer) {
+        return Math.min(answer.end(), answer.start() + RESPONSE_MAX);
+    }
+
+    private Optional<RuleViolation> turnedAway(
+            CompletedRequest answer, List<CompletedRequest> own, List<FaultWindow> disruptions, List<String> servers) {
+        List<FaultWindow> recent = disruptions.stream()
+                .filter(it -> it.touches(answer.start() - SETTLING, due(answer)))
+                .toList();
+        if (!answer.isOk() || isOverdue(answer)) {
+            String does = switch (answer.outcome()) {
+                case REFUSED -> "calls refuse for";
+                case UNKNOWN -> "doesn't respond to";
+                case OK -> "takes over half a second to respond to";
+            };
+            return stage == 2 && !recent.isEmpty()
+                    ? Optional.empty()
+                    : RuleViolation.in(answer).because("%s %s %s.", answer.server(), does, user(answer));
+        }
+        if (!(answer.result() instanceof Boolean)) {
+            return RuleViolation.in(answer)
+                    .because("%s returns %s instead of true or false.", answer.server(), answer.resultText());
+        }
+        if (!recent.stream().allMatch(it -> isSteadyCut(it, answer))) {
+            return Optional.empty();
+        }
+        List<String> side = servers.stream()
+                .filter(it -> recent.stream().noneMatch(cut -> cut.fault().separates(answer.server(), it)))
+                .toList();
+        long used = own.stream()
+                .filter(it -> it.returned(true) || isOverdue(it))
+                .filter(it -> side.contains(it.server()))
+                .filter(it -> (it.returned(true) ? it.end() : due(it)) >= answer.start() - LOOKBACK)
+                .filter(it -> it.start() <= answer.end())
+                .count();
+        if (used >= (!recent.isEmpty() ? CUT_OFF_MIN : stage == 1 ? LIMIT : SHARED_MIN)) {
+            return Optional.empty();
+        }
+        String who = side.size() == 1
+                ? "it has"
+                : (side.size() == servers.size() ? "your servers" : String.join(" and ", side)) + " have";
+        return RuleViolation.in(answer)
+                .because(
+                        "%s turns %s away, although %s allowed %s of this user's requests in the last 1.2 seconds.",
+                        answer.server(), user(answer), who, used == 0 ? "none" : "only " + used);
+    }
+
+    private static boolean isSteadyCut(FaultWindow disruption, CompletedRequest answer) {
+        return disruption.is(Kind.CUT)
+                && disruption.fault().at() <= answer.start() - SETTLING
+                && disruption.over() > answer.end();
+    }
+
+    @Override
+    public List<Measurement> measurements() {
+        Story story = stories(new StoryRandom(1)).load();
+        var refused = Measurement.count("Turned away, of 100 within the limit", story, it -> !it.returned(true));
+        return stage == 1
+                ? List.of(refused)
+                : List.of(refused, Measurement.messagesPerRequest(story), Measurement.responseTime(story));
+    }
+}

@@ -1,0 +1,5 @@
+/// The `ship-once` lab. Start with [ShipOnceRules]. [ShipOnceDemo] also runs a program on a real [OrderQueue].
+@NullMarked
+package onsite.labs.rules.shiponce;
+
+import org.jspecify.annotations.NullMarked;

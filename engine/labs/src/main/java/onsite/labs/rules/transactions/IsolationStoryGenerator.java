@@ -1,0 +1,159 @@
+package onsite.labs.rules.transactions;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.Fault;
+import onsite.labs.world.StoryRandom;
+
+/// Generates one story's requests for [IsolationRules]: interleaved transactions on a few keys.
+final class IsolationStoryGenerator {
+    /// Matches the generated values, which no program would produce by accident.
+    static final Pattern VALUE = Pattern.compile("(?:plum|pear|lime|kiwi)\\d+");
+
+    private static final List<String> FRUITS = List.of("plum", "pear", "lime", "kiwi");
+    private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+    private static final int STEP = 30;
+
+    private final StoryRandom random;
+    private final List<ClientRequest> requests = new ArrayList<>();
+    private int at;
+    private int transactions;
+    private int values;
+    private boolean repeatsValues;
+    private boolean pauses;
+
+    /// Whether most requests come in the same millisecond as the one before.
+    private boolean hurries;
+
+    IsolationStoryGenerator(StoryRandom random) {
+        this.random = random;
+    }
+
+    List<ClientRequest> any(int size) {
+        // Shrinking can't shorten a dependency cycle, so the first stories have a short one.
+        boolean pair = size <= 3;
+        int style = pair ? 29 : random.nextInt(40);
+        repeatsValues = style >= 36;
+        pauses = random.oneIn(3);
+        hurries = !pair && random.oneIn(4);
+        // With several keys and equal values, other orders could explain what the checks reject.
+        List<String> keys = KEYS.subList(0, repeatsValues ? 1 : pair ? 2 : 2 + random.nextInt(3));
+        if (pair ? size == 3 : random.nextInt(3) > 0) {
+            play(List.of(transaction(List.of(), keys)), 1);
+        }
+        if (style == 28) {
+            outlasting(keys);
+        } else if (style > 28 && style < 36) {
+            ring(keys);
+        } else {
+            var all = new ArrayList<Deque<ClientRequest>>();
+            for (int i = 0; i < 2 + size / 2; i++) {
+                all.add(mixed(keys));
+            }
+            Collections.shuffle(all, random); // so that names say nothing about the order
+            play(all, 2 + random.nextInt(3));
+        }
+        at += pauses ? random.pick(List.of(0, 1_200, 6_500)) : 0;
+        play(List.of(transaction(keys, List.of())), 1);
+        return requests;
+    }
+
+    /// 100 transactions, four at a time. Each reads two of eight keys, and half of them write one.
+    List<ClientRequest> load() {
+        var all = new ArrayList<Deque<ClientRequest>>();
+        for (int i = 0; i < 100; i++) {
+            List<String> reads = List.of(random.pick(KEYS), random.pick(KEYS));
+            all.add(transaction(reads, i % 2 == 0 ? reads.subList(0, 1) : List.of()));
+        }
+        play(all, 4);
+        return requests;
+    }
+
+    /// Adds a dependency cycle: each transaction reads a key that the next one writes.
+    private void ring(List<String> keys) {
+        var all = new ArrayList<Deque<ClientRequest>>();
+        for (int i = 0; i < keys.size(); i++) {
+            all.add(transaction(List.of(keys.get(i)), List.of(keys.get((i + 1) % keys.size()))));
+        }
+        all.forEach(each -> ask(each.remove()));
+        all.add(transaction(keys, List.of()));
+        play(all, all.size());
+    }
+
+    /// Adds a long-running transaction that stays open while many others commit.
+    private void outlasting(List<String> keys) {
+        pauses = false;
+        String first = keys.getFirst();
+        Deque<ClientRequest> slow = transaction(List.of(first, first), List.of(random.pick(keys)));
+        ask(slow.remove());
+        play(List.of(transaction(keys, List.of(first))), 1);
+        String busy = random.pick(List.of(first, KEYS.getLast()));
+        for (int left = random.pick(List.of(12, 40, 40, 110)); left > 0; left--) {
+            play(List.of(transaction(List.of(), List.of(busy))), 1);
+        }
+        at += random.oneIn(4) ? Fault.VERY_LONG_MILLIS : 0;
+        play(List.of(slow), 1);
+    }
+
+    private Deque<ClientRequest> transaction(List<String> reads, List<String> writes) {
+        String name = "T" + ++transactions;
+        var steps = new ArrayDeque<>(List.of(step(IsolationRules.BEGIN, name)));
+        reads.forEach(key -> steps.add(step(IsolationRules.READ, name, key)));
+        writes.forEach(key -> steps.add(step(IsolationRules.WRITE, name, key, value())));
+        steps.add(step(IsolationRules.COMMIT, name));
+        return steps;
+    }
+
+    /// Returns a random transaction, which may abort or never end.
+    private Deque<ClientRequest> mixed(List<String> keys) {
+        String name = "T" + ++transactions;
+        var steps = new ArrayDeque<>(List.of(step(IsolationRules.BEGIN, name)));
+        for (int left = 1 + random.nextInt(4); left > 0; left--) {
+            String key = random.pick(keys);
+            steps.add(
+                    random.nextInt(5) < 3
+                            ? step(IsolationRules.READ, name, key)
+                            : step(IsolationRules.WRITE, name, key, value()));
+        }
+        int ending = random.nextInt(10);
+        if (ending > 0) {
+            steps.add(step(ending == 1 ? IsolationRules.ABORT : IsolationRules.COMMIT, name));
+        }
+        return steps;
+    }
+
+    private String value() {
+        int number = repeatsValues ? 1 + random.nextInt(2) : ++values;
+        return FRUITS.get(number % FRUITS.size()) + number;
+    }
+
+    private static ClientRequest step(String method, Object... arguments) {
+        return ClientRequest.of(0, 1, "n1", method, arguments);
+    }
+
+    /// Interleaves the transactions' steps.
+    ///
+    /// @param together how many are open at a time
+    private void play(List<Deque<ClientRequest>> all, int together) {
+        var left = new ArrayList<>(all);
+        int turn = 0;
+        while (!left.isEmpty()) {
+            if (turn >= left.size() || random.nextBoolean()) {
+                turn = random.nextInt(Math.min(together, left.size()));
+            }
+            ask(left.get(turn).remove());
+            left.removeIf(Deque::isEmpty);
+        }
+    }
+
+    private void ask(ClientRequest request) {
+        int step = hurries && random.nextInt(6) > 0 ? 0 : STEP;
+        at += pauses && random.oneIn(10) ? random.nextInt(1_100, 4_400) : step;
+        requests.add(request.at(at));
+    }
+}

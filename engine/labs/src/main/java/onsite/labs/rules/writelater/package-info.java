@@ -1,0 +1,5 @@
+/// The `write-later` lab. Start with [WriteLaterRules]; [ViewCountChecker] compares views with the database.
+@NullMarked
+package onsite.labs.rules.writelater;
+
+import org.jspecify.annotations.NullMarked;
