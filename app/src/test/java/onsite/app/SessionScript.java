@@ -1,0 +1,236 @@
+package onsite.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import onsite.app.RecordedCandidate.MovedClock;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.store.ConversationLog.SessionEvent;
+import onsite.app.store.EntryKind;
+import onsite.app.store.Journal;
+import onsite.app.store.SubmissionId;
+import onsite.exercise.ExerciseId;
+import onsite.incident.drill.DrillCatalog;
+
+/// How [SessionContractTest] goes through one type of timed session, on its cheapest exercise.
+@SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
+enum SessionScript {
+    CODE_REVIEW("reviews:threads", EntryKind.CODE_REVIEW, Map.of("language", "java"), "4 of ", "") {
+        /// Three answers earn a vote. The form for an answer would run the program.
+        @Override
+        void work(Candidate candidate, String room) throws Exception {
+            for (int i = 0; i < 3; i++) {
+                append(candidate, room, Map.of("do", "answer", "claim", "merge"));
+                candidate.post(new Form(room + "/next", Map.of("number", String.valueOf(i))));
+            }
+        }
+
+        @Override
+        Form lastForm(Candidate candidate, String room) {
+            long number = events(candidate, room).stream()
+                    .filter(event -> event.containsValue("next"))
+                    .count();
+            return new Form(room + "/end", Map.of("number", String.valueOf(number)));
+        }
+
+        @Override
+        String solution() {
+            return "The code for ";
+        }
+    },
+
+    SYSTEM_DESIGN(
+            "design:url-shortener",
+            EntryKind.DESIGN_INTERVIEW,
+            Map.of("level", "junior"),
+            "Size the system",
+            "/guess") {
+        @Override
+        void work(Candidate candidate, String room) throws Exception {
+            candidate.post(new Form(room + "/go", Map.of("step", "estimate")));
+            candidate.post(new Form(room + "/draw", Map.of("text", """
+                    components:
+                      web: {kind: service, machines: 2, calls: [links]}
+                      links: {kind: database, machines: 2}
+                    """)));
+            candidate.clock().pass(LONG_ENOUGH);
+        }
+
+        @Override
+        Form lastForm(Candidate candidate, String room) {
+            return new Form(room + "/end", Map.of());
+        }
+
+        @Override
+        String solution() {
+            return "A design that holds up";
+        }
+    },
+
+    ASSISTED("assisted:payouts", EntryKind.ASSISTED, Map.of(), "Explain the code at line 7", "") {
+        @Override
+        void work(Candidate candidate, String room) throws Exception {
+            candidate.post(new Form(room + "/ask", Map.of("button", "explain", "file", "Payouts.java", "cursor", "7")));
+            candidate.clock().pass(LONG_ENOUGH);
+        }
+
+        /// No round changes the code, so only the first one runs the hidden tests.
+        @Override
+        Form lastForm(Candidate candidate, String room) throws Exception {
+            var replay = new Form(room + "/replay", Map.of());
+            candidate.post(new Form(room + "/stop", Map.of()));
+            if (hiddenTestResults.isEmpty()) {
+                candidate.post(replay);
+                hiddenTestResults.putAll(events(candidate, room).getLast());
+            } else {
+                append(candidate, room, hiddenTestResults);
+            }
+            candidate.post(new Form(room + "/answer", Map.of()));
+            return replay;
+        }
+
+        @Override
+        String endEvent() {
+            return "scored";
+        }
+
+        @Override
+        String solution() {
+            return "Reference solution";
+        }
+    },
+
+    DRILL("drill:every-other-customer", EntryKind.SHIFT, Map.of("talk", "yes"), "key of orders to 7", "/talk/guess") {
+        @Override
+        void work(Candidate candidate, String room) throws Exception {
+            candidate.post(new Form(room + "/talk/do", Map.of("words", "set key of orders to 7")));
+        }
+
+        @Override
+        Form lastForm(Candidate candidate, String room) {
+            return new Form(room + "/talk/end", Map.of());
+        }
+
+        @Override
+        String solution() {
+            return Objects.requireNonNull(DrillCatalog.read(TestContent.FEW)
+                            .drills()
+                            .get(exercise().slug()))
+                    .cause()
+                    .says()
+                    .strip();
+        }
+    };
+
+    /// A weak session gets no vote if it ends in its first third.
+    private static final Duration LONG_ENOUGH = Duration.ofMinutes(30);
+
+    private static final Map<String, String> hiddenTestResults = new HashMap<>();
+
+    record Form(String address, Map<String, String> fields) {}
+
+    record Candidate(Server server, MovedClock clock) {
+        ApiClient api() {
+            return new ApiClient(server);
+        }
+
+        Journal journal() {
+            return server.store().journal();
+        }
+
+        String get(String address) throws Exception {
+            HttpResponse<String> response = api().get(address);
+            assertThat(response.statusCode()).as(address).isEqualTo(200);
+            return response.body();
+        }
+
+        /// Returns the target of the redirect.
+        String post(Form form) throws Exception {
+            HttpResponse<String> response = api().form(form.address(), form.fields());
+            assertThat(response.statusCode())
+                    .as("%s: %s", form, response.body())
+                    .isEqualTo(303);
+            return response.headers().firstValue("Location").orElseThrow();
+        }
+    }
+
+    private final String exercise;
+    private final EntryKind<EntryKind.Fields> log;
+    private final Map<String, String> startForm;
+    private final String traceOfWork;
+    private final String guessPath;
+
+    /// @param traceOfWork text that the room only shows after [#work]
+    /// @param guessPath empty if the debrief doesn't wait for a guess
+    SessionScript(
+            String exercise,
+            EntryKind<EntryKind.Fields> log,
+            Map<String, String> startForm,
+            String traceOfWork,
+            String guessPath) {
+        this.exercise = exercise;
+        this.log = log;
+        this.startForm = startForm;
+        this.traceOfWork = traceOfWork;
+        this.guessPath = guessPath;
+    }
+
+    /// Starts a session as a mock round of its own, and returns its URL.
+    String start(Candidate candidate) throws Exception {
+        return candidate.post(new Form(startPage() + "?round=", startForm));
+    }
+
+    /// Does enough to earn a vote.
+    abstract void work(Candidate candidate, String room) throws Exception;
+
+    /// Takes the steps that must come before the end, and returns the form that ends the session.
+    abstract Form lastForm(Candidate candidate, String room) throws Exception;
+
+    /// Text of the debrief that belongs to the solution.
+    abstract String solution();
+
+    /// The stored name of the event that ends the session.
+    String endEvent() {
+        return "end";
+    }
+
+    ExerciseId exercise() {
+        return ExerciseId.of(exercise);
+    }
+
+    String startPage() {
+        return ExerciseRegistry.address(exercise());
+    }
+
+    String traceOfWork() {
+        return traceOfWork;
+    }
+
+    Optional<String> guessPath() {
+        return Optional.of(guessPath).filter(path -> !path.isEmpty());
+    }
+
+    /// The fields of a session's stored events.
+    List<Map<String, String>> events(Candidate candidate, String room) {
+        return candidate.journal().conversations(log).find(id(room)).orElseThrow().said().stream()
+                .map(SessionEvent::fields)
+                .toList();
+    }
+
+    void append(Candidate candidate, String room, Map<String, String> fields) {
+        candidate
+                .journal()
+                .conversations(log)
+                .append(id(room), new SessionEvent(fields, candidate.clock().instant()));
+    }
+
+    private static SubmissionId id(String room) {
+        return SubmissionId.of(room.substring(room.lastIndexOf('/') + 1)).orElseThrow();
+    }
+}
