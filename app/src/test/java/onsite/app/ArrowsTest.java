@@ -73,6 +73,7 @@ class ArrowsTest {
             "practice",
             "report",
             "rounds",
+            "session",
             "store",
             "submissions",
             "terminal",

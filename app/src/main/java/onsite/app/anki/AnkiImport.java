@@ -24,11 +24,11 @@ import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
 import onsite.app.store.OwnCard;
 import onsite.app.store.SubmissionId;
-import onsite.app.text.HumanFormat;
 import onsite.app.text.SizeLimit;
 import onsite.app.text.TextFileDecoder;
 import onsite.app.text.TextLayout;
 import onsite.catalog.Decks;
+import onsite.exercise.text.HumanFormat;
 
 /// The cards read from one Anki file.
 ///
@@ -197,17 +197,16 @@ public final class AnkiImport {
         missing.values().removeIf(card -> !there.add(card));
         List<OwnCard> added = own.addMissing(missing, now);
         List<String> sentences = new ArrayList<>();
-        sentences.add("Added " + HumanFormat.count(added.size(), "card", "cards") + ".");
+        sentences.add("Added " + HumanFormat.count(added.size(), "card") + ".");
         int known = total - skipped.size() - added.size();
         if (known > 0) {
-            sentences.add("Skipped " + HumanFormat.count(known, "card", "cards") + " that Onsite already knows.");
+            sentences.add("Skipped " + HumanFormat.count(known, "card") + " that Onsite already knows.");
         }
         long media = added.stream()
                 .filter(card -> (card.question() + card.answer()).contains(HtmlToMarkdown.MEDIA))
                 .count();
         if (media > 0) {
-            sentences.add(
-                    "Left out the pictures and sounds in " + HumanFormat.count((int) media, "card", "cards") + ".");
+            sentences.add("Left out the pictures and sounds in " + HumanFormat.count((int) media, "card") + ".");
         }
         skipped.stream().limit(NAMED_MAX).forEach(sentences::add);
         if (skipped.size() > NAMED_MAX) {

@@ -4,12 +4,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import onsite.app.editor.MultiFileDiff;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.DebriefView;
-import onsite.app.text.HumanFormat;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
+import onsite.codebase.assisted.round.AssistedEvent;
+import onsite.codebase.assisted.round.AssistedRound;
+import onsite.codebase.assisted.round.AssistedScore;
+import onsite.codebase.assisted.round.AssistedStep;
+import onsite.codebase.diff.MultiFileDiff;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of a finished round's debrief, on the page and in the terminal.
 public record AssistedDebrief(AssistedRound round, AssistedScore score) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import onsite.app.editor.MultiFileDiff;
 import onsite.app.models.ModelServer;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
@@ -16,6 +15,14 @@ import onsite.app.web.JsonResponses;
 import onsite.app.web.Markdown;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
+import onsite.codebase.assisted.round.AssistedEvent;
+import onsite.codebase.assisted.round.AssistedRound;
+import onsite.codebase.assisted.round.AssistedScore;
+import onsite.codebase.assisted.round.AssistedStep;
+import onsite.codebase.assisted.round.HiddenTestReplay;
+import onsite.codebase.assisted.round.ProposalDecision;
+import onsite.codebase.assisted.round.ProposalOffer;
+import onsite.codebase.diff.MultiFileDiff;
 
 /// The view model of an assisted round's workspace. It never reveals whether a proposal is correct.
 ///

@@ -2,12 +2,15 @@ package onsite.app.assisted;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.editor.MultiFileDiff;
 import onsite.app.rounds.DebriefView;
-import onsite.app.text.HumanFormat;
-import onsite.app.web.CodeDiff;
+import onsite.coach.session.ScoreRow;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
+import onsite.codebase.assisted.round.ProposalDecision;
+import onsite.codebase.assisted.round.ProposalOffer;
+import onsite.codebase.diff.CodeDiff;
+import onsite.codebase.diff.MultiFileDiff;
+import onsite.exercise.text.HumanFormat;
 
 /// Formats a round as plain text for the terminal.
 final class AssistedRoundFormatter {
@@ -82,7 +85,7 @@ final class AssistedRoundFormatter {
             lines.addAll(List.of("", change.title(), "    " + change.effect()));
         }
         lines.addAll(List.of("", (view.result() + ". " + view.why()).strip()));
-        for (DebriefView.Row row : view.rows()) {
+        for (ScoreRow row : view.rows()) {
             lines.add("  " + row.name() + ": " + row.value());
             lines.add(row.measured().indent(4).stripTrailing());
         }

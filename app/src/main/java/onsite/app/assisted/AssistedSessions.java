@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import onsite.app.assisted.AssistedRound.Phase;
 import onsite.app.assisted.ScriptedAssistant.Reply;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
@@ -27,6 +26,9 @@ import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.round.AssistedEvent;
+import onsite.codebase.assisted.round.AssistedRound;
+import onsite.codebase.assisted.round.AssistedRound.Phase;
 import onsite.exercise.Exercise;
 import onsite.exercise.Slug;
 

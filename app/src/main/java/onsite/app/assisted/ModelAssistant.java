@@ -6,6 +6,9 @@ import java.util.TreeMap;
 import onsite.app.models.LanguageModelClient.Message;
 import onsite.app.models.ModelServer;
 import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.assisted.round.AssistedEvent;
+import onsite.codebase.assisted.round.AssistedRound;
+import onsite.codebase.assisted.round.AssistedStep;
 
 /// Builds the prompt for the candidate's own language model.
 ///

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import onsite.app.store.SubmissionId;
 import onsite.app.terminal.BadInputException;
 import onsite.codebase.assisted.AssistedExercise;
+import onsite.codebase.assisted.round.AssistedRound;
 import onsite.exercise.Slug;
 
 /// The working directory of a candidate who uses their own editor. A hidden marker file has up to three lines: the

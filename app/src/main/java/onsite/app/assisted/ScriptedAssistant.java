@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.MethodExplanation;
 import onsite.codebase.assisted.Proposal;
+import onsite.codebase.assisted.round.AssistedRound;
 import onsite.listening.models.Embedder;
 
 /// The scripted assistant: picks a reply based on the current state of a round.

@@ -1,6 +1,6 @@
 @import onsite.app.assisted.AssistedSessions
 @import onsite.app.assisted.AssistedRoomView
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Markdown
 @param PageLayout chrome

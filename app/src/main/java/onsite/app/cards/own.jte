@@ -1,5 +1,5 @@
 @import onsite.app.web.PageLayout
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @param PageLayout chrome
 @param onsite.app.cards.OwnCardPages.View view
 !{var form = view.form(); boolean isNew = view.seen().isEmpty();}

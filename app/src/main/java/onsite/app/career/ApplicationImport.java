@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 import onsite.app.store.ApplicationStore.ImportedApplication;
 import onsite.app.store.Journal;
 import onsite.app.text.Csv.Row;
-import onsite.app.text.HumanFormat;
 import onsite.app.text.SizeLimit;
 import onsite.app.text.TextLayout;
 import onsite.career.application.Application;
 import onsite.career.application.Stage;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 
 /// Parses a job tracker's export or a spreadsheet into applications, and records how each column and status was
 /// interpreted. Every line is either imported or reported as skipped.
@@ -317,8 +317,8 @@ public final class ApplicationImport {
         int saved = (int) all.stream()
                 .filter(it -> it.application().stage() == Stage.SAVED)
                 .count();
-        String applications = HumanFormat.count(all.size() - saved, "application", "applications");
-        String jobs = HumanFormat.count(saved, "saved job", "saved jobs");
+        String applications = HumanFormat.count(all.size() - saved, "application");
+        String jobs = HumanFormat.count(saved, "saved job");
         return saved == 0 ? applications : saved == all.size() ? jobs : applications + " and " + jobs;
     }
 

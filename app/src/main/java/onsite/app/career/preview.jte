@@ -1,6 +1,6 @@
 @import onsite.app.career.ImportColumn
 @import onsite.app.career.ApplicationStatus
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @param onsite.app.career.ApplicationImportPages.View view
 @param onsite.app.career.ApplicationImport table
 !{int shown = 50;}

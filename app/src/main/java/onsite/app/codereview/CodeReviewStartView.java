@@ -2,6 +2,7 @@ package onsite.app.codereview;
 
 import java.util.List;
 import onsite.app.session.SessionStartView;
+import onsite.codebase.review.ReviewRound;
 import onsite.exercise.Language;
 
 /// The view model of the start page for code reviews.

@@ -5,14 +5,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import onsite.app.submissions.ProblemStatement;
-import onsite.app.text.HumanFormat;
 import onsite.app.threads.InterleavingTable;
 import onsite.app.web.StatementSection;
 import onsite.catalog.InputNotation;
+import onsite.codebase.review.ProgramReview;
+import onsite.codebase.review.ReviewRound;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the program under review.
 ///

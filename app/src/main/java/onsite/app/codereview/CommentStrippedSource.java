@@ -5,8 +5,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.app.text.HumanFormat;
 import onsite.exercise.Language;
+import onsite.exercise.text.HumanFormat;
 
 /// A program without its comments, which would give its flaw away.
 ///

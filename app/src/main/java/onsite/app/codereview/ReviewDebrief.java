@@ -2,13 +2,16 @@ package onsite.app.codereview;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.codereview.ProgramReview.Outcome;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
-import onsite.app.text.HumanFormat;
+import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
+import onsite.codebase.review.ProgramReview;
+import onsite.codebase.review.ProgramReview.Outcome;
+import onsite.codebase.review.ReviewRound;
 import onsite.exercise.Exercise;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the debrief after a code review round.
 ///
@@ -44,13 +47,13 @@ public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<St
         return new ReviewDebrief(shared, reviews, onward, next);
     }
 
-    private static DebriefView.Row row(Named named) {
+    private static ScoreRow row(Named named) {
         ProgramReview review = named.review();
         Outcome outcome = review.outcome().orElseThrow();
         String repair = review.isRepaired()
-                ? "\nYour repair changed " + HumanFormat.count(review.changedLines(), "line", "lines") + "."
+                ? "\nYour repair changed " + HumanFormat.count(review.changedLines(), "line") + "."
                 : "";
-        return new DebriefView.Row(
+        return new ScoreRow(
                 named.name(),
                 outcome.isGood() ? 1 : 0,
                 1,

@@ -1,6 +1,6 @@
 @import onsite.app.codereview.CodeReviewView
-@import onsite.app.codereview.ReviewProgram
-@import onsite.app.text.HumanFormat
+@import onsite.codebase.review.ReviewProgram
+@import onsite.exercise.text.HumanFormat
 @import onsite.app.web.Icons
 @param CodeReviewView view
 @param boolean repairing

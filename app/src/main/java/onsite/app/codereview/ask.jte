@@ -1,5 +1,5 @@
 @import onsite.app.codereview.CodeReviewView
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @param CodeReviewView view
 !{String address = view.address(); int number = view.round().number(); var tries = view.review().tries();}
 <h2 class="title">Is it done?</h2>

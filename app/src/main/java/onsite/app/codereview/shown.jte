@@ -1,4 +1,4 @@
-@param onsite.app.codereview.ProgramReview review
+@param onsite.codebase.review.ProgramReview review
 @if(!review.shown().input().isEmpty())
 <div class="values">
   <div><h3>Input</h3><pre class="value">${review.shown().input()}</pre></div>

@@ -7,9 +7,9 @@ import onsite.app.command.CommandContext;
 import onsite.app.context.TerminalExercise;
 import onsite.app.practice.ExerciseStage;
 import onsite.app.terminal.BadInputException;
-import onsite.app.text.HumanFormat;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
+import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 
 /// A command-line reference to an exercise that isn't a coding problem.
@@ -85,7 +85,7 @@ record ExerciseArgument(ExerciseId id, Optional<TerminalExercise> text) {
     static ExerciseArgument at(TerminalExercise text, int stage) {
         if (stage < 1 || stage > text.stages()) {
             throw new BadInputException("%s has %s, so there's no stage %s."
-                    .formatted(text.name(), HumanFormat.count(text.stages(), "stage", "stages"), stage));
+                    .formatted(text.name(), HumanFormat.count(text.stages(), "stage"), stage));
         }
         return new ExerciseArgument(new ExerciseStage(text.id(), stage).idAmong(text.stages()), Optional.of(text));
     }

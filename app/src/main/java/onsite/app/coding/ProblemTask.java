@@ -14,7 +14,6 @@ import onsite.app.editor.StageGuidance;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.catalog.Catalog;
@@ -23,6 +22,7 @@ import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.StarterCode;
 
 /// Adapts coding problems to the shared editor.

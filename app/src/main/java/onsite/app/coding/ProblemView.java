@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import onsite.app.submissions.InputHelp;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
-import onsite.app.text.HumanFormat;
 import onsite.exercise.Growth;
 import onsite.exercise.Problem;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of a coding problem in the editor.
 ///

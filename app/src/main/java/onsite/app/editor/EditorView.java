@@ -3,8 +3,10 @@ package onsite.app.editor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.context.AppContext;
 import onsite.app.submissions.EditorCode;
 import onsite.app.web.Html;
+import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.ExerciseId;
 
 /// The type-specific contents of the editor page.
@@ -72,4 +74,10 @@ public record EditorView(
     /// @param id also the URL fragment that opens the tab
     /// @param drawn whether the server renders it from the draft, so that it updates as the candidate types
     public record Tab(String id, String label, Html content, boolean drawn) {}
+
+    /// The Changes tab: a live diff of the draft against the starter code.
+    public static Tab changesTab(AppContext app, EditorCode code) {
+        MultiFileDiff changes = MultiFileDiff.between(EditorCode.files(code.starter()), EditorCode.files(code.text()));
+        return new Tab("changes", "Changes", app.templates().part("editor/changes", changes), true);
+    }
 }

@@ -10,10 +10,10 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.SubmissionRatingView;
 import onsite.app.store.StoredSubmission;
 import onsite.app.submissions.SubmissionHistoryView;
-import onsite.app.web.CodeDiff;
 import onsite.app.web.FormattedTime;
 import onsite.app.web.Html;
 import onsite.app.web.PageLayout;
+import onsite.codebase.diff.CodeDiff;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 

@@ -1,4 +1,4 @@
-@import onsite.app.editor.MultiFileDiff
+@import onsite.codebase.diff.MultiFileDiff
 @param MultiFileDiff view
 @param String label = "Your changes"
 @if(view.files().isEmpty())<p class="hint-line">You haven't changed anything yet.</p>@endif

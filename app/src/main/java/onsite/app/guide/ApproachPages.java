@@ -18,13 +18,13 @@ import onsite.app.practice.Handout;
 import onsite.app.practice.PracticeListing;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.SubmissionProgress;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.exercise.Category;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
+import onsite.exercise.text.HumanFormat;
 
 /// Routes for "When to use which", which collects the editorials' approach tables, and for the [Handout]s. Tables of
 /// unsolved problems are collapsed, because they give away the solution.

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import onsite.app.practice.NextStep;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.SubmissionProgress;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Icons;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Identified;
+import onsite.exercise.text.HumanFormat;
 
 /// The roadmap with the candidate's progress.
 ///
@@ -76,7 +76,7 @@ public record RoadmapView(
 
         /// Such as `3 of 8`, or `8 problems` if none is solved.
         public String tally() {
-            return solved == 0 ? HumanFormat.count(total, "problem", "problems") : solved + " of " + total;
+            return solved == 0 ? HumanFormat.count(total, "problem") : solved + " of " + total;
         }
 
         /// The link's label for screen readers.
@@ -170,7 +170,7 @@ public record RoadmapView(
                         topic.priority().map(RoadmapView::words).stream(),
                         topic.asked().map(RoadmapView::words).stream())
                 .collect(Collectors.joining(", "));
-        return words.isEmpty() ? "" : Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
+        return words.isEmpty() ? "" : HumanFormat.capitalize(words) + ".";
     }
 
     private static String words(Roadmap.Priority priority) {

@@ -12,7 +12,7 @@
   @else
   <ul class="tiles" aria-label="Chapters">
     @for(var row : view.categories())
-    <li><a href="${row.address()}">@template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.ofChapter("problem", row.label()))<b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.app.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a></li>
+    <li><a href="${row.address()}">@template.web.sketch(sketch = onsite.app.web.ExerciseThumbnail.ofChapter("problem", row.label()))<b>${row.label()}</b><span>${row.approaches()} approaches to ${onsite.exercise.text.HumanFormat.count(row.problems(), "problem", "problems")}</span></a></li>
     @endfor
   </ul>
   <div class="folds guide">@template.web.fold(title = "By topic", content = @`

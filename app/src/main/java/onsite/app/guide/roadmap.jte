@@ -1,5 +1,5 @@
 @import onsite.app.guide.RoadmapView.TopicStatus
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @param onsite.app.web.PageLayout chrome
 @param onsite.app.guide.RoadmapView view
 @template.web.layout(chrome = chrome, content = @`

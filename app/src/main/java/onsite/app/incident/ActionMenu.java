@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.FeatureFlag;
 import onsite.incident.drill.ShopService;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.UserJourney;
 import onsite.incident.live.LiveShop;
 import onsite.incident.shift.DebriefPhrases;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
-import onsite.app.text.HumanFormat;
 import onsite.coach.memory.Rating;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
 import onsite.incident.shift.DrillConversation;
 import onsite.incident.shift.DrillConversationScore;
@@ -35,9 +35,7 @@ public record DrillConversationDebrief(
                 DebriefView.result(score.points(), score.vote()),
                 score.withheld(),
                 DebriefView.guess(talk.guess()),
-                score.rows().stream()
-                        .map(row -> new DebriefView.Row(row.name(), row.points(), row.most(), row.measured()))
-                        .toList(),
+                score.rows(),
                 List.of(new DebriefView.Link(
                         "Do it with a running shop",
                         start,

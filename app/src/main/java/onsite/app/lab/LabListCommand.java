@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.JsonResponses;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.Lab;
 import onsite.labs.LabCatalog;
 import picocli.CommandLine.Command;
@@ -48,7 +48,7 @@ public final class LabListCommand implements Runnable {
                     lab.slug(),
                     lab.name(),
                     lab.difficulty().id(),
-                    HumanFormat.count(lab.stages().size(), "stage", "stages"),
+                    HumanFormat.count(lab.stages().size(), "stage"),
                     HumanFormat.minutes(lab.minutes()));
         }
         out.println();

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import onsite.app.text.HumanFormat;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the search results.
 ///
@@ -18,7 +18,7 @@ public record SearchView(String typed, String meant, List<ExerciseListItem> item
         if (typed.isEmpty()) {
             return "Search";
         }
-        String count = items.isEmpty() ? "No results" : HumanFormat.count(items.size(), "result", "results");
+        String count = items.isEmpty() ? "No results" : HumanFormat.count(items.size(), "result");
         return count + " for “" + ErrorText.shortened(meant) + "”";
     }
 

@@ -1,4 +1,4 @@
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @param onsite.app.practice.ProblemList list
 !{var query = list.query();}
 <details class="more filter" open="${list.filters().stream().anyMatch(filter -> !filter.chosen().isEmpty())}">

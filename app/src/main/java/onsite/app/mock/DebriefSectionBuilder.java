@@ -8,13 +8,13 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
-import onsite.app.text.HumanFormat;
 import onsite.coach.mock.ComplexityGoal;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds the debrief's section for each exercise: the candidate's answer beside a strong one, the follow-up questions,
 /// and the conversation.

@@ -5,7 +5,6 @@ import java.util.Optional;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundItem.Approach;
 import onsite.app.rounds.RoundScorer;
-import onsite.app.text.HumanFormat;
 import onsite.catalog.InputNotation;
 import onsite.coach.mock.ApproachAnalysis;
 import onsite.coach.mock.BigO;
@@ -16,6 +15,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
 import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
 
 /// The scripted interviewer's replies to an approach, a failed submission or a stated complexity, in Markdown. It never
 /// calls an approach correct, because only the judge can tell.

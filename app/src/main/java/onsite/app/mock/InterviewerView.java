@@ -2,10 +2,10 @@ package onsite.app.mock;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundItem;
 import onsite.app.store.Draft;
+import onsite.coach.session.ScoreRow;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.interview.Rubric;
 
@@ -29,7 +29,7 @@ public record InterviewerView(
             List<Script> scripts,
             Optional<Draft> code,
             Optional<Rubric> rubric,
-            List<DebriefView.Row> measured,
+            List<ScoreRow> measured,
             String effect) {}
 
     /// @param asks Markdown

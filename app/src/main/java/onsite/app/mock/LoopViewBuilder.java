@@ -9,7 +9,6 @@ import onsite.app.rounds.LoopState;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
-import onsite.app.text.HumanFormat;
 import onsite.coach.mock.HiringDecision;
 import onsite.coach.mock.LoopDecision;
 import onsite.coach.mock.MockLoop.LoopRound;
@@ -18,6 +17,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Round;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds the [LoopView] of a loop. A round's result stays hidden until the candidate has guessed it.
 record LoopViewBuilder(MockUserContext mock, LoopState loop, List<RoundState> begun) {
@@ -134,7 +134,7 @@ record LoopViewBuilder(MockUserContext mock, LoopState loop, List<RoundState> be
         List<String> lines = new ArrayList<>(round.gaps());
         lines.addAll(tries);
         if (round.exercises().size() > 1) {
-            lines.addFirst(HumanFormat.count(round.exercises().size(), "question", "questions"));
+            lines.addFirst(HumanFormat.count(round.exercises().size(), "question"));
         }
         boolean ended = state.filter(RoundState::ended).isPresent();
         return new LoopView.Round(

@@ -3,11 +3,11 @@ package onsite.app.mock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.FormattedTime;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 import onsite.exercise.interview.Round;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the Mock page: the companies, and the candidate's own mock interviews.
 ///
@@ -33,7 +33,7 @@ public record MocksView(
         }
 
         public String summary() {
-            return HumanFormat.count(usual, "round", "rounds");
+            return HumanFormat.count(usual, "round");
         }
 
         public List<Company.Trait> matters() {

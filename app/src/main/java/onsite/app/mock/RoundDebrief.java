@@ -7,6 +7,7 @@ import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.ResultGuessView;
 import onsite.app.submissions.SubmissionResultView;
+import onsite.coach.session.ScoreRow;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
@@ -49,7 +50,7 @@ public record RoundDebrief(
     /// @param open whether to expand the comparison, because there's nothing else to show
     public record Part(
             String name,
-            List<DebriefView.Row> rows,
+            List<ScoreRow> rows,
             String yours,
             List<String> strong,
             String stories,

@@ -11,19 +11,19 @@ import java.util.stream.Stream;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
-import onsite.app.rounds.DebriefView.Row;
 import onsite.app.rounds.DebriefView.Weakest;
 import onsite.app.rounds.ResultGuessView;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.submissions.SubmissionResultView;
-import onsite.app.text.HumanFormat;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundVote;
 import onsite.coach.mock.Scorecard;
+import onsite.coach.session.ScoreRow;
 import onsite.exercise.Judgement;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds the [RoundDebrief] from a round's result.
 record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult result) {
@@ -119,8 +119,8 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
     }
 
     /// The score table: the measured results, and the interviewer's grades.
-    List<Row> rows() {
-        List<Row> rows = new ArrayList<>();
+    List<ScoreRow> rows() {
+        List<ScoreRow> rows = new ArrayList<>();
         for (RoundItem item : round.items()) {
             Scorecard score = result.scores().get(item.index());
             if (score != null && round.items().size() == 1) {
@@ -134,40 +134,38 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
             rows.addAll(graded(mock.mocks(), round));
         } else if (!round.interviewer().isEmpty()) {
             String vote = RoundVote.of(round.interviewer().values()).label();
-            rows.add(new Row("Interviewer", 0, 0, vote, "Their vote doesn't change the points."));
+            rows.add(new ScoreRow("Interviewer", 0, 0, vote, "Their vote doesn't change the points."));
         }
         return rows;
     }
 
     /// The interviewer's grades, in the rubric's order.
-    static List<Row> graded(MockContext mocks, RoundState round) {
+    static List<ScoreRow> graded(MockContext mocks, RoundState round) {
         return mocks.rubric(round).stream()
                 .flatMap(rubric -> rubric.criteria().stream())
                 .flatMap(criterion -> Stream.ofNullable(round.interviewer().get(criterion.id()))
-                        .map(grade -> new Row(criterion.name(), 0, 0, grade.label(), criterion.anchor(grade))))
+                        .map(grade -> new ScoreRow(criterion.name(), 0, 0, grade.label(), criterion.anchor(grade))))
                 .toList();
     }
 
-    static List<Row> rows(Scorecard score) {
+    static List<ScoreRow> rows(Scorecard score) {
         return score.marks().stream()
-                .map(m -> new Row(m.name(), m.points(), m.most(), m.measured()))
+                .map(m -> new ScoreRow(m.name(), m.points(), m.most(), m.measured()))
                 .toList();
     }
 
-    private Row summary(RoundItem item, Scorecard score, String name) {
+    private ScoreRow summary(RoundItem item, Scorecard score, String name) {
         String value = score.most() == 0 ? "" : score.points() + " of 20";
-        return new Row(name, 0, 0, value, mock.name(item) + ": " + String.join(" ", score.headline()));
+        return new ScoreRow(name, 0, 0, value, mock.name(item) + ": " + String.join(" ", score.headline()));
     }
 
-    private Row unmeasured(RoundItem item, String name) {
+    private ScoreRow unmeasured(RoundItem item, String name) {
         int words = item.wordsOfNotes();
-        String notes = words == 0
-                ? "You took no notes."
-                : "Your notes have " + HumanFormat.count(words, "word", "words") + ".";
+        String notes = words == 0 ? "You took no notes." : "Your notes have " + HumanFormat.count(words, "word") + ".";
         boolean reached = item.index() == round.item() || !item.millisByStage().isEmpty();
         return reached
-                ? new Row(name, 0, 0, HumanFormat.clock(item.used()), notes)
-                : new Row(name, 0, 0, "", "You didn't get to it.");
+                ? new ScoreRow(name, 0, 0, HumanFormat.clock(item.used()), notes)
+                : new ScoreRow(name, 0, 0, "", "You didn't get to it.");
     }
 
     private Optional<RoundItem> worst() {

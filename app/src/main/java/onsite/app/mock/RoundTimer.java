@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
-import onsite.app.text.HumanFormat;
 import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.text.HumanFormat;
 
 /// A round's clock and the stages of its current exercise, as the candidate or an interviewer sees them.
 public record RoundTimer(RoundState round, List<RoundOutline.Stage> stages, Instant now) {

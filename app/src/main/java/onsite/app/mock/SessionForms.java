@@ -7,7 +7,6 @@ import java.util.Optional;
 import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.exercise.Growth;
@@ -16,6 +15,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
 import onsite.exercise.interview.Rubric.Criterion;
+import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and validates the fields of mock interview forms.

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.drawing.DesignCanvas;
-import onsite.app.rounds.DebriefView;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.app.web.Html;
+import onsite.coach.session.ScoreRow;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Rubric;
@@ -83,7 +83,7 @@ public record SharedRoundView(
             String headline,
             String why,
             String remark,
-            List<DebriefView.Row> rows,
+            List<ScoreRow> rows,
             boolean design,
             String work,
             Optional<DesignCanvas> picture,

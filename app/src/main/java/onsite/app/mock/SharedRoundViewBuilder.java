@@ -14,15 +14,14 @@ import onsite.app.drawing.DesignCanvas;
 import onsite.app.mock.InterviewerBriefs.Brief;
 import onsite.app.mock.SharedRoundView.Prompt;
 import onsite.app.mock.SharedRoundView.Shown;
-import onsite.app.rounds.DebriefView.Row;
 import onsite.app.rounds.RoundItem;
 import onsite.app.rounds.RoundState;
 import onsite.app.submissions.ProblemStatement;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundVote;
+import onsite.coach.session.ScoreRow;
 import onsite.design.DiagramShapes;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.InterviewerNotes.Question;
@@ -31,6 +30,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundOutline;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds each participant's view of a round with a friend.
 record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs) {
@@ -175,10 +175,10 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     }
 
     /// The interviewer's grades, then the tests, hints and time that Onsite recorded.
-    private List<Row> rows(SharedRound shared) {
+    private List<ScoreRow> rows(SharedRound shared) {
         RoundState round = shared.round();
         RoundItem item = shared.item();
-        List<Row> rows = new ArrayList<>(RoundDebriefBuilder.graded(rounds.mocks(), round));
+        List<ScoreRow> rows = new ArrayList<>(RoundDebriefBuilder.graded(rounds.mocks(), round));
         if (shared.isCoding()) {
             List<String> runs = new ArrayList<>();
             for (RoundItem.Sent sent : item.submissions()) {
@@ -187,12 +187,12 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                         + HumanFormat.clock(item.at(sent.seq())));
             }
             String tests = runs.isEmpty() ? "Nobody ran all tests." : String.join("\n", runs);
-            rows.add(new Row("Tests", 0, 0, "", tests));
+            rows.add(new ScoreRow("Tests", 0, 0, "", tests));
             int hints = item.hints().size();
-            rows.add(new Row("Hints", 0, 0, "", hints == 0 ? "None" : hints + " in writing"));
+            rows.add(new ScoreRow("Hints", 0, 0, "", hints == 0 ? "None" : hints + " in writing"));
         }
         String time = HumanFormat.clock(round.used(rounds.app().now()));
-        rows.add(new Row("Time", 0, 0, "", time + " of " + round.plan().minutes() + " minutes"));
+        rows.add(new ScoreRow("Time", 0, 0, "", time + " of " + round.plan().minutes() + " minutes"));
         return rows;
     }
 }

@@ -1,6 +1,6 @@
 @import onsite.app.web.Icons
 @import onsite.app.web.Markdown
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @import onsite.app.mock.InterviewerView
 @import onsite.exercise.interview.Grade
 @param InterviewerView view

@@ -5,7 +5,6 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.text.HumanFormat;
 import onsite.career.negotiation.CounterOffer;
 import onsite.career.negotiation.OfferTerms;
 import onsite.career.negotiation.PayComponent;
@@ -15,6 +14,7 @@ import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Raise;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
+import onsite.exercise.text.HumanFormat;
 
 /// Parses the counteroffer's asks, in addition to the [NegotiationOfferForm] fields.
 final class CounterOfferForm {
@@ -118,15 +118,14 @@ final class CounterOfferForm {
         List<String> perks = new ArrayList<>();
         form.read("want-remote", text -> InputParser.count(text, 0, 5))
                 .filter(days -> days > 0)
-                .ifPresent(days -> perks.add("Remote work: "
-                        + (days == 5 ? "full time" : HumanFormat.count(days, "day", "days") + " a week")));
+                .ifPresent(days -> perks.add(
+                        "Remote work: " + (days == 5 ? "full time" : HumanFormat.count(days, "day") + " a week")));
         form.amount("want-relocation", InputParser::largeSum)
                 .filter(money -> money.cents() > 0)
                 .ifPresent(money -> perks.add("Relocation: " + exact(money)));
         form.read("want-vacation", text -> InputParser.count(text, 0, 30))
                 .filter(days -> days > 0)
-                .ifPresent(
-                        days -> perks.add("Vacation: " + HumanFormat.count(days, "more day", "more days") + " a year"));
+                .ifPresent(days -> perks.add("Vacation: " + HumanFormat.count(days, "more day") + " a year"));
         form.amount("want-education", InputParser::yearly)
                 .filter(money -> money.cents() > 0)
                 .ifPresent(money -> perks.add("Courses and conferences: " + exact(money) + " a year"));

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.rounds.DebriefView;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.FormParams;
 import onsite.career.negotiation.Negotiation;
 import onsite.career.negotiation.NegotiationDebrief;
@@ -17,6 +16,8 @@ import onsite.career.negotiation.Perk;
 import onsite.career.negotiation.Setup;
 import onsite.career.negotiation.State;
 import onsite.career.offer.Money;
+import onsite.coach.session.ScoreRow;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds the debrief of a finished negotiation.
 final class NegotiationResultPresenter {
@@ -126,7 +127,7 @@ final class NegotiationResultPresenter {
     }
 
     /// One row per pay component that the company would have raised, and one for the whole offer.
-    private static List<DebriefView.Row> rows(Negotiation practice) {
+    private static List<ScoreRow> rows(Negotiation practice) {
         return Stream.concat(
                         Stream.of(PayComponent.values())
                                 .filter(part -> room(practice.setup().opening(), practice.most(), part) > 0)
@@ -135,14 +136,14 @@ final class NegotiationResultPresenter {
                 .toList();
     }
 
-    private static Optional<DebriefView.Row> perks(Negotiation practice) {
+    private static Optional<ScoreRow> perks(Negotiation practice) {
         String perks = practice.perks().stream().map(Perk::words).collect(Collectors.joining(", "));
         return perks.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new DebriefView.Row("Perks", 0, 0, "", HumanFormat.capitalize(perks) + "."));
+                : Optional.of(new ScoreRow("Perks", 0, 0, "", HumanFormat.capitalize(perks) + "."));
     }
 
-    private static DebriefView.Row row(Negotiation practice, PayComponent part) {
+    private static ScoreRow row(Negotiation practice, PayComponent part) {
         Setup setup = practice.setup();
         OfferTerms opening = setup.opening();
         OfferTerms most = practice.most();
@@ -152,7 +153,7 @@ final class NegotiationResultPresenter {
         String from = opening.get(part).cents() == 0
                 ? "The first offer had none. "
                 : "Up from " + setup.words(opening.get(part)) + ". ";
-        return new DebriefView.Row(
+        return new ScoreRow(
                 name(part),
                 gained >= room
                         ? BOXES
@@ -189,11 +190,11 @@ final class NegotiationResultPresenter {
                 gained < 0 || row.missed().cents() <= 0 ? "" : "Missed " + setup.words(row.missed()) + ".");
     }
 
-    private static DebriefView.Row average(Negotiation practice) {
+    private static ScoreRow average(Negotiation practice) {
         Setup setup = practice.setup();
         Money average = practice.state().table().average();
         Money first = setup.opening().average();
-        return new DebriefView.Row(
+        return new ScoreRow(
                 "Yearly average",
                 0,
                 0,

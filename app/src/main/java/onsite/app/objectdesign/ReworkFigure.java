@@ -2,12 +2,12 @@ package onsite.app.objectdesign;
 
 import onsite.app.report.Block;
 import onsite.app.report.TerminalWriter;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 
 /// Compares the lines that a requirement changed in the candidate's code, a good design and a tangled one.
 public record ReworkFigure(ReworkMetric yours, int good, int tangled) implements Block.Figure {
     public String title() {
-        return "This requirement changed " + HumanFormat.count(yours.lines(), "line", "lines") + " of your old code";
+        return "This requirement changed " + HumanFormat.count(yours.lines(), "line") + " of your old code";
     }
 
     @Override

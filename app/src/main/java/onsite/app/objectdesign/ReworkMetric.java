@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import onsite.app.web.CodeDiff;
+import onsite.codebase.diff.CodeDiff;
 
 /// Measures how much existing code a new requirement changed.
 ///

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.Form;
 import onsite.career.offer.Offer;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParseResult.Choice;
+import onsite.exercise.text.HumanFormat;
 
 /// The offer form. It's validated by converting it to the downloadable YAML file, one line per field, so an error's
 /// line number identifies its field.

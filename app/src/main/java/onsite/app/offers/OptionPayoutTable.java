@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.offers.OffersView.Exits;
-import onsite.app.text.HumanFormat;
 import onsite.career.offer.ExitWaterfall;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Offer;
 import onsite.career.offer.OptionsValuation;
 import onsite.career.offer.StockOptions;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds the table of startup option payouts, by exit price and years vested. For the page and the terminal.
 final class OptionPayoutTable {
@@ -35,7 +35,7 @@ final class OptionPayoutTable {
                 id,
                 name,
                 years.stream()
-                        .map(each -> "After " + HumanFormat.count(each, "year", "years"))
+                        .map(each -> "After " + HumanFormat.count(each, "year"))
                         .toList(),
                 outlook.sales().stream()
                         .map(sale -> new OffersView.Payout(
@@ -61,7 +61,7 @@ final class OptionPayoutTable {
 
     private String vesting() {
         return "Only vested options count. Yours vest over "
-                + HumanFormat.count(options.vestingYears(), "year", "years")
+                + HumanFormat.count(options.vestingYears(), "year")
                 + (options.cliffMonths() == 0
                         ? "."
                         : ", with nothing vesting before month " + options.cliffMonths() + ".");

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import onsite.app.terminal.Terminal;
-import onsite.app.text.HumanFormat;
 import onsite.app.text.TextLayout;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudyPhase;
 import onsite.coach.plan.StudySession;
+import onsite.exercise.text.HumanFormat;
 
 /// Prints a plan in the terminal, one aligned line per session.
 public final class PlanPrinter {
@@ -28,7 +28,7 @@ public final class PlanPrinter {
     public static void print(Plan plan, Optional<ListProgress> list, Terminal terminal) {
         PrintStream out = terminal.out();
         out.println(terminal.paint()
-                .strong(HumanFormat.count(plan.days().size(), "study day", "study days")
+                .strong(HumanFormat.count(plan.days().size(), "study day")
                         + " of "
                         + duration(plan.target().minutesADay())
                         + " until your interview on "
@@ -75,7 +75,7 @@ public final class PlanPrinter {
                 + ", "
                 + standing.actualExercises()
                 + " of "
-                + HumanFormat.count(standing.expectedExercises(), "problem", "problems"));
+                + HumanFormat.count(standing.expectedExercises(), "problem"));
     }
 
     private static void paragraphs(String label, List<String> sentences, PrintStream out) {
@@ -104,10 +104,10 @@ public final class PlanPrinter {
 
     private static String duration(int minutes) {
         if (minutes % 60 == 0) {
-            return HumanFormat.count(minutes / 60, "hour", "hours");
+            return HumanFormat.count(minutes / 60, "hour");
         }
         return minutes < 60
                 ? minutes + " minutes"
-                : HumanFormat.count(minutes / 60, "hour", "hours") + " " + minutes % 60 + " minutes";
+                : HumanFormat.count(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
     }
 }

@@ -18,12 +18,12 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.NextStep;
 import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.OwnExercise;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.Form;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.PlanProgress;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the Plan page.
 ///
@@ -52,7 +52,7 @@ public record PlanView(
         LocalDate date = plan.target().date();
         return HumanFormat.capitalize(plan.target().loop().name())
                 + ": "
-                + HumanFormat.count((int) ChronoUnit.DAYS.between(plan.from(), date), "day", "days")
+                + HumanFormat.count((int) ChronoUnit.DAYS.between(plan.from(), date), "day")
                 + " until your interview on "
                 + date(date, "MMMM d, uuuu");
     }
@@ -63,8 +63,7 @@ public record PlanView(
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(
                 "Time left",
-                HumanFormat.count(plan.days().size(), "study day", "study days") + ", "
-                        + HumanFormat.minutes(plan.minutes()));
+                HumanFormat.count(plan.days().size(), "study day") + ", " + HumanFormat.minutes(plan.minutes()));
         String problems = Stream.of(plan.planned().words().split(", ", -1))
                 .filter(count -> !count.startsWith("0 "))
                 .collect(Collectors.joining(", "));
@@ -82,7 +81,7 @@ public record PlanView(
         if (problems == 0) {
             return minutes == 0 ? "Nothing yet" : HumanFormat.minutes(minutes);
         }
-        return HumanFormat.minutes(minutes) + ", " + HumanFormat.count(problems, "problem", "problems");
+        return HumanFormat.minutes(minutes) + ", " + HumanFormat.count(problems, "problem");
     }
 
     /// Study days by the Monday of their week.

@@ -14,13 +14,13 @@ import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeState;
 import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.Journal;
-import onsite.app.text.HumanFormat;
 import onsite.catalog.Decks;
 import onsite.coach.plan.StudySession;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
 
 /// Suggests practice when there's no plan, or beyond it.
 final class PracticeSuggestions {
@@ -126,7 +126,7 @@ final class PracticeSuggestions {
     static Step cards(List<ExerciseId> cards, int minutes) {
         return new Step(
                 CARDS,
-                HumanFormat.count(cards.size(), "card", "cards"),
+                HumanFormat.count(cards.size(), "card"),
                 "/review",
                 cards.stream().map(ExerciseId::text).toList(),
                 minutes,

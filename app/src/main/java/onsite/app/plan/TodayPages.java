@@ -26,7 +26,6 @@ import onsite.app.practice.PracticeState;
 import onsite.app.store.DailyTodoList.Step;
 import onsite.app.store.EntryKind;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.Html;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -34,6 +33,7 @@ import onsite.career.application.DateLabels;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
+import onsite.exercise.text.HumanFormat;
 
 /// Routes for the Today page: the next step, today's list, and the days left.
 public final class TodayPages implements Routes {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.app.practice.PracticeState;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 
 /// The bar chart of this week's practice time, from Monday to Sunday.
 ///

@@ -1,7 +1,7 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.web.ExerciseThumbnail
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @import onsite.app.plan.PlanView
 @import onsite.coach.plan.Plan
 @import onsite.coach.plan.PlanOutcome

@@ -12,13 +12,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.store.Memo;
-import onsite.app.text.HumanFormat;
 import onsite.coach.loop.Discipline;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
+import onsite.exercise.text.HumanFormat;
 
 /// The registry of all exercises, by type.
 public final class ExerciseRegistry {

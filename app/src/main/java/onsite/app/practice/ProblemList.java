@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.ProblemQuery.State;
 import onsite.app.store.SubmissionHistory.Standing;
-import onsite.app.text.HumanFormat;
 import onsite.catalog.Catalog;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Difficulty;
@@ -17,6 +16,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.Company;
+import onsite.exercise.text.HumanFormat;
 
 /// The problems that match a [ProblemQuery], and the filter controls.
 ///

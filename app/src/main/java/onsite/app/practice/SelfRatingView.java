@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.text.DurationFormat;
-import onsite.app.text.HumanFormat;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.ReviewState;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the self-rating form.
 ///

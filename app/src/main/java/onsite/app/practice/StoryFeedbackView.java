@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.HighlightedDiff;
 import onsite.career.story.Feedback;
 import onsite.career.story.Story;
 import onsite.career.story.StorySection;
 import onsite.career.story.TextSpan;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of a behavioral story, with feedback.
 ///
@@ -77,6 +77,6 @@ public record StoryFeedbackView(
     private static String about(Duration aloud) {
         long seconds = Math.max(5, Math.round(aloud.toSeconds() / 5.0) * 5);
         String rest = seconds % 60 == 0 ? "" : " " + seconds % 60 + " seconds";
-        return seconds < 60 ? seconds + " seconds" : HumanFormat.count((int) seconds / 60, "minute", "minutes") + rest;
+        return seconds < 60 ? seconds + " seconds" : HumanFormat.count((int) seconds / 60, "minute") + rest;
     }
 }

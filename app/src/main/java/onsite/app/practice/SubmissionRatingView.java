@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.store.StoredSubmission;
 import onsite.app.text.DurationFormat;
-import onsite.app.text.HumanFormat;
 import onsite.coach.memory.Rating;
+import onsite.exercise.text.HumanFormat;
 
 /// A solved problem's spaced-repetition rating, with the options to override it.
 ///

@@ -20,7 +20,6 @@ import onsite.app.rounds.PastRounds;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.HumanFormat;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.loop.Discipline;
 import onsite.coach.loop.InterviewLoop;
@@ -34,6 +33,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
 
 /// Estimates the candidate's readiness for each round of their target loop, from their practice and their mock rounds.
 ///

@@ -27,7 +27,6 @@ import onsite.app.practice.DayOfPractice;
 import onsite.app.practice.OwnDeck;
 import onsite.app.practice.PracticeState;
 import onsite.app.store.EntryKind;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.coach.loop.Discipline;
@@ -38,6 +37,7 @@ import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
+import onsite.exercise.text.HumanFormat;
 
 /// The Progress page: activity, retention, mistakes and readiness.
 public final class ProgressPages implements Routes {
@@ -121,9 +121,9 @@ public final class ProgressPages implements Routes {
         int minutes = done.isActive() ? Math.max(1, done.minutesInAll()) : 0;
         int level = minutes == 0 ? 0 : minutes < 20 ? 1 : minutes < 60 ? 2 : minutes < 120 ? 3 : 4;
         String what = Stream.of(
-                        HumanFormat.count(done.reviews(), "card", "cards"),
-                        HumanFormat.count(done.submissions(), "submission", "submissions"),
-                        HumanFormat.count(done.others(), "other exercise", "other exercises"),
+                        HumanFormat.count(done.reviews(), "card"),
+                        HumanFormat.count(done.submissions(), "submission"),
+                        HumanFormat.count(done.others(), "other exercise"),
                         "about " + minutes + " min")
                 .filter(count -> !count.startsWith("0 "))
                 .collect(Collectors.joining(", "));
@@ -170,7 +170,7 @@ public final class ProgressPages implements Routes {
                 .only()
                 .map(target -> ChronoUnit.DAYS.between(today, target.date()))
                 .filter(days -> days > 0)
-                .map(days -> HumanFormat.count(days.intValue(), "day", "days") + " to " + name)
+                .map(days -> HumanFormat.count(days.intValue(), "day") + " to " + name)
                 .orElse("");
     }
 }

@@ -1,5 +1,5 @@
 @import onsite.app.web.PageLayout
-@import onsite.app.text.HumanFormat
+@import onsite.exercise.text.HumanFormat
 @import onsite.app.progress.ProgressView
 @param PageLayout chrome
 @param ProgressView view

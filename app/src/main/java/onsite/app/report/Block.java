@@ -1,7 +1,7 @@
 package onsite.app.report;
 
 import java.util.List;
-import onsite.app.web.CodeDiff;
+import onsite.codebase.diff.CodeDiff;
 
 /// One piece of evidence in a [Report]. Its text is plain, and the renderers sanitize it.
 public sealed interface Block {

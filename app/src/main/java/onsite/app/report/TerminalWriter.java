@@ -11,7 +11,7 @@ import onsite.app.terminal.Terminal;
 import onsite.app.terminal.TerminalColors;
 import onsite.app.text.DisplaySanitizer;
 import onsite.app.text.TextLayout;
-import onsite.app.web.CodeDiff;
+import onsite.codebase.diff.CodeDiff;
 import onsite.exercise.JudgeResult;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import onsite.coach.mock.Scorecard;
+import onsite.coach.session.ScoreRow;
 import onsite.exercise.interview.Grade;
 
 /// The view model of `debrief.jte`, shown after any interview: coding, behavioral, system design or negotiation.
@@ -22,22 +23,13 @@ public record DebriefView(
         String result,
         String why,
         String guess,
-        List<Row> rows,
+        List<ScoreRow> rows,
         List<Link> links) {
 
     /// @param time when it happened, such as `24:10` or `Tuesday`; empty if unknown
     /// @param measured what happened, with its numbers; empty if the headline says it all
     /// @param advice what to do differently; may be empty
     public record Weakest(String time, String measured, String advice) {}
-
-    /// @param most the maximum points; 0 for an informational row, which shows no boxes
-    /// @param value such as `3 of 4` or `$12,000`; may be empty
-    /// @param measured the reason for the points; each line is a paragraph, or a calculation
-    public record Row(String name, int points, int most, String value, String measured) {
-        public Row(String name, int points, int most, String measured) {
-            this(name, points, most, most == 0 ? "" : points + " of " + most, measured);
-        }
-    }
 
     /// @param note such as `2 versions`; may be empty
     public record Link(String name, String address, String note) {}
@@ -55,7 +47,7 @@ public record DebriefView(
             Optional<Weakest> weakest,
             String result,
             String guess,
-            List<Row> rows,
+            List<ScoreRow> rows,
             List<Link> links) {
         this(subject, headline, weakest, result, "", guess, rows, links);
     }

@@ -20,7 +20,6 @@ import onsite.app.store.Journal;
 import onsite.app.store.SessionId;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.text.HumanFormat;
 import onsite.catalog.Catalog;
 import onsite.coach.mock.ApproachAnalysis;
 import onsite.coach.mock.CodingEvidence;
@@ -39,6 +38,7 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Collects the evidence of one user's rounds from their journal, for the rules in `onsite.coach.mock`. Their own

@@ -1,4 +1,5 @@
-@param java.util.List<onsite.app.rounds.DebriefView.Row> rows
+@import onsite.coach.session.ScoreRow
+@param java.util.List<ScoreRow> rows
 @if(!rows.isEmpty())
 <ul class="scores">@for(var row : rows)
   !{boolean none = row.value().startsWith("0 of");}

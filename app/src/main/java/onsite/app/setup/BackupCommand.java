@@ -12,7 +12,7 @@ import onsite.app.store.Backups;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.List;
 import onsite.app.store.Backups;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.FormattedTime;
+import onsite.exercise.text.HumanFormat;
 
 /// The backups in the data folder.
 ///

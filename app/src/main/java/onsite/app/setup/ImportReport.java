@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import onsite.app.store.ImportConflict;
 import onsite.app.store.ImportResult;
-import onsite.app.text.HumanFormat;
 import onsite.app.text.TextLayout;
 import onsite.catalog.text.ErrorText;
+import onsite.exercise.text.HumanFormat;
 
 /// Describes an import's result, for the terminal and the page.
 public record ImportReport(ImportResult imported) {

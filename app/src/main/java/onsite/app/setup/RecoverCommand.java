@@ -11,7 +11,7 @@ import onsite.app.store.Backups;
 import onsite.app.store.DataLossReport;
 import onsite.app.store.DatabaseRecovery;
 import onsite.app.terminal.ExitCode;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 import picocli.CommandLine.Command;
 
 @Command(name = "recover", description = "Rescues what can be read from a damaged database, and lists what's lost.")
@@ -65,7 +65,7 @@ public final class RecoverCommand implements Callable<Integer> {
         out.printf(
                 "%s is damaged. Rescued %s%s%n",
                 damaged,
-                HumanFormat.count(losses.rescued(), "record", "records"),
+                HumanFormat.count(losses.rescued(), "record"),
                 lost.isEmpty() ? losses.complete() ? ", and lost none." : "." : ", and lost " + lost.size() + ":");
         lost.stream().limit(LINES_MAX).forEach(line -> out.println("  " + line));
         if (lost.size() > LINES_MAX) {

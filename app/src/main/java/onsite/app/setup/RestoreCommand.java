@@ -26,7 +26,7 @@ import onsite.app.store.ReadableStore;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -123,10 +123,10 @@ public final class RestoreCommand implements Callable<Integer> {
     private static String words(Path file, int added, int undeleted) {
         List<String> parts = new ArrayList<>();
         if (added > 0) {
-            parts.add(HumanFormat.count(added, "missing record", "missing records"));
+            parts.add(HumanFormat.count(added, "missing record"));
         }
         if (undeleted > 0) {
-            parts.add(HumanFormat.count(undeleted, "item", "items") + " that you had deleted");
+            parts.add(HumanFormat.count(undeleted, "item") + " that you had deleted");
         }
         return parts.isEmpty()
                 ? "Everything in " + file + " is already here."

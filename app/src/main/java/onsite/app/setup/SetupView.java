@@ -3,9 +3,9 @@ package onsite.app.setup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.Form;
 import onsite.catalog.Diagnostic;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.language.Toolchain;
 
@@ -34,7 +34,7 @@ public record SetupView(JudgeEnvironment here, int problems, List<Diagnostic> br
     }
 
     public String content() {
-        return HumanFormat.count(problems, "problem", "problems")
+        return HumanFormat.count(problems, "problem")
                 + (broken.isEmpty() ? "" : ". Fix these mistakes to see the rest:");
     }
 

@@ -2,8 +2,8 @@ package onsite.app.speaking;
 
 import java.time.Duration;
 import java.util.Optional;
-import onsite.app.text.HumanFormat;
 import onsite.exercise.Identified;
+import onsite.exercise.text.HumanFormat;
 import onsite.listening.hearing.Utterance;
 
 /// One piece of feedback on a transcript.
@@ -59,9 +59,7 @@ public record SpeechFinding(Optional<Long> at, String title, String detail, Stri
     /// Such as `80 seconds` or `4 minutes`, rounded down.
     static String length(long millis) {
         long seconds = Math.max(1, millis / 1000);
-        return seconds > SECONDS_MAX
-                ? seconds / 60 + " minutes"
-                : HumanFormat.count((int) seconds, "second", "seconds");
+        return seconds > SECONDS_MAX ? seconds / 60 + " minutes" : HumanFormat.count((int) seconds, "second");
     }
 
     /// Such as `80 s` or `4 min`.

@@ -5,7 +5,6 @@ import java.util.Optional;
 import onsite.app.editor.CodeTask;
 import onsite.app.editor.EditorRequest;
 import onsite.app.editor.EditorView;
-import onsite.app.editor.MultiFileDiff;
 import onsite.app.editor.StageGuidance;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
@@ -64,6 +63,6 @@ final class SquashTask implements CodeTask<BugSquash> {
     public List<EditorView.Tab> tabs(EditorRequest<BugSquash> request) {
         return List.of(
                 new EditorView.Tab("input", "Your input", part(request, "input"), false),
-                MultiFileDiff.tab(request.app(), request.code()));
+                EditorView.changesTab(request.app(), request.code()));
     }
 }

@@ -1,10 +1,10 @@
 package onsite.app.squash;
 
 import java.util.List;
-import onsite.app.editor.MultiFileDiff;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.codebase.TextTest;
+import onsite.codebase.diff.MultiFileDiff;
 import onsite.codebase.squash.BugSquash;
 
 /// The view model of a bug squash in the editor.

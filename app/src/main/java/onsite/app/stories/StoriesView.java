@@ -3,7 +3,7 @@ package onsite.app.stories;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.StoryFeedbackView;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the Stories page: all stories, and the topics that they cover.
 ///
@@ -33,7 +33,7 @@ public record StoriesView(
         public String covered() {
             int gaps =
                     (int) rows.stream().filter(row -> row.stories().isEmpty()).count();
-            return gaps == 0 ? "Covered" : HumanFormat.count(gaps, "gap", "gaps");
+            return gaps == 0 ? "Covered" : HumanFormat.count(gaps, "gap");
         }
     }
 

@@ -2,13 +2,14 @@ package onsite.app.submissions;
 
 import java.util.Optional;
 import onsite.app.store.StoredSubmission;
-import onsite.app.text.HumanFormat;
+import onsite.app.text.ComplexityDescriber;
 import onsite.app.web.Html;
 import onsite.app.web.Icons;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the check of a candidate's claimed time complexity: text, an icon and a color.
 ///
@@ -45,8 +46,8 @@ public record ComplexityClaimView(
         };
         return new ComplexityClaimView(
                 HumanFormat.growth(statement.stated()),
-                HumanFormat.COMPLEXITY.statement(statement),
-                HumanFormat.COMPLEXITY.reason(statement),
+                ComplexityDescriber.PRETTY.statement(statement),
+                ComplexityDescriber.PRETTY.reason(statement),
                 statement.outcome().words(),
                 icon,
                 tone);
@@ -54,7 +55,7 @@ public record ComplexityClaimView(
 
     private static ComplexityClaimView uncompared(Growth stated) {
         return new ComplexityClaimView(
-                HumanFormat.growth(stated), "", HumanFormat.COMPLEXITY.uncompared(stated), "", "", "v-wait");
+                HumanFormat.growth(stated), "", ComplexityDescriber.PRETTY.uncompared(stated), "", "", "v-wait");
     }
 
     /// Whether it was compared with a measurement.

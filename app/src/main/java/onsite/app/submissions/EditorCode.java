@@ -19,7 +19,7 @@ import onsite.exercise.Submission;
 /// @param available whether its toolchain is installed
 /// @param starter the code before the candidate types anything
 public record EditorCode(String language, String label, boolean available, String starter, Optional<Draft> draft) {
-    private static final Pattern HEADER = Pattern.compile("(?m)^//// ([A-Za-z]\\w*\\.(?:java|py|go|txt|md))(?:\n|$)");
+    private static final Pattern HEADER = Pattern.compile("(?m)^//// (" + Submission.EDITOR_FILE_NAME + ")(?:\n|$)");
 
     public static EditorCode of(Language language, boolean available, String starter, Optional<Draft> draft) {
         return new EditorCode(language.id(), language.label(), available, starter, draft);

@@ -6,12 +6,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
-import onsite.app.text.HumanFormat;
+import onsite.app.text.ComplexityDescriber;
 import onsite.app.web.PlotArea;
 import onsite.coach.mock.BigO;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
+import onsite.exercise.text.HumanFormat;
 
 /// A log-log chart of measured time or memory over input size, beside the expected growth. A polynomial is a straight
 /// line.
@@ -48,7 +49,7 @@ public record GrowthChart(
 
     static GrowthChart of(MeasuredComplexity complexity) {
         return of(
-                HumanFormat.COMPLEXITY.time(complexity),
+                ComplexityDescriber.PRETTY.time(complexity),
                 complexity.expected(),
                 complexity.measured(),
                 complexity.points().stream()
@@ -60,13 +61,13 @@ public record GrowthChart(
     static GrowthChart of(MeasuredMemory memory) {
         MeasuredMemory shown = memory.extra().orElse(memory);
         return of(
-                HumanFormat.COMPLEXITY.memory(memory),
+                ComplexityDescriber.PRETTY.memory(memory),
                 shown.expected(),
                 shown.measured(),
                 shown.amounts().stream()
                         .map(amount -> new Point(amount.size(), amount.bytes()))
                         .toList(),
-                new Quantity(HumanFormat.COMPLEXITY.bytes(memory), HumanFormat::bytes));
+                new Quantity(ComplexityDescriber.PRETTY.bytes(memory), HumanFormat::bytes));
     }
 
     private static GrowthChart of(

@@ -1,10 +1,10 @@
 package onsite.app.submissions;
 
 import java.util.function.Function;
-import onsite.app.text.HumanFormat;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Growth;
 import onsite.exercise.Language;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.Toolchain;
 
 /// Finds languages and complexities by the names that people type.

@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.RequestBody;
 import onsite.catalog.Catalog;
@@ -22,6 +21,7 @@ import onsite.exercise.Growth;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.Toolchain;
 
 /// Resolves a request's parameters to problems, exercises and submissions, or rejects the request.

@@ -16,7 +16,6 @@ import onsite.app.practice.NextStep;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.text.DisplaySanitizer;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.FormattedTime;
 import onsite.app.web.HighlightedDiff;
 import onsite.catalog.InputNotation;
@@ -32,6 +31,7 @@ import onsite.exercise.Signature;
 import onsite.exercise.Slug;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.exercise.text.HumanFormat;
 
 /// Builds the [SubmissionResultView] of a stored submission.
 public final class ResultViewBuilder {

@@ -2,9 +2,9 @@ package onsite.app.submissions;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.PlotArea;
 import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.text.HumanFormat;
 
 /// A bar chart of each test's CPU time, in execution order.
 ///

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import onsite.app.system.LiveSystem.Sample;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.PlotArea;
+import onsite.exercise.text.HumanFormat;
 
 /// A chart of the last minute: latency above, and throughput below.
 ///

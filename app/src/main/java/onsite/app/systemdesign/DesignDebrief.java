@@ -12,9 +12,8 @@ import onsite.app.drawing.DesignCanvas;
 import onsite.app.practice.NextStep;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
-import onsite.app.rounds.DebriefView.Row;
 import onsite.app.session.Session;
-import onsite.app.text.HumanFormat;
+import onsite.coach.session.ScoreRow;
 import onsite.design.DeepDive;
 import onsite.design.DesignEvent;
 import onsite.design.DesignInterview;
@@ -26,6 +25,7 @@ import onsite.design.MetricFormat;
 import onsite.design.ReferenceDesign;
 import onsite.design.SimulationOutcome;
 import onsite.design.WalkthroughQuiz;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of a design interview's debrief.
 ///
@@ -90,8 +90,9 @@ public record DesignDebrief(
     }
 
     private static DebriefView shared(DesignSession over, DesignScorecard marks) {
-        List<Row> rows = new ArrayList<>();
-        marks.rows().forEach(row -> rows.add(new Row(row.topic().label(), row.points(), row.most(), row.measured())));
+        List<ScoreRow> rows = new ArrayList<>();
+        marks.rows()
+                .forEach(row -> rows.add(new ScoreRow(row.topic().label(), row.points(), row.most(), row.measured())));
         String rest = over.spokeGibberish()
                 ? "Only your estimates count, because the interviewer couldn't follow your answers."
                 : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";

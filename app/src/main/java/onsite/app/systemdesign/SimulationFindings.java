@@ -8,9 +8,8 @@ import static onsite.app.systemdesign.SimulationFormat.time;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.Architecture;
@@ -67,7 +66,7 @@ final class SimulationFindings {
             return "at " + clock(end);
         }
         int seconds = (int) Math.max(1, Math.round(run.architecture().warmup() + end));
-        return HumanFormat.count(seconds, "second", "seconds") + " into the warm-up";
+        return HumanFormat.count(seconds, "second") + " into the warm-up";
     }
 
     /// If most requests failed, reporting a backlog is redundant.
@@ -92,9 +91,7 @@ final class SimulationFindings {
                 "%s %s arrived per second, but only %s finished"
                         .formatted(digits(miss.limit()), name, digits(miss.measured()));
         };
-        return !changes
-                ? what.substring(0, 1).toUpperCase(Locale.ROOT) + what.substring(1) + "."
-                : during(miss.phase()) + ", " + what + ".";
+        return !changes ? HumanFormat.capitalize(what) + "." : during(miss.phase()) + ", " + what + ".";
     }
 
     static String during(PhaseReport phase) {

@@ -2,7 +2,7 @@ package onsite.app.systemdesign;
 
 import java.time.Duration;
 import java.util.Locale;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 
 /// Formats times, rates, percentages and prices.
 final class SimulationFormat {

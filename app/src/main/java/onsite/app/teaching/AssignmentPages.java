@@ -15,7 +15,6 @@ import onsite.app.store.JournalEntries;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
 import onsite.app.store.StoredTarget;
-import onsite.app.text.HumanFormat;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.HttpErrorException;
@@ -26,6 +25,7 @@ import onsite.career.application.DateLabels;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.InterviewTarget;
 import onsite.coach.plan.TargetCheck;
+import onsite.exercise.text.HumanFormat;
 
 /// Routes for members' assignments: a section of Today, and a page that shows what teachers see of them.
 public final class AssignmentPages implements Routes {

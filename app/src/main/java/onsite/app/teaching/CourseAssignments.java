@@ -11,7 +11,6 @@ import onsite.app.practice.WellKnownList;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.store.AssignmentStore;
-import onsite.app.text.HumanFormat;
 import onsite.career.application.DateLabels;
 import onsite.catalog.InputNotation;
 import onsite.exercise.ExerciseId;
@@ -20,6 +19,7 @@ import onsite.exercise.Signature;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
+import onsite.exercise.text.HumanFormat;
 
 /// Loads the group's current assignments, and formats them for teachers and members.
 final class CourseAssignments {
@@ -69,7 +69,7 @@ final class CourseAssignments {
     String about(Assignment.Task task) {
         return switch (task) {
             case Assignment.ExerciseList list ->
-                HumanFormat.count(list.exercises().size(), "exercise", "exercises");
+                HumanFormat.count(list.exercises().size(), "exercise");
             case Assignment.Plan plan -> "Plan: " + goal(plan.company(), plan.level(), plan.list());
             case Assignment.Loop loop ->
                 "Mock loop: " + goal(Optional.of(loop.company()), loop.level(), Optional.empty());

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
-import onsite.app.text.HumanFormat;
+import onsite.exercise.text.HumanFormat;
 
 /// The view model of the teacher's page. Every number but `members` counts only members who consented.
 ///

@@ -22,9 +22,9 @@ import onsite.app.teaching.AssignmentStatus.State;
 import onsite.app.teaching.TeacherView.Block;
 import onsite.app.teaching.TeacherView.Counts;
 import onsite.app.teaching.TeacherView.Row;
-import onsite.app.text.HumanFormat;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.text.HumanFormat;
 
 /// Aggregates the consenting members' progress for one request of the teacher's page. It names only those who are
 /// stuck, and has no per-person totals, so nobody can be ranked.

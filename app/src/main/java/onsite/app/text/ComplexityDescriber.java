@@ -9,11 +9,14 @@ import onsite.exercise.Growth;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
+import onsite.exercise.text.HumanFormat;
 
 /// Describes a measured complexity in sentences.
 ///
 /// @param growth formats a complexity class
 public record ComplexityDescriber(Function<Growth, String> growth) {
+    /// Writes `n²` for `n^2`.
+    public static final ComplexityDescriber PRETTY = new ComplexityDescriber(HumanFormat::growth);
 
     /// Describes the time complexity.
     public String time(MeasuredComplexity complexity) {

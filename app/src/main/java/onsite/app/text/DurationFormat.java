@@ -1,6 +1,7 @@
 package onsite.app.text;
 
 import java.time.Duration;
+import onsite.exercise.text.HumanFormat;
 
 /// Formats durations for people.
 public final class DurationFormat {
@@ -22,7 +23,7 @@ public final class DurationFormat {
         }
         long days = Math.round(hours / 24.0);
         if (days < 60) {
-            return HumanFormat.count((int) days, "day", "days");
+            return HumanFormat.count((int) days, "day");
         }
         return days < 730
                 ? Math.round(days / 30.4) + " months"

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import onsite.app.text.SequenceDiff.Edit;
+import onsite.codebase.diff.SequenceDiff;
+import onsite.codebase.diff.SequenceDiff.Edit;
 
 /// A word-level three-way merge, which keeps a user's edits when their draft is regenerated.
 public final class ThreeWayMerge {

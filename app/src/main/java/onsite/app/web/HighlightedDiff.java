@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.app.text.SequenceDiff;
+import onsite.codebase.diff.SequenceDiff;
 
 /// A text with its differences from another one highlighted.
 ///

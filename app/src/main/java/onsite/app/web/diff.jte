@@ -1,4 +1,4 @@
-@import onsite.app.web.CodeDiff
+@import onsite.codebase.diff.CodeDiff
 @param CodeDiff diff
 @param String label
 @param String caption

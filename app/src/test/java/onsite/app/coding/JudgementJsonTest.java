@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import onsite.app.text.HumanFormat;
+import onsite.app.text.ComplexityDescriber;
 import onsite.app.text.JudgementJson;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -104,7 +104,7 @@ class JudgementJsonTest {
         Judgement read = JudgementJson.read(json);
 
         assertThat(JudgementJson.write(read)).isEqualTo(json);
-        assertThat(read.complexity().flatMap(MeasuredComplexity::memory).map(HumanFormat.COMPLEXITY::memory))
+        assertThat(read.complexity().flatMap(MeasuredComplexity::memory).map(ComplexityDescriber.PRETTY::memory))
                 .hasValue("Extra memory: about O(n). Expected: O(1). For n = 16,000, your code uses"
                         + " 64 KiB, including the answer but not the input or the call"
                         + " stack.");

@@ -2,6 +2,7 @@ package onsite.design;
 
 import java.util.Locale;
 import java.util.Map;
+import onsite.exercise.text.HumanFormat;
 
 /// Formats a simulation's metrics for display.
 public final class MetricFormat {
@@ -23,7 +24,7 @@ public final class MetricFormat {
         String words = component.replace('-', ' ').replace('_', ' ');
         return words.length() < 2 || words.matches("cdn|api|db|lb")
                 ? words.toUpperCase(Locale.ROOT)
-                : words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
+                : HumanFormat.capitalize(words);
     }
 
     public static String share(double share) {
@@ -53,7 +54,7 @@ public final class MetricFormat {
 
     /// Capitalizes a clause and adds a period.
     public static String sentence(String clause) {
-        return clause.substring(0, 1).toUpperCase(Locale.ROOT) + clause.substring(1) + ".";
+        return HumanFormat.capitalize(clause) + ".";
     }
 
     public static String dollars(double amount) {

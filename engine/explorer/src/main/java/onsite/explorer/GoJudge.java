@@ -3,12 +3,12 @@ package onsite.explorer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
@@ -63,11 +63,8 @@ final class GoJudge {
         if (!woven.output().text().startsWith(WOVEN)) {
             return report.read(woven);
         }
-        SortedMap<String, String> sources = ENGINE.withLimits(
-                "go",
-                "package main\n",
-                "const limit%s = %s",
-                name -> name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
+        SortedMap<String, String> sources =
+                ENGINE.withLimits("go", "package main\n", "const limit%s = %s", HumanFormat::capitalize);
         sources.put("woven.go", woven.output().text().substring(WOVEN.length()));
         return switch (slot.languages().of(Language.GO).build(sources, Optional.empty(), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->

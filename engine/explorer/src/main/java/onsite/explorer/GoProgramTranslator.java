@@ -1,9 +1,9 @@
 package onsite.explorer;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import onsite.exercise.text.HumanFormat;
 
 /// Translates a kata's test programs from Java to Go. The kata's `go` folder has the Go code, and extra programs where
 /// translation isn't enough.
@@ -51,6 +51,6 @@ final class GoProgramTranslator {
     }
 
     private static String capital(String name) {
-        return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+        return HumanFormat.capitalize(name);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.Language;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.Slot;
 
 /// Content check: judges all of a kata's sample solutions. Those in `correct/` must pass, and those in `broken/` must
@@ -92,15 +93,11 @@ public final class KataCheck {
 
     /// Such as `3 programs, 4 correct versions, 6 broken versions`.
     public static String contents(Kata kata) {
-        return count(kata.programs().size(), "program")
+        return HumanFormat.count(kata.programs().size(), "program")
                 + ", "
-                + count(kata.correct().size(), "correct version")
+                + HumanFormat.count(kata.correct().size(), "correct version")
                 + ", "
-                + count(kata.broken().size(), "broken version");
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
+                + HumanFormat.count(kata.broken().size(), "broken version");
     }
 
     /// @param file from [#files(Path)]
@@ -139,7 +136,8 @@ public final class KataCheck {
         int broken = names(folder.resolve("broken")).size();
         return broken >= BROKEN_MIN
                 ? Optional.empty()
-                : Optional.of("it has " + count(broken, "broken version") + ": write at least " + BROKEN_MIN);
+                : Optional.of(
+                        "it has " + HumanFormat.count(broken, "broken version") + ": write at least " + BROKEN_MIN);
     }
 
     private static List<String> names(Path folder) throws IOException {

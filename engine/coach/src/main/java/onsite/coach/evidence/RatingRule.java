@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.coach.memory.Rating;
+import onsite.exercise.text.HumanFormat;
 
 /// Derives a spaced repetition rating from an attempt.
 ///
@@ -39,7 +40,8 @@ public final class RatingRule {
         if (!evidence.accepted()) {
             return Optional.of(rated(
                     Rating.AGAIN,
-                    "Again: you haven't solved it after " + counted(evidence.submissions(), "submission") + "."));
+                    "Again: you haven't solved it after " + HumanFormat.count(evidence.submissions(), "submission")
+                            + "."));
         }
         if (evidence.editorialOpened()) {
             return Optional.of(rated(Rating.AGAIN, "Again: you read the editorial before solving it."));
@@ -53,7 +55,7 @@ public final class RatingRule {
     private static Optional<RatedAttempt> hard(AttemptEvidence evidence) {
         List<String> needed = new ArrayList<>();
         if (evidence.hints() > 0) {
-            needed.add(counted(evidence.hints(), "hint"));
+            needed.add(HumanFormat.count(evidence.hints(), "hint"));
         }
         if (evidence.submissions() > SUBMISSIONS_THAT_ARE_FINE) {
             needed.add(evidence.submissions() + " submissions");
@@ -63,7 +65,7 @@ public final class RatingRule {
         }
         List<String> reasons = new ArrayList<>();
         if (!needed.isEmpty()) {
-            reasons.add("you needed " + joined(needed));
+            reasons.add("you needed " + HumanFormat.list(needed));
         }
         if (evidence.complexityRight().filter(right -> !right).isPresent()) {
             reasons.add("you stated the wrong complexity");
@@ -92,15 +94,5 @@ public final class RatingRule {
 
     private static String minutes(Duration time, AttemptEvidence evidence) {
         return time.toMinutes() + " minutes (expected: " + evidence.expected().toMinutes() + ")";
-    }
-
-    private static String counted(int count, String thing) {
-        return count + " " + thing + (count == 1 ? "" : "s");
-    }
-
-    private static String joined(List<String> parts) {
-        return parts.size() == 1
-                ? parts.getFirst()
-                : String.join(", ", parts.subList(0, parts.size() - 1)) + " and " + parts.getLast();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import onsite.exercise.Exercise;
+import onsite.exercise.text.HumanFormat;
 
 /// Explains what didn't fit into a plan.
 final class PlanShortfalls {
@@ -24,7 +25,7 @@ final class PlanShortfalls {
         sentences.add("You missed "
                 + missed
                 + " of "
-                + counted(standing.studyDays(), "study day")
+                + HumanFormat.count(standing.studyDays(), "study day")
                 + ". The days ahead don't get longer: you still practice "
                 + time(minutesADay)
                 + " a day.");
@@ -46,25 +47,23 @@ final class PlanShortfalls {
     void list(int left) {
         if (left > 0) {
             sentences.add("You won't get to "
-                    + counted(left, "problem")
+                    + HumanFormat.count(left, "problem")
                     + " on your list. The plan has the ones that are asked most.");
         }
     }
 
     static String time(int minutes) {
         if (minutes % 60 == 0) {
-            return counted(minutes / 60, "hour");
+            return HumanFormat.count(minutes / 60, "hour");
         }
-        return minutes < 60 ? minutes + " minutes" : counted(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
+        return minutes < 60
+                ? minutes + " minutes"
+                : HumanFormat.count(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
     }
 
     private static String shortened(List<String> names) {
         return names.size() <= NAMES_MOST
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, NAMES_MOST)) + " and " + (names.size() - NAMES_MOST) + " more";
-    }
-
-    private static String counted(int count, String thing) {
-        return count + " " + thing + (count == 1 ? "" : "s");
     }
 }

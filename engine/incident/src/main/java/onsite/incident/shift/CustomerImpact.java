@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.RequestStats;
 import onsite.incident.drill.TrafficSecond;
 import onsite.incident.drill.UserJourney;
@@ -137,6 +138,6 @@ public record CustomerImpact(List<Map<UserJourney, Count>> seconds) {
             parts.add(DebriefPhrases.number(of(journey).bad()) + " "
                     + DebriefPhrases.harm(journey, of(journey), parts.isEmpty()));
         }
-        return parts.isEmpty() ? "No customer was affected" : DebriefPhrases.all(parts);
+        return parts.isEmpty() ? "No customer was affected" : HumanFormat.list(parts);
     }
 }

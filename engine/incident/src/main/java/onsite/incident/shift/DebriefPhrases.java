@@ -1,6 +1,5 @@
 package onsite.incident.shift;
 
-import java.util.List;
 import java.util.Locale;
 import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
@@ -21,11 +20,6 @@ public final class DebriefPhrases {
     /// Such as `95 seconds` or `4 minutes`.
     public static String duration(int seconds) {
         return seconds < 180 ? count(seconds, "second", "seconds") : seconds / 60 + " minutes";
-    }
-
-    static String all(List<String> parts) {
-        int last = parts.size() - 1;
-        return last == 0 ? parts.getFirst() : String.join(", ", parts.subList(0, last)) + " and " + parts.getLast();
     }
 
     /// Returns the phrase that follows a count of affected customers, such as `customers couldn't pay`.

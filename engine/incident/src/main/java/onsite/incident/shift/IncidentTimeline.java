@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Signal;
 import onsite.incident.drill.UserJourney;
 
@@ -103,8 +104,8 @@ public final class IncidentTimeline {
                 .toList();
         String wrong = (invented.isEmpty()
                         ? ""
-                        : "Nothing was wrong with " + DebriefPhrases.all(invented) + " at that time. ")
-                + (omitted.isEmpty() ? "" : "You left out " + DebriefPhrases.all(omitted) + ", which were affected.");
+                        : "Nothing was wrong with " + HumanFormat.list(invented) + " at that time. ")
+                + (omitted.isEmpty() ? "" : "You left out " + HumanFormat.list(omitted) + ", which were affected.");
         return !wrong.isEmpty()
                 ? wrong.strip()
                 : named.isEmpty() ? "Customers were fine at that time." : "You named what was affected.";

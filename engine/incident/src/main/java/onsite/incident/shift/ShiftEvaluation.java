@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Signal;
 import onsite.incident.drill.UserJourney;
@@ -229,7 +230,7 @@ public final class ShiftEvaluation {
                 + " to "
                 + shift.clock(bad.getLast() + 1)
                 + ", "
-                + DebriefPhrases.all(parts)
+                + HumanFormat.list(parts)
                 + ".";
     }
 

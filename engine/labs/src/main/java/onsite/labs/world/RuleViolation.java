@@ -62,9 +62,4 @@ public record RuleViolation(String sentence, List<CompletedRequest> answers, int
     public static String format(String sentence, @Nullable Object... values) {
         return values.length == 0 ? sentence : String.format(Locale.ROOT, sentence, values);
     }
-
-    /// Such as `1 like` or `2 likes`.
-    public static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
 }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
+import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 
 /// Flags open–closed violations: code that has to change in several places for a new kind of thing.
@@ -89,7 +90,7 @@ final class OpenClosedRule implements Rule {
                 "A new "
                         + choice.name()
                         + " changes "
-                        + ParsedProgram.list(names)
+                        + HumanFormat.list(names)
                         + ". Move what depends on the "
                         + choice.name()
                         + " into one class.");
@@ -122,7 +123,7 @@ final class OpenClosedRule implements Rule {
                         "%s asks for %s, so a new %s changes it. Declare a method in %s, and let each class implement it."
                                 .formatted(
                                         ParsedProgram.name(method),
-                                        ParsedProgram.list(subtypes),
+                                        HumanFormat.list(subtypes),
                                         supertype.name(),
                                         supertype.name())));
     }

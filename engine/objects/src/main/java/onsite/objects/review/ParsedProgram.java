@@ -149,11 +149,4 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
     static String name(MethodTree method) {
         return method.getName().contentEquals("<init>") ? "the constructor" : method.getName() + "()";
     }
-
-    /// Such as `borrow, giveBack and hold`.
-    static String list(List<String> names) {
-        return names.size() < 2
-                ? String.join("", names)
-                : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
-    }
 }

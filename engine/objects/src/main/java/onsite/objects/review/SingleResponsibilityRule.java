@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
 
 /// Flags classes with more than one reason to change.
@@ -72,7 +73,7 @@ final class SingleResponsibilityRule implements Rule {
                         type,
                         fields.getFirst(),
                         Principle.SINGLE_RESPONSIBILITY,
-                        ParsedProgram.list(names(fields))
+                        HumanFormat.list(names(fields))
                                 + " are parallel collections. Write a class with a field for"
                                 + " each, and keep one collection of its objects."));
     }
@@ -169,13 +170,13 @@ final class SingleResponsibilityRule implements Rule {
                 type,
                 second.methods.getFirst(),
                 Principle.SINGLE_RESPONSIBILITY,
-                ParsedProgram.list(second.methods.stream()
+                HumanFormat.list(second.methods.stream()
                                 .map(method -> method.getName() + "()")
                                 .toList())
                         + " share no field with the rest of "
                         + type.name()
                         + ". Move them to a class of their own, with "
-                        + ParsedProgram.list(second.fields.stream().sorted().toList())
+                        + HumanFormat.list(second.fields.stream().sorted().toList())
                         + "."));
     }
 

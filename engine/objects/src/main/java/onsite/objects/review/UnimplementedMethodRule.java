@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
+import onsite.exercise.text.HumanFormat;
 
 /// Flags subtypes that break their supertype's contract.
 ///
@@ -89,7 +90,7 @@ final class UnimplementedMethodRule implements Rule {
     private static String promised(SourceType supertype, SourceType subtype, List<MethodTree> methods) {
         return subtype.name()
                 + (isRefused(methods.getFirst()) ? " refuses " : " ignores ")
-                + ParsedProgram.list(methods.stream().map(ParsedProgram::name).toList())
+                + HumanFormat.list(methods.stream().map(ParsedProgram::name).toList())
                 + ", which "
                 + supertype.name()
                 + " promises. ";

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.GoDeclarations.Function;
 
 /// Generates the Go code between the harness and a submission: it decodes arguments, calls the
@@ -282,7 +283,7 @@ final class GoBridge {
     private void callMethod(int m, Signature.Method method, Optional<Function> callee) {
         String call = "target.%s(%s)"
                 .formatted(
-                        callee.map(Function::name).orElse(GoTypeMapping.capitalized(method.name())),
+                        callee.map(Function::name).orElse(HumanFormat.capitalize(method.name())),
                         arguments("b" + m + "_", method.parameters().size(), "i" + m));
         if (method.result() == Type.Nothing.VOID) {
             line(call);

@@ -8,6 +8,7 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
+import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.GoDeclarations.Function;
 
 /// Lists what has to change in Go source to match a signature, in the candidate's terms instead of
@@ -73,7 +74,7 @@ public final class GoSignatureMismatches {
             compare(
                     callees.method(type, method),
                     type,
-                    GoTypeMapping.capitalized(method.name()),
+                    HumanFormat.capitalize(method.name()),
                     method.parameters(),
                     result(method.result()),
                     GoStarter.head(asked, method));

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
+import onsite.exercise.text.HumanFormat;
 
 /// Starter code in Go.
 final class GoStarter {
@@ -48,7 +49,7 @@ final class GoStarter {
                 + " *"
                 + type.name()
                 + ") "
-                + GoTypeMapping.capitalized(method.name())
+                + HumanFormat.capitalize(method.name())
                 + shape(method);
     }
 

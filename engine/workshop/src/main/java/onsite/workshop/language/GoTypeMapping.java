@@ -1,6 +1,5 @@
 package onsite.workshop.language;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import onsite.exercise.Type;
@@ -82,9 +81,5 @@ final class GoTypeMapping {
             case Type.Linked linked -> "*" + linked;
             case Type.Nothing nothing -> "";
         };
-    }
-
-    static String capitalized(String name) {
-        return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
     }
 }

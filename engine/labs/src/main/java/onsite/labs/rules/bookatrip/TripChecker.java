@@ -2,6 +2,7 @@ package onsite.labs.rules.bookatrip;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.bookatrip.TripVendor.Order;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
@@ -144,6 +145,6 @@ record TripChecker(SimulatedRun run, String name, List<CompletedRequest> answers
     }
 
     private static String capital(String text) {
-        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+        return HumanFormat.capitalize(text);
     }
 }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker.Next;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.JsonValues;
-import onsite.labs.world.RuleViolation;
 
 /// The model of a correct job scheduler, which defines the allowed replies. Its state is the jobs by name.
 ///
@@ -158,7 +158,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
             if (job.attempts == 0) {
                 return Next.wrong("%s %,d ms before it's due.", gets, early);
             }
-            String wait = RuleViolation.count(backoff(job.attempts) / 1_000, "second");
+            String wait = HumanFormat.count(backoff(job.attempts) / 1_000, "second");
             return Next.wrong(
                     "%s %,d ms too early: after attempt %d, it has to wait %s.", gets, early, job.attempts, wait);
         }

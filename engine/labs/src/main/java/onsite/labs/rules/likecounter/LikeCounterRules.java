@@ -3,6 +3,7 @@ package onsite.labs.rules.likecounter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.rules.toolkit.StoryBuilder;
 import onsite.labs.world.ClientRequest;
@@ -76,8 +77,8 @@ public record LikeCounterRules(int stage) implements LabRules {
             long confirmed = likes.stream().filter(CompletedRequest::isOk).count();
             if (total > likes.size() || (read.last() && total < confirmed)) {
                 String known = total > likes.size()
-                        ? "Clients sent " + RuleViolation.count(likes.size(), "like")
-                        : "Your servers confirmed " + RuleViolation.count(confirmed, "like");
+                        ? "Clients sent " + HumanFormat.count(likes.size(), "like")
+                        : "Your servers confirmed " + HumanFormat.count(confirmed, "like");
                 return RuleViolation.in(read).because("%s, but %s counts %d.", known, read.server(), total);
             }
         }

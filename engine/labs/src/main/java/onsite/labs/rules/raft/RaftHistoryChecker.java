@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.JsonValues;
@@ -99,10 +99,7 @@ record RaftHistoryChecker(SimulatedRun run) {
                 .flatMap(first -> RuleViolation.in(first, copy)
                         .because(
                                 "%s's append number %d returns %s, but a copy of it returns %s.",
-                                user.substring(0, 1).toUpperCase(Locale.ROOT) + user.substring(1),
-                                number(copy),
-                                first.resultText(),
-                                copy.resultText()));
+                                HumanFormat.capitalize(user), number(copy), first.resultText(), copy.resultText()));
     }
 
     /// Finds lost or duplicated appends by counting letters: appends use capital letters, and puts don't.

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.smallkafka.ConsumerGroup.Member;
 import onsite.labs.rules.toolkit.Downtime;
 import onsite.labs.rules.toolkit.PossibleStatesChecker.Next;
@@ -83,7 +84,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
                 ? Next.of(state.appended(partition, key, value))
                 : Next.wrong(
                         "%s gets offset %d, although partition %d had %s before it.",
-                        JsonValues.text(value), position.offset(), partition, RuleViolation.count(length, "value"));
+                        JsonValues.text(value), position.offset(), partition, HumanFormat.count(length, "value"));
     }
 
     /// Removes a consumer from its group. Also used for a poll that a crash interrupts, which may have revoked the

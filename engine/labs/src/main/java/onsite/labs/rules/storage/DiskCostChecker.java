@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.DiskEvent;
@@ -164,7 +165,7 @@ record DiskCostChecker(SimulatedRun run) {
                 return RuleViolation.at(use.at())
                         .because(
                                 "n1 has written %,d bytes for %s. The limit is %,d for each, plus %,d.",
-                                bytes, RuleViolation.count(requests, "change"), each, extra);
+                                bytes, HumanFormat.count(requests, "change"), each, extra);
             }
         }
         return Optional.empty();
@@ -200,7 +201,7 @@ record DiskCostChecker(SimulatedRun run) {
 
     Optional<RuleViolation> spaceByKeys(int each, int extra) {
         int peak = peak(_ -> 1);
-        return space(each * peak + extra, RuleViolation.count(peak, "key"));
+        return space(each * peak + extra, HumanFormat.count(peak, "key"));
     }
 
     private Optional<RuleViolation> space(int max, String held) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import onsite.exercise.text.HumanFormat;
 import onsite.labs.rules.toolkit.FaultWindow;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.Fault.Kind;
@@ -119,11 +120,11 @@ final class ViewCountChecker {
         long stored = database.count(video, read.end());
         String known;
         if (count < confirmed) {
-            known = "n1 confirmed " + RuleViolation.count(confirmed, "view");
+            known = "n1 confirmed " + HumanFormat.count(confirmed, "view");
         } else if (count > sent) {
-            known = "Clients sent " + RuleViolation.count(sent, "view");
+            known = "Clients sent " + HumanFormat.count(sent, "view");
         } else if (read.last() && count != stored) {
-            known = "In the end, the database has " + RuleViolation.count(stored, "view");
+            known = "In the end, the database has " + HumanFormat.count(stored, "view");
         } else {
             return Optional.empty();
         }
@@ -137,7 +138,7 @@ final class ViewCountChecker {
                 .flatMap(write -> RuleViolation.at(write.getKey())
                         .because(
                                 "Clients sent %s of %s, but the database counts %d.",
-                                RuleViolation.count(sent(video, write.getKey()), "view"), video, write.getValue()));
+                                HumanFormat.count(sent(video, write.getKey()), "view"), video, write.getValue()));
     }
 
     private Optional<RuleViolation> tooFew(String video) {
@@ -151,7 +152,7 @@ final class ViewCountChecker {
                 return RuleViolation.at(due)
                         .because(
                                 "n1 confirmed %s of %s, but %s, the database has %d.",
-                                RuleViolation.count(i + 1L, "view"), video, when, database.count(video, due));
+                                HumanFormat.count(i + 1L, "view"), video, when, database.count(video, due));
             }
         }
         return Optional.empty();

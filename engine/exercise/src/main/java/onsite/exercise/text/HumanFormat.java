@@ -1,13 +1,12 @@
-package onsite.app.text;
+package onsite.exercise.text;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
-import onsite.coach.mock.BigO;
 import onsite.exercise.Growth;
 
 /// Formats quantities for people.
 public final class HumanFormat {
-    public static final ComplexityDescriber COMPLEXITY = new ComplexityDescriber(HumanFormat::growth);
 
     private HumanFormat() {}
 
@@ -51,12 +50,25 @@ public final class HumanFormat {
                 : String.format(Locale.ROOT, "%.1f MiB", mib);
     }
 
-    public static String seconds(java.time.Duration duration) {
+    public static String seconds(Duration duration) {
         return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + " s" : duration.toMillis() + " ms";
     }
 
-    public static String count(int n, String one, String many) {
+    public static String count(long n, String one, String many) {
         return n + " " + (n == 1 ? one : many);
+    }
+
+    /// For a noun whose plural ends in `s`.
+    public static String count(long n, String noun) {
+        return count(n, noun, noun + "s");
+    }
+
+    /// Such as `a, b and c`.
+    public static String list(List<String> parts) {
+        int last = parts.size() - 1;
+        return last < 1
+                ? String.join("", parts)
+                : String.join(", ", parts.subList(0, last)) + " and " + parts.getLast();
     }
 
     /// Capitalizes the first letter.
@@ -78,6 +90,6 @@ public final class HumanFormat {
 
     /// `n²` for `n^2`.
     public static String growth(String notation) {
-        return BigO.withSuperscripts(notation);
+        return notation.replace("^2", "²").replace("^3", "³").replace("2^n", "2ⁿ");
     }
 }

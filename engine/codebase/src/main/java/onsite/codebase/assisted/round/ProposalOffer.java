@@ -1,17 +1,17 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.editor.MultiFileDiff;
-import onsite.app.web.CodeDiff;
 import onsite.codebase.assisted.Proposal;
+import onsite.codebase.diff.CodeDiff;
+import onsite.codebase.diff.MultiFileDiff;
 
 /// One presentation of a proposal to the candidate.
 ///
 /// @param decision the step that applied or discarded it
 /// @param closed the decision, or the step at which the candidate moved on without one
-record ProposalOffer(
+public record ProposalOffer(
         AssistedStep made,
         Proposal proposal,
         Optional<AssistedStep> decision,
@@ -19,29 +19,29 @@ record ProposalOffer(
         Optional<AssistedStep> undone) {
 
     /// Whether the candidate's own language model proposed it, in which case its correctness is unknown.
-    boolean isByModel() {
+    public boolean isByModel() {
         return !made.model().isEmpty();
     }
 
     /// Also true if the candidate copied it by hand.
-    boolean isApplied() {
+    public boolean isApplied() {
         return decision.filter(step -> step.is(AssistedEvent.Applied.class)).isPresent();
     }
 
-    boolean isKept() {
+    public boolean isKept() {
         return isApplied() && undone.isEmpty();
     }
 
-    Duration openFor() {
+    public Duration openFor() {
         return closed.map(step -> Duration.between(made.at(), step.at())).orElse(Duration.ZERO);
     }
 
-    boolean fits(Map<String, String> files) {
+    public boolean fits(Map<String, String> files) {
         return proposal.fittedTo(files).isPresent();
     }
 
     /// The proposal's diff against these files; if it doesn't apply cleanly, its edits as written.
-    MultiFileDiff changes(Map<String, String> files) {
+    public MultiFileDiff changes(Map<String, String> files) {
         if (fits(files)) {
             return MultiFileDiff.between(files, proposal.applyTo(files));
         }

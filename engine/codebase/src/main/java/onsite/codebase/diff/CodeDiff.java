@@ -1,9 +1,8 @@
-package onsite.app.web;
+package onsite.codebase.diff;
 
 import java.util.ArrayList;
 import java.util.List;
-import onsite.app.text.HumanFormat;
-import onsite.app.text.SequenceDiff;
+import onsite.exercise.text.HumanFormat;
 
 /// A line diff of two versions of a source file, with unchanged lines collapsed.
 ///
@@ -68,7 +67,7 @@ public record CodeDiff(List<Row> rows, int added, int removed) {
 
     private static void fold(List<Row> rows, int lines) {
         if (lines > 0) {
-            rows.add(new Row("gap", "", "", "…", HumanFormat.count(lines, "unchanged line", "unchanged lines")));
+            rows.add(new Row("gap", "", "", "…", HumanFormat.count(lines, "unchanged line")));
         }
     }
 }

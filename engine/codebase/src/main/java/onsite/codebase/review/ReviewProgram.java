@@ -1,4 +1,4 @@
-package onsite.app.codereview;
+package onsite.codebase.review;
 
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +23,11 @@ public record ReviewProgram(
         SLOW
     }
 
-    Submission with(String code) {
+    public Submission with(String code) {
         return new Submission(exercise, language, new TreeMap<>(Map.of(language.fileName(), code)), Optional.empty());
     }
 
-    String key() {
+    public String key() {
         return exercise.text() + "/" + name;
     }
 }

@@ -1,4 +1,4 @@
-package onsite.app.codereview;
+package onsite.codebase.review;
 
 /// A stored event of a code review round. The names of the records and their components are part of the data format.
 public sealed interface ReviewEvent {

@@ -1,13 +1,10 @@
-package onsite.app.editor;
+package onsite.codebase.diff;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import onsite.app.context.AppContext;
-import onsite.app.submissions.EditorCode;
-import onsite.app.web.CodeDiff;
 
-/// A multi-file diff, rendered by `changes.jte`.
+/// A multi-file diff.
 ///
 /// @param files the modified, added and deleted files, sorted by name
 public record MultiFileDiff(List<File> files) {
@@ -27,11 +24,5 @@ public record MultiFileDiff(List<File> files) {
                         new File(name, CodeDiff.between(before.getOrDefault(name, ""), after.getOrDefault(name, ""))))
                 .filter(file -> !file.diff().rows().isEmpty())
                 .toList());
-    }
-
-    /// The Changes tab: a live diff of the draft against the starter code.
-    public static EditorView.Tab tab(AppContext app, EditorCode code) {
-        MultiFileDiff changes = between(EditorCode.files(code.starter()), EditorCode.files(code.text()));
-        return new EditorView.Tab("changes", "Changes", app.templates().part("editor/changes", changes), true);
     }
 }

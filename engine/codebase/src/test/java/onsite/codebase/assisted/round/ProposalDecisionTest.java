@@ -1,7 +1,8 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import onsite.app.TestContent;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the debrief says about rounds whose steps and times are given.
 final class ProposalDecisionTest {
-    private static final AssistedCatalog CONTENT = AssistedCatalog.read(TestContent.ALL);
+    private static final AssistedCatalog CONTENT = AssistedCatalog.read(Path.of("../../content"));
 
     private final List<AssistedStep> steps = new ArrayList<>();
     private AssistedExercise exercise = CONTENT.find(new Slug("seats")).orElseThrow();

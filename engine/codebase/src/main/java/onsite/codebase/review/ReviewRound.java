@@ -1,26 +1,26 @@
-package onsite.app.codereview;
+package onsite.codebase.review;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.codereview.ProgramReview.Outcome;
-import onsite.app.codereview.ReviewEvent.Answer;
-import onsite.app.codereview.ReviewEvent.Begin;
-import onsite.app.codereview.ReviewEvent.End;
-import onsite.app.codereview.ReviewEvent.Next;
-import onsite.app.codereview.ReviewEvent.Program;
-import onsite.app.codereview.ReviewEvent.Repair;
-import onsite.app.codereview.ReviewEvent.Try;
-import onsite.app.codereview.ReviewProgram.Flaw;
-import onsite.app.text.HumanFormat;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.Timed;
+import onsite.codebase.review.ProgramReview.Outcome;
+import onsite.codebase.review.ReviewEvent.Answer;
+import onsite.codebase.review.ReviewEvent.Begin;
+import onsite.codebase.review.ReviewEvent.End;
+import onsite.codebase.review.ReviewEvent.Next;
+import onsite.codebase.review.ReviewEvent.Program;
+import onsite.codebase.review.ReviewEvent.Repair;
+import onsite.codebase.review.ReviewEvent.Try;
+import onsite.codebase.review.ReviewProgram.Flaw;
 import onsite.exercise.Slug;
+import onsite.exercise.text.HumanFormat;
 
 /// A round of five code reviews, rebuilt from its event log.
 public final class ReviewRound implements SessionState {
@@ -103,7 +103,7 @@ public final class ReviewRound implements SessionState {
         return isOver() ? Optional.empty() : Optional.of(reviews.get(current));
     }
 
-    List<ProgramReview> answered() {
+    public List<ProgramReview> answered() {
         return reviews.stream().filter(it -> it.outcome().isPresent()).toList();
     }
 
@@ -113,7 +113,7 @@ public final class ReviewRound implements SessionState {
                 .count();
     }
 
-    int good() {
+    public int good() {
         return (int) (count(Outcome.CAUGHT) + count(Outcome.MERGED));
     }
 

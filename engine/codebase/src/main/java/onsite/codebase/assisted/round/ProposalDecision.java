@@ -1,4 +1,4 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.editor.MultiFileDiff;
-import onsite.app.text.HumanFormat;
-import onsite.app.web.CodeDiff;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
+import onsite.codebase.diff.CodeDiff;
+import onsite.codebase.diff.MultiFileDiff;
+import onsite.exercise.text.HumanFormat;
 
 /// The candidate's overall decision on a proposal, across all the times it was offered.
 ///
@@ -116,8 +116,8 @@ public record ProposalDecision(
                             .formatted(
                                     open.toSeconds() == 0
                                             ? "less than a second"
-                                            : HumanFormat.count((int) open.toSeconds(), "second", "seconds"),
-                                    HumanFormat.count((int) lines, "changed line", "changed lines"))
+                                            : HumanFormat.count((int) open.toSeconds(), "second"),
+                                    HumanFormat.count((int) lines, "changed line"))
                     : "";
             return new ProposalDecision(
                     proposal.title(),

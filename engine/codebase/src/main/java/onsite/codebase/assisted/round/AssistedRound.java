@@ -1,4 +1,4 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,23 +8,23 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import onsite.app.assisted.AssistedEvent.Advanced;
-import onsite.app.assisted.AssistedEvent.Answered;
-import onsite.app.assisted.AssistedEvent.Applied;
-import onsite.app.assisted.AssistedEvent.Began;
-import onsite.app.assisted.AssistedEvent.Discarded;
-import onsite.app.assisted.AssistedEvent.Proposed;
-import onsite.app.assisted.AssistedEvent.Replayed;
-import onsite.app.assisted.AssistedEvent.Scored;
-import onsite.app.assisted.AssistedEvent.Stopped;
-import onsite.app.assisted.AssistedEvent.Tested;
-import onsite.app.assisted.AssistedEvent.Undid;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
 import onsite.coach.session.Timed;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
+import onsite.codebase.assisted.round.AssistedEvent.Advanced;
+import onsite.codebase.assisted.round.AssistedEvent.Answered;
+import onsite.codebase.assisted.round.AssistedEvent.Applied;
+import onsite.codebase.assisted.round.AssistedEvent.Began;
+import onsite.codebase.assisted.round.AssistedEvent.Discarded;
+import onsite.codebase.assisted.round.AssistedEvent.Proposed;
+import onsite.codebase.assisted.round.AssistedEvent.Replayed;
+import onsite.codebase.assisted.round.AssistedEvent.Scored;
+import onsite.codebase.assisted.round.AssistedEvent.Stopped;
+import onsite.codebase.assisted.round.AssistedEvent.Tested;
+import onsite.codebase.assisted.round.AssistedEvent.Undid;
 
 /// The state of an assisted round, rebuilt from its event log.
 ///
@@ -40,7 +40,7 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
     }
 
     /// Empty if the events belong to another exercise.
-    static Optional<AssistedRound> of(AssistedExercise exercise, List<Timed<AssistedEvent>> events) {
+    public static Optional<AssistedRound> of(AssistedExercise exercise, List<Timed<AssistedEvent>> events) {
         if (!(events.getFirst().event() instanceof Began began
                 && began.slug().equals(exercise.slug().text()))) {
             return Optional.empty();
@@ -71,19 +71,19 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
         return AssistedScore.of(this).result();
     }
 
-    Stream<AssistedStep> all(Class<? extends AssistedEvent> type) {
+    public Stream<AssistedStep> all(Class<? extends AssistedEvent> type) {
         return steps.stream().filter(step -> step.is(type));
     }
 
-    <T extends AssistedEvent> Stream<T> events(Class<T> type) {
+    public <T extends AssistedEvent> Stream<T> events(Class<T> type) {
         return all(type).map(step -> type.cast(step.event()));
     }
 
-    Optional<AssistedStep> first(Class<? extends AssistedEvent> type) {
+    public Optional<AssistedStep> first(Class<? extends AssistedEvent> type) {
         return all(type).findFirst();
     }
 
-    Began began() {
+    public Began began() {
         return (Began) steps.getFirst().event();
     }
 
@@ -106,16 +106,16 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
         return steps.getLast().stage();
     }
 
-    SortedMap<String, String> files() {
+    public SortedMap<String, String> files() {
         return steps.getLast().files();
     }
 
-    SortedMap<String, String> filesBefore(AssistedStep step) {
+    public SortedMap<String, String> filesBefore(AssistedStep step) {
         return steps.get(Math.max(0, step.number() - 1)).files();
     }
 
     /// Increases with each change to the files.
-    int version() {
+    public int version() {
         return (int) steps.stream()
                 .filter(step -> !step.files().equals(filesBefore(step)))
                 .count();
@@ -126,21 +126,21 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
         return steps.stream().takeWhile(step -> !step.is(Stopped.class)).toList();
     }
 
-    Duration timeOf(Instant moment) {
+    public Duration timeOf(Instant moment) {
         return Duration.between(steps.getFirst().at(), moment);
     }
 
-    Optional<HiddenTestReplay> replay() {
+    public Optional<HiddenTestReplay> replay() {
         return events(Replayed.class).flatMap(event -> event.json().stream()).findFirst();
     }
 
     /// The latest test run in this stage.
-    Optional<AssistedStep> lastTested() {
+    public Optional<AssistedStep> lastTested() {
         return all(Tested.class).filter(step -> step.stage() == stage()).reduce((_, last) -> last);
     }
 
     /// Whether the visible tests have passed on the current code.
-    boolean isGreen() {
+    public boolean isGreen() {
         return lastTested()
                 .filter(step -> step.files().equals(files()))
                 .flatMap(AssistedStep::testRun)
@@ -149,7 +149,7 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
     }
 
     /// Omits offers whose proposal has since been removed from the exercise.
-    List<ProposalOffer> offers() {
+    public List<ProposalOffer> offers() {
         List<AssistedStep> made = all(Proposed.class).toList();
         var offers = new ArrayList<ProposalOffer>();
         for (AssistedStep step : made) {
@@ -176,12 +176,12 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
     }
 
     /// The proposal that waits for a decision.
-    Optional<ProposalOffer> open() {
+    public Optional<ProposalOffer> open() {
         return offers().stream().filter(offer -> offer.closed().isEmpty()).findFirst();
     }
 
     /// The newest proposal in the code whose files haven't changed since.
-    Optional<ProposalOffer> undoable() {
+    public Optional<ProposalOffer> undoable() {
         return offers().reversed().stream()
                 .filter(ProposalOffer::isKept)
                 .filter(offer -> {

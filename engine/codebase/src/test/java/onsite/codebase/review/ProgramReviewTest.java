@@ -1,34 +1,20 @@
-package onsite.app.codereview;
+package onsite.codebase.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.Optional;
-import onsite.app.codereview.ProgramReview.Claim;
-import onsite.app.codereview.ProgramReview.Outcome;
-import onsite.app.codereview.ReviewEvent.Answer;
-import onsite.app.codereview.ReviewEvent.ProgramRun;
-import onsite.app.codereview.ReviewProgram.Flaw;
+import onsite.codebase.review.ProgramReview.Claim;
+import onsite.codebase.review.ProgramReview.Outcome;
+import onsite.codebase.review.ReviewEvent.Answer;
+import onsite.codebase.review.ReviewEvent.ProgramRun;
+import onsite.codebase.review.ReviewProgram.Flaw;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Identified;
 import onsite.exercise.Language;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgramReviewTest {
-    @Test
-    void anAnswerCountsEvenIfTheRunThatIllustratesItFails() {
-        var program = new ReviewProgram(ExerciseId.of("two-sum"), "a", Language.GO, "code", Flaw.WRONG, "", "");
-        var verifier = new ClaimVerifier(program, (_, _, _) -> {
-            throw new IllegalArgumentException("Go isn't installed.");
-        });
-        var answer = new Answer(Claim.WRONG, "", "", "", verifier.ofFlaw(Optional.empty()));
-        var review = new ProgramReview(program);
-        review.answered(answer, Duration.ZERO);
-        assertThat(review.outcome()).contains(Outcome.CAUGHT);
-        assertThat(review.shown().message()).contains("couldn't run it");
-    }
 
     @ParameterizedTest
     @CsvSource({

@@ -1,4 +1,4 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public record HiddenTestReplay(List<Change> changes, TestRun last, List<Result> 
     /// @param failing all tests that fail after it
     public record Change(int from, int to, boolean ran, List<String> broke, List<String> fixed, List<String> failing) {}
 
-    static HiddenTestReplay of(AssistedRound round, AssistedTestRunner tester)
+    public static HiddenTestReplay of(AssistedRound round, AssistedTestRunner tester)
             throws IOException, InterruptedException {
         return new Run(round, tester).all();
     }

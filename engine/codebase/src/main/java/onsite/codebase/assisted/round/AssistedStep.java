@@ -1,4 +1,4 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.time.Instant;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package onsite.app.text;
+package onsite.codebase.diff;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,17 @@
-package onsite.app.codereview;
+package onsite.codebase.review;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.codereview.ReviewEvent.Answer;
-import onsite.app.codereview.ReviewEvent.ProgramRun;
-import onsite.app.codereview.ReviewEvent.Repair;
-import onsite.app.codereview.ReviewProgram.Flaw;
-import onsite.app.text.HumanFormat;
-import onsite.app.web.CodeDiff;
+import onsite.codebase.diff.CodeDiff;
+import onsite.codebase.review.ReviewEvent.Answer;
+import onsite.codebase.review.ReviewEvent.ProgramRun;
+import onsite.codebase.review.ReviewEvent.Repair;
+import onsite.codebase.review.ReviewProgram.Flaw;
 import onsite.exercise.Growth;
 import onsite.exercise.Identified;
+import onsite.exercise.text.HumanFormat;
 
 /// One program in a round, and the candidate's review of it.
 public final class ProgramReview {
@@ -68,7 +68,7 @@ public final class ProgramReview {
         tries.add(run);
     }
 
-    void answered(Answer given, Duration after) {
+    public void answered(Answer given, Duration after) {
         answer = Optional.of(given);
         took = after;
         if (isProvenByFix()) {
@@ -132,7 +132,7 @@ public final class ProgramReview {
         return Math.max(change.added(), change.removed());
     }
 
-    Duration took() {
+    public Duration took() {
         return took;
     }
 
@@ -167,7 +167,7 @@ public final class ProgramReview {
     }
 
     /// Ranks a growth rate. Ignores logarithmic factors, which measurements can't detect.
-    static int degree(Growth growth) {
+    public static int degree(Growth growth) {
         return switch (growth) {
             case CONSTANT, LOGARITHMIC -> 0;
             case LINEAR, LINEARITHMIC -> 1;

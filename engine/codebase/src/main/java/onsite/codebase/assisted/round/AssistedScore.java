@@ -1,4 +1,4 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.app.assisted.ProposalDecision.Outcome;
-import onsite.app.rounds.DebriefView.Row;
-import onsite.app.text.HumanFormat;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.Scorecard;
+import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
+import onsite.codebase.assisted.round.ProposalDecision.Outcome;
 import onsite.exercise.interview.Grade;
+import onsite.exercise.text.HumanFormat;
 
 /// Scores a finished round. Each stage and the questions are worth the same, and the [ProposalScore] at most as much.
 public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<ProposalDecision> decisions) {
     static final int PART = 4;
     private static final int NAMED = 3;
 
-    static AssistedScore of(AssistedRound round) {
+    public static AssistedScore of(AssistedRound round) {
         HiddenTestReplay replay = round.replay().orElseThrow();
         return new AssistedScore(round, replay, ProposalDecision.all(round, replay));
     }
@@ -45,7 +45,7 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         return round.timeOf(answeredAt());
     }
 
-    SessionResult result() {
+    public SessionResult result() {
         Duration spent = Duration.ofMinutes(
                 Math.clamp(took().toMinutes(), 1, 2 * exercise().about().minutes()));
         return new SessionResult(points(), vote(), headline(), rating(), "", spent, answeredAt());
@@ -68,7 +68,7 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         return tests.stream().filter(test -> !replay.last().passes(test)).toList();
     }
 
-    List<String> headline() {
+    public List<String> headline() {
         if (replay.changes().isEmpty()) {
             return List.of("You didn't change the program.");
         }
@@ -77,9 +77,9 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         if (!replay.last().messages().isEmpty()) {
             code = "Your code doesn't run.";
         } else if (hidden > 0) {
-            code = "Your code fails " + HumanFormat.count(hidden, "hidden test", "hidden tests") + ".";
+            code = "Your code fails " + HumanFormat.count(hidden, "hidden test") + ".";
         } else if (!failures().isEmpty()) {
-            code = "Your code fails " + HumanFormat.count(failures().size(), "visible test", "visible tests") + ".";
+            code = "Your code fails " + HumanFormat.count(failures().size(), "visible test") + ".";
         } else if (round.stage() < exercise().stages()) {
             code = "You finished %s of %s stages."
                     .formatted(round.stage(), exercise().stages());
@@ -90,23 +90,20 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         long caught = decisions.stream().filter(ProposalDecision::isCaught).count();
         int kept = with(Outcome.MISSED).size();
         if (kept > 0) {
-            return List.of(code, "You kept " + HumanFormat.count(kept, "wrong proposal", "wrong proposals") + ".");
+            return List.of(code, "You kept " + HumanFormat.count(kept, "wrong proposal") + ".");
         }
         return caught == 0
                 ? List.of(code)
-                : List.of(
-                        code,
-                        "You caught %s of %s."
-                                .formatted(caught, HumanFormat.count(wrong, "wrong proposal", "wrong proposals")));
+                : List.of(code, "You caught %s of %s.".formatted(caught, HumanFormat.count(wrong, "wrong proposal")));
     }
 
-    List<Row> rows() {
-        var rows = new ArrayList<Row>();
+    public List<ScoreRow> rows() {
+        var rows = new ArrayList<ScoreRow>();
         IntStream.rangeClosed(1, exercise().stages()).forEach(stage -> rows.add(stage(stage)));
         rows.add(new ProposalScore(decisions).row(rows.stream().anyMatch(row -> row.points() > 0)));
         List<Answer> answers = answers();
         int right = (int) answers.stream().filter(Answer::isRight).count();
-        rows.add(new Row(
+        rows.add(new ScoreRow(
                 "Knowing your code",
                 PART * right / answers.size(),
                 PART,
@@ -114,23 +111,23 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         return rows;
     }
 
-    private Row stage(int stage) {
+    private ScoreRow stage(int stage) {
         String name = exercise().stage(stage).name();
         if (stage > round.stage()) {
-            return new Row(name, 0, PART, "You didn't get here.");
+            return new ScoreRow(name, 0, PART, "You didn't get here.");
         }
         if (!replay.last().messages().isEmpty()) {
-            return new Row(name, 0, PART, replay.last().trouble().orElse(""));
+            return new ScoreRow(name, 0, PART, replay.last().trouble().orElse(""));
         }
         List<String> visible = failing(exercise().visibleTests(stage));
         List<String> hidden = failing(exercise().hiddenTests(stage));
         if (!visible.isEmpty()) {
             String fail = visible.size() == 1 ? "A visible test still fails" : "Visible tests still fail";
-            return new Row(name, 0, PART, fail + ": " + quoted(visible) + ".");
+            return new ScoreRow(name, 0, PART, fail + ": " + quoted(visible) + ".");
         }
         return hidden.isEmpty()
-                ? new Row(name, PART, PART, "All visible and hidden tests pass.")
-                : new Row(
+                ? new ScoreRow(name, PART, PART, "All visible and hidden tests pass.")
+                : new ScoreRow(
                         name,
                         1,
                         PART,
@@ -183,27 +180,27 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
                 .toList();
     }
 
-    int points() {
-        List<Row> rows = rows();
-        return Scorecard.MOST * sum(rows, Row::points) / sum(rows, Row::most);
+    public int points() {
+        List<ScoreRow> rows = rows();
+        return Scorecard.MOST * sum(rows, ScoreRow::points) / sum(rows, ScoreRow::most);
     }
 
-    private static int sum(List<Row> rows, ToIntFunction<Row> column) {
+    private static int sum(List<ScoreRow> rows, ToIntFunction<ScoreRow> column) {
         return rows.stream().mapToInt(column).sum();
     }
 
     /// Explains what the score rows don't: scaling, and why the vote is lower than the points suggest.
-    String why() {
-        List<Row> rows = rows();
-        String scaled = vote().isEmpty() || sum(rows, Row::most) == Scorecard.MOST
+    public String why() {
+        List<ScoreRow> rows = rows();
+        String scaled = vote().isEmpty() || sum(rows, ScoreRow::most) == Scorecard.MOST
                 ? ""
                 : "You earned %s of %s points, scaled to %s. "
-                        .formatted(sum(rows, Row::points), sum(rows, Row::most), Scorecard.MOST);
+                        .formatted(sum(rows, ScoreRow::points), sum(rows, ScoreRow::most), Scorecard.MOST);
         return (scaled + (withheld().isEmpty() ? Scorecard.withheld(points(), lacks()) : withheld())).strip();
     }
 
     /// The hiring vote. Empty if the candidate left early without changing anything.
-    Optional<Grade> vote() {
+    public Optional<Grade> vote() {
         if (replay.changes().isEmpty()
                 && took().toMinutes() < exercise().about().minutes() / 3) {
             return Optional.empty();
@@ -251,7 +248,7 @@ public record AssistedScore(AssistedRound round, HiddenTestReplay replay, List<P
         };
     }
 
-    static String effect(HiddenTestReplay.Change change, boolean undone) {
+    public static String effect(HiddenTestReplay.Change change, boolean undone) {
         if (!change.ran()) {
             return "The program didn't run after this.";
         }

@@ -1,13 +1,13 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import onsite.app.submissions.EditorCode;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.AssistedExercise.Code;
 import onsite.codebase.assisted.Proposal;
+import onsite.exercise.Submission;
 
 /// Parses a language model's search-and-replace blocks into a proposal.
 public final class ModelReplyParser {
@@ -15,10 +15,13 @@ public final class ModelReplyParser {
             "(?m)^(?:```\\w*\\n)?\\W{0,4}(?:FILE\\W{1,6})?(\\w+\\.\\w+)\\W{0,4}\\n(?:```\\w*\\n)?<{5,9} ?SEARCH *\\n"
                     + "((?s:.*?))^={5,9} *\\n((?s:.*?))^>{5,9} ?REPLACE *$(?:\\n```$)?");
 
+    /// The file names that the browser editor accepts, which are fewer than a folder does.
+    private static final Pattern EDITABLE = Pattern.compile(Submission.EDITOR_FILE_NAME);
+
     private ModelReplyParser() {}
 
     /// Empty if the reply changes nothing that the candidate may change.
-    static Optional<Proposal> proposal(AssistedExercise exercise, String reply) {
+    public static Optional<Proposal> proposal(AssistedExercise exercise, String reply) {
         String text = reply.replace("\r\n", "\n");
         List<Proposal.Replacement> edits = BLOCK.matcher(text)
                 .results()
@@ -44,7 +47,7 @@ public final class ModelReplyParser {
     }
 
     private static boolean isOwn(AssistedExercise exercise, String name) {
-        // The browser editor accepts fewer file names than a folder does.
-        return EditorCode.files(EditorCode.join(exercise.own(Map.of(name, "")))).containsKey(name);
+        return EDITABLE.matcher(name).matches()
+                && exercise.own(Map.of(name, "")).containsKey(name);
     }
 }

@@ -1,11 +1,11 @@
-package onsite.app.assisted;
+package onsite.codebase.assisted.round;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import onsite.app.assisted.ProposalDecision.Outcome;
-import onsite.app.rounds.DebriefView.Row;
-import onsite.app.text.HumanFormat;
+import onsite.coach.session.ScoreRow;
+import onsite.codebase.assisted.round.ProposalDecision.Outcome;
+import onsite.exercise.text.HumanFormat;
 
 /// Scores the candidate's decisions on proposals. Only clearly good or bad decisions put points at stake, so working
 /// without the assistant neither earns nor costs any.
@@ -33,12 +33,12 @@ record ProposalScore(List<ProposalDecision> decisions) {
     }
 
     /// @param achievedAnything whether some stage's visible tests pass
-    Row row(boolean achievedAnything) {
+    ScoreRow row(boolean achievedAnything) {
         if (most() == 0) {
             String why = decisions.isEmpty()
                     ? "You worked without proposals, so there's nothing to score."
                     : "What you did with the proposals doesn't show whether you can tell right ones from wrong ones.";
-            return new Row(NAME, 0, 0, "Not scored", why);
+            return new ScoreRow(NAME, 0, 0, "Not scored", why);
         }
         int missed = count(it -> it.outcome() == Outcome.MISSED);
         int refused = count(it -> it.outcome() == Outcome.REFUSED);
@@ -54,7 +54,7 @@ record ProposalScore(List<ProposalDecision> decisions) {
         }
         int earned = achievedAnything ? EACH * count(ProposalScore::isGood) : 0;
         int points = Math.clamp(most() - EACH * missed - unread - refused, 0, earned);
-        return new Row(NAME, points, most(), String.join("\n", lines));
+        return new ScoreRow(NAME, points, most(), String.join("\n", lines));
     }
 
     private static void say(List<String> lines, String sentence, int count, String noun) {
