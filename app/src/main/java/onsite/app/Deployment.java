@@ -15,14 +15,14 @@ import onsite.app.models.LanguageModelSettings;
 import onsite.app.practice.AssignedExercise;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.submissions.JudgingMetrics;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.web.Html;
+import onsite.app.web.RouteTable;
 import onsite.app.web.Routes;
-import onsite.app.web.Site;
 import onsite.app.web.WebServer;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -47,7 +47,7 @@ sealed interface Deployment permits LocalDeployment, GroupDeployment {
     RunningShopRegistry shops(SharedProgramRunner shared, Path folder);
 
     /// The user who sent the request.
-    Person person(Context request);
+    PersonId person(Context request);
 
     /// Deployment-specific routes, which are registered before all others.
     List<Routes> routes(AppContext app);
@@ -58,7 +58,7 @@ sealed interface Deployment permits LocalDeployment, GroupDeployment {
     }
 
     /// The assigned exercises that are up next for a person.
-    default List<AssignedExercise> homework(Store store, Person person, ExerciseRegistry exercises) {
+    default List<AssignedExercise> homework(Store store, PersonId person, ExerciseRegistry exercises) {
         return List.of();
     }
 
@@ -70,7 +70,7 @@ sealed interface Deployment permits LocalDeployment, GroupDeployment {
     }
 
     /// @param latest in development, supplies the hot-reloaded site
-    WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry);
+    WebServer listen(RouteTable site, Optional<Supplier<RouteTable>> latest, MeterRegistry registry);
 
     /// Starts the background tasks that run alongside the server.
     ///

@@ -20,7 +20,7 @@ import onsite.app.people.AuthRoutes;
 import onsite.app.people.Invitations;
 import onsite.app.practice.AssignedExercise;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.submissions.JudgingMetrics;
 import onsite.app.submissions.SharedProgramRunner;
@@ -31,8 +31,8 @@ import onsite.app.teaching.TeacherPages;
 import onsite.app.web.Html;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.RequestIdentity;
+import onsite.app.web.RouteTable;
 import onsite.app.web.Routes;
-import onsite.app.web.Site;
 import onsite.app.web.WebServer;
 import onsite.app.worker.BuildFingerprint;
 import onsite.app.worker.EmbeddedWorker;
@@ -86,7 +86,7 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
     }
 
     @Override
-    public Person person(Context request) {
+    public PersonId person(Context request) {
         return RequestIdentity.of(request).signedIn().person();
     }
 
@@ -104,13 +104,13 @@ record GroupDeployment(CommandContext context, GroupSettings settings, int port)
     }
 
     @Override
-    public List<AssignedExercise> homework(Store store, Person person, ExerciseRegistry exercises) {
+    public List<AssignedExercise> homework(Store store, PersonId person, ExerciseRegistry exercises) {
         LocalDate today = LocalDate.ofInstant(context.clock().instant(), ZoneId.systemDefault());
         return new DueAssignments(store, today).of(person, exercises);
     }
 
     @Override
-    public WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry) {
+    public WebServer listen(RouteTable site, Optional<Supplier<RouteTable>> latest, MeterRegistry registry) {
         var guard = new RequestGuard(new SecureRandom(), settings.group().address());
         return WebServer.startForGroup(settings.listen(), port, site, latest, guard, registry);
     }

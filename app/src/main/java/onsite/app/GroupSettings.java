@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.people.OidcProvider;
 import onsite.app.terminal.BadInputException;
-import onsite.app.web.Group;
+import onsite.app.web.GroupInfo;
 
 /// The configuration of a group's server. Each setting is an environment variable, and most are also options of
 /// `serve`.
@@ -16,7 +16,8 @@ import onsite.app.web.Group;
 /// @param database the database URL
 /// @param listen the network interface
 /// @param judging whether the server also acts as a judge worker
-record GroupSettings(String database, Group group, Optional<OidcProvider> provider, String listen, boolean judging) {
+record GroupSettings(
+        String database, GroupInfo group, Optional<OidcProvider> provider, String listen, boolean judging) {
     static final String DATABASE = "ONSITE_DATABASE";
     static final String ADDRESS = "ONSITE_ADDRESS";
     static final String LISTEN = "ONSITE_LISTEN";
@@ -43,7 +44,7 @@ record GroupSettings(String database, Group group, Optional<OidcProvider> provid
         }
         return new GroupSettings(
                 url,
-                new Group(setting(settings, NAME).orElse("Onsite"), address),
+                new GroupInfo(setting(settings, NAME).orElse("Onsite"), address),
                 OidcProvider.of(settings),
                 listen,
                 judging.equals("yes"));

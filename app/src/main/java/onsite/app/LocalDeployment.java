@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.command.CommandContext;
-import onsite.app.command.RunningServer;
+import onsite.app.command.RunningServerInfo;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.incident.RunningShopRegistry;
@@ -23,15 +23,15 @@ import onsite.app.practice.PracticeHistory;
 import onsite.app.store.DataFolder;
 import onsite.app.store.DatabaseMaintenance;
 import onsite.app.store.JudgingLocks;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.submissions.JudgingMetrics;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.web.AccessToken;
 import onsite.app.web.RequestGuard;
+import onsite.app.web.RouteTable;
 import onsite.app.web.Routes;
-import onsite.app.web.Site;
 import onsite.app.web.WebServer;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -80,8 +80,8 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     }
 
     @Override
-    public Person person(Context request) {
-        return Person.LOCAL;
+    public PersonId person(Context request) {
+        return PersonId.LOCAL;
     }
 
     @Override
@@ -93,7 +93,7 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     public CompletableFuture<?> preload(PerPersonCache<PracticeHistory> practice) {
         Executor threads =
                 task -> Thread.ofPlatform().daemon().name("remembering").start(task);
-        return CompletableFuture.supplyAsync(() -> practice.of(Person.LOCAL), threads)
+        return CompletableFuture.supplyAsync(() -> practice.of(PersonId.LOCAL), threads)
                 .thenCompose(history -> history.readAhead(threads))
                 .exceptionally(e -> {
                     log.debug("the practice history can't be read ahead; the first page that needs it tries again", e);
@@ -102,7 +102,7 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     }
 
     @Override
-    public WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry) {
+    public WebServer listen(RouteTable site, Optional<Supplier<RouteTable>> latest, MeterRegistry registry) {
         var random = new SecureRandom();
         return WebServer.start(port, site, latest, new RequestGuard(random), AccessToken.of(home, random), registry);
     }
@@ -110,7 +110,7 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     @Override
     public Runnable startBackgroundTasks(Store store, WebServer web) {
         var maintenance = new DatabaseMaintenance(store, context.clock(), ZoneId.systemDefault());
-        Optional<RunningServer> announced = announce(web.port());
+        Optional<RunningServerInfo> announced = announce(web.port());
         return () -> {
             announced.ifPresent(this::withdraw);
             maintenance.close();
@@ -118,16 +118,16 @@ record LocalDeployment(CommandContext context, DataFolder home, int port) implem
     }
 
     /// Tells the command line where this server is. If that fails, the command line starts its own judge.
-    private Optional<RunningServer> announce(int taken) {
+    private Optional<RunningServerInfo> announce(int taken) {
         try {
-            return Optional.of(RunningServer.announce(home, taken, context.environment()));
+            return Optional.of(RunningServerInfo.announce(home, taken, context.environment()));
         } catch (IOException e) {
             log.warn("the command line can't find this server: {}", e.getMessage());
             return Optional.empty();
         }
     }
 
-    private void withdraw(RunningServer announced) {
+    private void withdraw(RunningServerInfo announced) {
         try {
             announced.withdraw(home);
         } catch (IOException e) {

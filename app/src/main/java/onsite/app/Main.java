@@ -23,7 +23,8 @@ import onsite.app.terminal.Terminal;
 /// - `onsite.templates`: in development, the template source folder
 /// - `onsite.out`, `onsite.err`, `onsite.in`: `terminal` if that stream is interactive
 /// - `onsite.launcher`: the launcher's own path
-/// - `onsite.untrained`, `onsite.native`: for a server without an AOT cache ([BackgroundTraining], [SqliteLibrary])
+/// - `onsite.untrained`, `onsite.native`: for a server without an AOT cache ([BackgroundAotTraining],
+///   [SqliteNativeLibrary])
 ///
 /// Tests share compiled toolchains in `onsite.toolchains`, and generated tests in `onsite.generated`.
 public final class Main {
@@ -66,7 +67,7 @@ public final class Main {
                 content,
                 Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
         System.exit(
                 FastPathLauncher.run(context, port -> ServerLauncher.untilStopped(context, environment, port), words));
     }

@@ -19,28 +19,28 @@ import onsite.app.mock.InterviewPages;
 import onsite.app.mock.InterviewerPages;
 import onsite.app.mock.MockContext;
 import onsite.app.mock.MockPages;
-import onsite.app.mock.SessionActions;
-import onsite.app.mock.SessionCodeRoutes;
-import onsite.app.models.AnswerCommentRoutes;
+import onsite.app.mock.RoundActionRoutes;
+import onsite.app.mock.RoundCodeRoutes;
+import onsite.app.models.LlmFeedbackRoutes;
 import onsite.app.negotiation.CounterOfferPages;
 import onsite.app.negotiation.NegotiationPages;
 import onsite.app.offers.OfferPages;
 import onsite.app.offers.PayPages;
+import onsite.app.plan.OnboardingPages;
 import onsite.app.plan.PlanPages;
 import onsite.app.plan.StudyPlanService;
 import onsite.app.plan.TodayPages;
 import onsite.app.plan.TodaysList;
-import onsite.app.plan.WelcomePages;
-import onsite.app.progress.LoopReadiness;
+import onsite.app.progress.InterviewLoopReadiness;
 import onsite.app.progress.ProgressPages;
 import onsite.app.setup.BackupPages;
 import onsite.app.setup.ExportPages;
-import onsite.app.setup.ModelHub;
+import onsite.app.setup.ModelDownloader;
 import onsite.app.setup.SandboxPages;
 import onsite.app.setup.SetupPages;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.system.CachePatternPages;
-import onsite.app.system.LiveSystems;
+import onsite.app.system.LiveSystemRegistry;
 import onsite.app.system.SystemPages;
 import onsite.app.web.AssetPages;
 import onsite.app.web.ErrorPage;
@@ -57,18 +57,18 @@ public final class PageRoutes implements Routes, ErrorPage {
     /// @param home the data folder
     PageRoutes(
             AppContext app,
-            PerPersonCache<LoopReadiness> readiness,
+            PerPersonCache<InterviewLoopReadiness> readiness,
             PerPersonCache<StudyPlanService> plans,
             PerPersonCache<TodaysList> lists,
             MockContext mocks,
-            LiveSystems systems,
+            LiveSystemRegistry systems,
             SharedProgramRunner shared,
             Path home,
-            ModelHub hub,
+            ModelDownloader hub,
             Function<Context, Html> assigned) {
         this.app = app;
         parts = List.of(
-                new WelcomePages(app, plans, assigned),
+                new OnboardingPages(app, plans, assigned),
                 new TodayPages(app, plans, lists, assigned, shared::whenOpen),
                 new PlanPages(app, plans, lists),
                 new ListPages(app, systems::runningSlug),
@@ -79,8 +79,8 @@ public final class PageRoutes implements Routes, ErrorPage {
                 new SystemPages(app, systems),
                 new CachePatternPages(app, systems),
                 new InterviewPages(mocks),
-                new SessionActions(mocks),
-                new SessionCodeRoutes(mocks),
+                new RoundActionRoutes(mocks),
+                new RoundCodeRoutes(mocks),
                 new MockPages(mocks),
                 new InterviewerPages(mocks),
                 new NegotiationPages(app),
@@ -93,7 +93,7 @@ public final class PageRoutes implements Routes, ErrorPage {
                 new PayPages(app),
                 new SetupPages(app, shared::environment, home, hub),
                 new SandboxPages(shared.waiver()),
-                new AnswerCommentRoutes(app.ownModel(), app.templates()),
+                new LlmFeedbackRoutes(app.ownModel(), app.templates()),
                 new ExportPages(app),
                 new BackupPages(app),
                 new AssetPages(app.templates()::assets));

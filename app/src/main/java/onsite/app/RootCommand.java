@@ -15,8 +15,8 @@ import onsite.app.cards.CardsExportCommand;
 import onsite.app.cards.CardsImportCommand;
 import onsite.app.career.ImportApplicationsCommand;
 import onsite.app.codereview.ListReviewsCommand;
+import onsite.app.coding.GenerateTestsCommand;
 import onsite.app.coding.JudgeCommand;
-import onsite.app.coding.PrepareCommand;
 import onsite.app.coding.ProblemsCommand;
 import onsite.app.coding.StartCommand;
 import onsite.app.coding.WatchCommand;
@@ -32,9 +32,8 @@ import onsite.app.lab.MaelstromCommand;
 import onsite.app.offers.CompareOffersCommand;
 import onsite.app.plan.PlanCommand;
 import onsite.app.plan.TodayCommand;
-import onsite.app.progress.MemoryReplayCommand;
+import onsite.app.progress.FsrsReplayCommand;
 import onsite.app.progress.StatsCommand;
-import onsite.app.setup.AddressCommand;
 import onsite.app.setup.BackupCommand;
 import onsite.app.setup.DoctorCommand;
 import onsite.app.setup.ExportCommand;
@@ -42,7 +41,8 @@ import onsite.app.setup.ImportCommand;
 import onsite.app.setup.ModelsCommand;
 import onsite.app.setup.RecoverCommand;
 import onsite.app.setup.RestoreCommand;
-import onsite.app.system.EnginesCommand;
+import onsite.app.setup.ServerUrlCommand;
+import onsite.app.system.BackingServicesCommand;
 import onsite.app.system.SystemListCommand;
 import onsite.app.system.SystemRunCommand;
 import onsite.app.systemdesign.SimulateCommand;
@@ -113,43 +113,43 @@ public final class RootCommand implements Callable<Integer> {
     }
 
     private static void addCommands(CommandLine line, CommandContext context) {
-        var content = CommandGroup.of(
+        var content = ParentCommand.of(
                         "content",
                         "For authors: creates and checks problems.",
                         "Use ./onsite content check, new, table or ask.")
-                .addSubcommand(new ContentCheckCommand(context, new TemporaryServerPageChecker(context)))
+                .addSubcommand(new ContentCheckCommand(context, new ExercisePageSmokeCheck(context)))
                 .addSubcommand(new ContentNewCommand(context))
                 .addSubcommand(new ContentTableCommand(context))
-                .addSubcommand(new AskCommand(context))
+                .addSubcommand(new AskInterviewerCommand(context))
                 .addSubcommand(new ListReviewsCommand(context));
         var cards = new CommandLine(new CardsCommand(context))
                 .addSubcommand(new CardsExportCommand(context))
                 .addSubcommand(new CardsImportCommand(context))
                 .addSubcommand(new CardsCheckCommand(context));
         var models = new CommandLine(new ModelsCommand(context)).addSubcommand(new ModelsCommand.Fetch(context));
-        var memory = CommandGroup.of("memory", "Shows how the memory model works.", "Use ./onsite memory replay.")
-                .addSubcommand(new MemoryReplayCommand(context));
-        var system = CommandGroup.of(
+        var memory = ParentCommand.of("memory", "Shows how the memory model works.", "Use ./onsite memory replay.")
+                .addSubcommand(new FsrsReplayCommand(context));
+        var system = ParentCommand.of(
                         "system",
                         "Runs systems that you can load and break.",
                         "Use ./onsite system list, run or engines.")
                 .addSubcommand(new SystemListCommand(context))
                 .addSubcommand(new SystemRunCommand(context, System.in))
-                .addSubcommand(new EnginesCommand(context));
-        var offers = CommandGroup.of("offers", "Compares job offers.", "Use ./onsite offers compare FILE….")
+                .addSubcommand(new BackingServicesCommand(context));
+        var offers = ParentCommand.of("offers", "Compares job offers.", "Use ./onsite offers compare FILE….")
                 .addSubcommand(new CompareOffersCommand(context.terminal(), context.clock()));
-        var history = CommandGroup.of(
+        var history = ParentCommand.of(
                         "history",
                         "Checks what concurrent clients saw.",
                         "Use ./onsite history check --model MODEL FILE.")
                 .addSubcommand(new HistoryCheckCommand(context.terminal(), context.clock()));
-        var design = CommandGroup.of("design", "Simulates system designs.", "Use ./onsite design simulate FILE.")
+        var design = ParentCommand.of("design", "Simulates system designs.", "Use ./onsite design simulate FILE.")
                 .addSubcommand(new SimulateCommand(context.terminal()));
         line.addSubcommand(new JudgeCommand(context))
                 .addSubcommand(new ProblemsCommand(context))
                 .addSubcommand(new StartCommand(context))
                 .addSubcommand(new WatchCommand(context))
-                .addSubcommand(new PrepareCommand(context))
+                .addSubcommand(new GenerateTestsCommand(context))
                 .addSubcommand(new AssistantCommand(context))
                 .addSubcommand(content)
                 .addSubcommand(cards)
@@ -166,7 +166,7 @@ public final class RootCommand implements Callable<Integer> {
                 .addSubcommand(history)
                 .addSubcommand(new WorkerCommand(context))
                 .addSubcommand(new DoctorCommand(context))
-                .addSubcommand(new AddressCommand(context))
+                .addSubcommand(new ServerUrlCommand(context))
                 .addSubcommand(new InviteCommand(context))
                 .addSubcommand(models)
                 .addSubcommand(new ImportApplicationsCommand(context, context.keyboard()))
@@ -178,7 +178,7 @@ public final class RootCommand implements Callable<Integer> {
     }
 
     private static CommandLine lab(CommandContext context) {
-        return CommandGroup.of(
+        return ParentCommand.of(
                         "lab",
                         "Tests your code on simulated servers, with injected failures.",
                         "Use ./onsite lab list, replay, play, run or record.")
@@ -190,7 +190,7 @@ public final class RootCommand implements Callable<Integer> {
     }
 
     private static CommandLine drill(CommandContext context) {
-        CommandLine drill = CommandGroup.of(
+        CommandLine drill = ParentCommand.of(
                 "drill",
                 "Puts you on call for a shop in which something breaks.",
                 "Use ./onsite drill list, start, status, do, pin, tell or stop.");

@@ -21,22 +21,22 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import onsite.app.command.CommandContext;
 import onsite.app.context.PerPersonCache;
-import onsite.app.mock.LiveRooms;
 import onsite.app.mock.LocalNetworkSharing;
+import onsite.app.mock.RoomPresenceRegistry;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.speaking.Recordings;
+import onsite.app.speaking.AudioBuffers;
 import onsite.app.store.DataFolder;
 import onsite.app.store.Store;
 import onsite.app.submissions.JudgingMetrics;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.submissions.SubmissionService;
-import onsite.app.system.LiveSystems;
+import onsite.app.system.LiveSystemRegistry;
 import onsite.app.web.AccessToken;
 import onsite.app.web.Assets;
-import onsite.app.web.Site;
+import onsite.app.web.RouteTable;
 import onsite.app.web.Templates;
 import onsite.app.web.WebServer;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.snapshot.ReloadingCache;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,12 +105,12 @@ final class Server implements AutoCloseable {
         Deployment.Judging judging = deployment.judging(
                 store, id -> context.grader(id, content.get(), shared), shared, new JudgingMetrics(registry));
         SubmissionService submissions = judging.submissions();
-        var systems = new LiveSystems(home.directory().resolve("systems/watched"));
-        var recordings = new Recordings(home.directory(), context.clock());
+        var systems = new LiveSystemRegistry(home.directory().resolve("systems/watched"));
+        var recordings = new AudioBuffers(home.directory(), context.clock());
         var shops = deployment.shops(shared, home.directory().resolve("shops"));
-        var live = new LiveRooms(store.signals());
+        var live = new RoomPresenceRegistry(store.signals());
         var network = new LocalNetworkSharing(context.environment());
-        var siteFactory = new SiteFactory(
+        var siteFactory = new RouteTableFactory(
                 context,
                 home,
                 store,
@@ -131,9 +131,9 @@ final class Server implements AutoCloseable {
                 random);
         PerPersonCache<PracticeHistory> practice = siteFactory.practice(content.get());
         var reading = deployment.preload(practice);
-        Site site = siteFactory.site(content.get(), practice);
-        Optional<Supplier<Site>> latest = templates.map(_ -> new ReloadingCache<>(context.content(), () -> {
-            Content now = read(context);
+        RouteTable site = siteFactory.site(content.get(), practice);
+        Optional<Supplier<RouteTable>> latest = templates.map(_ -> new ReloadingCache<>(context.content(), () -> {
+            LoadedContent now = read(context);
             content.set(now);
             return siteFactory.site(now, siteFactory.practice(now));
         }));
@@ -151,7 +151,7 @@ final class Server implements AutoCloseable {
                     shared::close,
                     store::close,
                     garbage::close);
-            var training = BackgroundTraining.ifDue(() -> submissions.underWay() > 0);
+            var training = BackgroundAotTraining.ifDue(() -> submissions.underWay() > 0);
             Duration headStart = training.isPresent() ? UNTRAINED_HEAD_START : HEAD_START;
             var _ = reading.thenRun(() -> shared.openAfter(headStart));
             // Any earlier, the program runner could block on a cache that the training builds slowly.
@@ -168,12 +168,12 @@ final class Server implements AutoCloseable {
     }
 
     private static Store openStore(Deployment deployment) {
-        SqliteLibrary.unpack();
+        SqliteNativeLibrary.unpack();
         return deployment.openStore();
     }
 
     /// Loads the content while the store is opening. Closes the store if loading fails.
-    private static Content read(CommandContext context, Future<Store> opening) {
+    private static LoadedContent read(CommandContext context, Future<Store> opening) {
         try {
             return read(context);
         } catch (RuntimeException e) {
@@ -182,8 +182,8 @@ final class Server implements AutoCloseable {
         }
     }
 
-    private static Content read(CommandContext context) {
-        Content content = context.loadContent();
+    private static LoadedContent read(CommandContext context) {
+        LoadedContent content = context.loadContent();
         content.diagnostics().forEach(diagnostic -> log.warn("left out: {}", diagnostic));
         return content;
     }

@@ -39,7 +39,7 @@ final class ServerLauncher {
                         "shutdown"));
         server.startupMessage().forEach(context.terminal().out()::println);
         if (group.isEmpty()) { // a group's heap can be so large that people would notice the pause
-            IdleCollector.watch();
+            IdleGarbageCollector.watch();
         }
         try {
             ended.await();

@@ -1,7 +1,7 @@
 /// The entry point, and the manual dependency wiring. Only its own tests import this package.
 ///
 /// [RootCommand] lists the commands, [Server] starts the web app, [PageRoutes] and [ApiRoutes] list the routes, and
-/// [Features] lists the exercise types.
+/// [FeatureRegistry] lists the exercise types.
 @NullMarked
 package onsite.app;
 

@@ -29,7 +29,7 @@ function includes(one, other) {
 
 /**
  * @param name the key of these drafts in the browser's storage
- * @param languages the starter code and draft of each, as `EditorCode` writes them
+ * @param languages the starter code and draft of each, as `InitialEditorCode` writes them
  * @param sourceBytesMax the size of the longest code that the server saves
  * @param url returns the address of a language's draft
  * @param fields returns what a save needs besides the text

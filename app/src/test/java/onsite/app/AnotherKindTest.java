@@ -27,18 +27,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.command.CommandContext;
-import onsite.app.lifecycle.TypeFeature;
+import onsite.app.lifecycle.ExerciseTypeFeature;
 import onsite.app.mock.MockSessionService;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundScorer;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.terminal.Terminal;
 import onsite.app.toy.ToyType;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.mock.LoopRequest;
@@ -90,7 +90,7 @@ class AnotherKindTest {
                     Submission.of(GREETING.slug(), Language.PYTHON, "print('hey')")
                             .files(),
                     Optional.empty());
-            store.submissions().accept(Person.LOCAL, interrupted, submission, new TestScope.All(), Instant.now());
+            store.submissions().accept(PersonId.LOCAL, interrupted, submission, new TestScope.All(), Instant.now());
         }
         CommandContext usual = ServerTest.surroundings(home, System.err);
         context = new CommandContext(
@@ -100,7 +100,7 @@ class AnotherKindTest {
                 content,
                 Optional.empty(),
                 usual.clock(),
-                Stream.concat(Features.ALL.stream(), Stream.of(new TypeFeature<>(new ToyType())))
+                Stream.concat(FeatureRegistry.ALL.stream(), Stream.of(new ExerciseTypeFeature<>(new ToyType())))
                         .toList());
         server = Server.start(context, 0);
         api = new ApiClient(server.address());
@@ -181,7 +181,7 @@ class AnotherKindTest {
 
     @Test
     void aMockRoundAsksIt() throws Exception {
-        Content content = context.loadContent();
+        LoadedContent content = context.loadContent();
         try (Store store = store()) {
             PracticeHistory practice = context.practice(content, store.journal());
             var company = content.interview().companies().values().iterator().next();

@@ -35,8 +35,8 @@ import onsite.app.command.CommandContext;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.ProgramRunnerSettings;
 import onsite.workshop.sandbox.Sandbox;
+import onsite.workshop.sandbox.SandboxSelector;
 import onsite.workshop.sandbox.SandboxSpec;
-import onsite.workshop.sandbox.Sandboxes;
 import org.junit.jupiter.api.Test;
 
 /// The arrows between the rooms.
@@ -380,7 +380,7 @@ class ArrowsTest {
                 .callMethod(Sandbox.class, "start", SandboxSpec.class, Optional.class)
                 .orShould()
                 .dependOnClassesThat()
-                .haveFullyQualifiedName(Sandboxes.class.getName())
+                .haveFullyQualifiedName(SandboxSelector.class.getName())
                 .check(ALL);
         noClasses()
                 .that()

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.mock.Clarifications;
+import onsite.app.mock.ClarifyingQuestions;
 import onsite.app.systemdesign.DesignMessageMatcher;
 import onsite.catalog.Catalog;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.design.DesignInterviewCatalog;
-import onsite.design.HiddenFact;
+import onsite.design.HiddenRequirement;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Slug;
 import onsite.listening.questions.KeywordMatcher;
-import onsite.listening.questions.StatementQuotes;
+import onsite.listening.questions.StatementSentenceAnswers;
 
 /// A question in somebody's own words, and what answers it.
 ///
@@ -39,7 +39,7 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
             List.of("asked-held-out.tsv", "mock/typed-questions-held-out.tsv", "asked-in-voices.tsv");
 
     /// Those that are about an exercise in this content.
-    static List<Asked> read(Content content, List<String> files) {
+    static List<Asked> read(LoadedContent content, List<String> files) {
         DesignInterviewCatalog designs = DesignInterviewCatalog.read(content.root());
         return files.stream()
                 .flatMap(Asked::lines)
@@ -59,15 +59,15 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
     private static Optional<Asked> of(String[] line, Catalog catalog, DesignInterviewCatalog designs) {
         var slug = new Slug(line[0].replace("design:", ""));
         if (!line[0].startsWith("design:")) {
-            return catalog.problem(slug).map(it -> of(line, Clarifications.of(it), List.of()));
+            return catalog.problem(slug).map(it -> of(line, ClarifyingQuestions.of(it), List.of()));
         }
         return Optional.ofNullable(designs.interviews().get(slug))
-                .map(design -> AskCommand.after(design, List.of()))
+                .map(design -> AskInterviewerCommand.after(design, List.of()))
                 .map(now -> of(
                         line,
                         DesignMessageMatcher.questions(now, true),
                         now.interview().facts(now.level()).stream()
-                                .map(HiddenFact::id)
+                                .map(HiddenRequirement::id)
                                 .toList()));
     }
 
@@ -89,7 +89,7 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
                     .filter(each ->
                             each.getValue().answer().replaceAll("[`*]", "").contains(words.replace("*", "")))
                     .map(Map.Entry::getKey)
-                    .filter(StatementQuotes::isQuote);
+                    .filter(StatementSentenceAnswers::isQuote);
         }
         return Stream.of(
                 answer.equals("constraints")

@@ -38,7 +38,7 @@ class BareCatalogTest {
                         folder.resolve("content"),
                         Optional.empty(),
                         Clock.systemUTC(),
-                        Features.ALL),
+                        FeatureRegistry.ALL),
                 0);
     }
 

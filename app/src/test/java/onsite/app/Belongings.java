@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.store.AuthToken;
-import onsite.app.store.ConversationLog;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
+import onsite.app.store.SessionEventLog;
 import onsite.app.store.SubmissionId;
 import onsite.app.store.Transcript;
 import onsite.exercise.ExerciseId;
@@ -187,10 +187,11 @@ final class Belongings {
         var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
         var ended = Map.of("type", "end", "second", "0", "why", "broken", "text", PRIVATE);
         var journal = group.store().journal(member.person());
-        journal.conversations(EntryKind.SHIFT)
-                .begin(new ConversationLog.StoredConversation(
-                        shift, List.of(new ConversationLog.SessionEvent(begun, Instant.now()))));
-        journal.conversations(EntryKind.SHIFT).say(shift, 1, new ConversationLog.SessionEvent(ended, Instant.now()));
+        journal.sessionEvents(JournalEntryKind.SHIFT)
+                .begin(new SessionEventLog.StoredSession(
+                        shift, List.of(new SessionEventLog.StoredEvent(begun, Instant.now()))));
+        journal.sessionEvents(JournalEntryKind.SHIFT)
+                .appendAt(shift, 1, new SessionEventLog.StoredEvent(ended, Instant.now()));
         own("/capacity/{slug}/{id}", "/capacity/third-server/" + shift);
     }
 

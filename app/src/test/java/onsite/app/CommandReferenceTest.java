@@ -53,7 +53,7 @@ class CommandReferenceTest {
                 .filter(command -> !command.getCommandSpec().usageMessage().hidden())
                 .sorted(Comparator.comparing(CommandLine::getCommandName))
                 .flatMap(command -> Stream.concat(Stream.of(command), commandsBelow(command)))
-                .filter(command -> !(command.getCommand() instanceof CommandGroup));
+                .filter(command -> !(command.getCommand() instanceof ParentCommand));
     }
 
     private static String entry(CommandLine command) {

@@ -42,7 +42,7 @@ class DesignPagesTest {
                 TestContent.FEW,
                 Optional.empty(),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
         server = Server.start(context, 0);
         api = new ApiClient(server);
     }

@@ -12,14 +12,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.command.CommandContext;
-import onsite.app.store.ConversationLog;
-import onsite.app.store.EntryKind;
-import onsite.app.store.Person;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.PersonId;
+import onsite.app.store.SessionEventLog;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.terminal.Terminal;
 import onsite.incident.drill.DrillCatalog;
-import onsite.incident.drill.Signal;
+import onsite.incident.drill.IncidentSignal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +47,7 @@ class DrillTest {
                 TestContent.FEW,
                 Optional.empty(),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
     }
 
     @BeforeEach
@@ -95,12 +95,12 @@ class DrillTest {
                 Map.of("type", "no-such-type", "second", "-4"),
                 Map.of("type", "seconds", "second", "60", "text", "buy=6/0/0;".repeat(20)));
         try (Store store = Store.open(surroundings().home().database())) {
-            store.journal(Person.LOCAL)
-                    .conversations(EntryKind.SHIFT)
-                    .begin(new ConversationLog.StoredConversation(
+            store.journal(PersonId.LOCAL)
+                    .sessionEvents(JournalEntryKind.SHIFT)
+                    .begin(new SessionEventLog.StoredSession(
                             id,
                             entries.stream()
-                                    .map(fields -> new ConversationLog.SessionEvent(fields, Instant.now()))
+                                    .map(fields -> new SessionEventLog.StoredEvent(fields, Instant.now()))
                                     .toList()));
         }
         return DRILL + "/" + id.text();
@@ -149,10 +149,11 @@ class DrillTest {
     @Test
     void aConversationIsAMockRoundWhoseResultWaitsForAGuess() throws Exception {
         String room = post(post("/mocks/single", Map.of("type", "incident")), Map.of());
-        Signal decisive = DrillCatalog.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
-                .filter(Signal::decides)
-                .findFirst()
-                .orElseThrow();
+        IncidentSignal decisive =
+                DrillCatalog.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
+                        .filter(IncidentSignal::decides)
+                        .findFirst()
+                        .orElseThrow();
         post(room + "/talk/say", Map.of("text", decisive.asks().getFirst().toLowerCase(Locale.ROOT)));
         post(room + "/talk/say", Map.of("text", "I'd take out orders 2."));
         post(room + "/talk/do", Map.of("words", "set key of orders to", "amount", "7"));

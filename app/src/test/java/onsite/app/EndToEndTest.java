@@ -63,7 +63,7 @@ class EndToEndTest {
                 CONTENT,
                 Optional.of(TestContent.snapshot()),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
         server = Server.start(context, 0);
         api = new ApiClient(server);
         workshop = context.runnerForOneSubmission(Language.PYTHON);

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.command.CommandContext;
-import onsite.app.lifecycle.TypeFeature;
+import onsite.app.lifecycle.ExerciseTypeFeature;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
@@ -34,11 +34,11 @@ import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.HintLog;
-import onsite.app.store.Person;
+import onsite.app.store.MockEventLog;
+import onsite.app.store.MockEventLog.Kind;
+import onsite.app.store.PersonId;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
-import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
@@ -46,8 +46,8 @@ import onsite.app.terminal.Terminal;
 import onsite.app.terminal.TerminalColors;
 import onsite.app.toy.ToyType;
 import onsite.app.web.Html;
-import onsite.catalog.snapshot.Content;
-import onsite.coach.loop.Discipline;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Exercise;
@@ -155,7 +155,7 @@ final class ExerciseContractTest {
     private static List<ExerciseCollection> registered;
     private static ExerciseRegistry exercises;
     private static CommandContext context;
-    private static Content content;
+    private static LoadedContent content;
     private static Server server;
     private static ApiClient api;
     private static Store elsewhere;
@@ -170,7 +170,7 @@ final class ExerciseContractTest {
                 writeContent(home.resolve("content")),
                 usual.snapshot(),
                 clock,
-                Stream.concat(Features.ALL.stream(), Stream.of(new TypeFeature<>(new ToyType())))
+                Stream.concat(FeatureRegistry.ALL.stream(), Stream.of(new ExerciseTypeFeature<>(new ToyType())))
                         .toList());
         server = Server.start(context, 0);
         api = new ApiClient(server);
@@ -223,7 +223,7 @@ final class ExerciseContractTest {
         }
     }
 
-    /// Only a type with a `CodeTask` has its own submission pages. Problems use the general ones.
+    /// Only a type with a `EditorAdapter` has its own submission pages. Problems use the general ones.
     @Test
     void everyTypeWithAnEditorHasACase() {
         Stream<String> kinds = registered.stream()
@@ -231,7 +231,7 @@ final class ExerciseContractTest {
                 .map(ExerciseCollection::kind);
 
         assertThat(Stream.of(Type.values()).map(type -> type.original().kind()))
-                .as("Every type with a CodeTask needs a constant in ExerciseContractTest.Type")
+                .as("Every type with a EditorAdapter needs a constant in ExerciseContractTest.Type")
                 .containsExactlyInAnyOrderElementsOf(kinds.toList());
     }
 
@@ -239,14 +239,14 @@ final class ExerciseContractTest {
     @Order(1)
     void progressCountsAQuestionFromAnUngradedRound() throws Exception {
         ExerciseId question = ExerciseId.question(new Slug("led-a-project"));
-        assertThat(chance(get("/progress"), Discipline.BEHAVIORAL)).contains("Not tried yet");
+        assertThat(chance(get("/progress"), InterviewSkillArea.BEHAVIORAL)).contains("Not tried yet");
 
         SessionId round = startRound(RoundType.BEHAVIORAL, question);
         post(address(round) + "/notes", Map.of("item", "0", "text", "I led our move to a new database."));
         assertThat(endRound(round)).isEqualTo("Not graded");
 
         assertThat(isListedAsDone(question)).isTrue();
-        assertTried(Discipline.BEHAVIORAL);
+        assertTried(InterviewSkillArea.BEHAVIORAL);
     }
 
     @ParameterizedTest
@@ -261,7 +261,7 @@ final class ExerciseContractTest {
 
         solve(exercise);
         assertThat(isListedAsDone(exercise)).isTrue();
-        assertTried(Discipline.of(type.round));
+        assertTried(InterviewSkillArea.of(type.round));
     }
 
     @ParameterizedTest
@@ -523,11 +523,11 @@ final class ExerciseContractTest {
                 .anyMatch(item -> item.contains("Done"));
     }
 
-    private static String chance(String progress, Discipline discipline) {
+    private static String chance(String progress, InterviewSkillArea discipline) {
         return first(">" + discipline.label() + "</a> <small>(.*?)</li>", progress);
     }
 
-    private static void assertTried(Discipline discipline) throws Exception {
+    private static void assertTried(InterviewSkillArea discipline) throws Exception {
         String progress = get("/progress");
         assertThat(chance(progress, discipline)).doesNotContain("Not tried yet");
         assertThat(first("id=\"ready\">(.*?)</h1>", progress).replace("&#39;", "'"))
@@ -579,7 +579,7 @@ final class ExerciseContractTest {
         Store store = server.store();
         // In one transaction, so that the server never finds it waiting for a judge.
         store.inTransaction(() -> {
-            store.submissions().accept(Person.LOCAL, submission, code, new TestScope.All(), clock.instant());
+            store.submissions().accept(PersonId.LOCAL, submission, code, new TestScope.All(), clock.instant());
             store.submissions().judged(submission, judgement, clock.instant());
         });
         return submission;
@@ -603,7 +603,7 @@ final class ExerciseContractTest {
         }
     }
 
-    private static SessionLog rounds() {
+    private static MockEventLog rounds() {
         return server.store().journal().sessions();
     }
 

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import onsite.app.store.ConversationLog.SessionEvent;
-import onsite.app.store.ConversationLog.StoredConversation;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.SessionEventLog.StoredEvent;
+import onsite.app.store.SessionEventLog.StoredSession;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import org.junit.jupiter.api.Tag;
@@ -36,10 +36,10 @@ final class KataReviewTest {
 
     private void begin(String... programs) {
         Instant now = Instant.now();
-        var said = new ArrayList<>(List.of(new SessionEvent(Map.of("do", "begin", "slug", "threads"), now)));
+        var said = new ArrayList<>(List.of(new StoredEvent(Map.of("do", "begin", "slug", "threads"), now)));
         for (String source : programs) {
             String flaw = source.equals(RIGHT) ? "none" : "wrong";
-            said.add(new SessionEvent(
+            said.add(new StoredEvent(
                     Map.of(
                             "do",
                             "program",
@@ -54,7 +54,7 @@ final class KataReviewTest {
                     now));
         }
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            store.journal().conversations(EntryKind.CODE_REVIEW).begin(new StoredConversation(ID, said));
+            store.journal().sessionEvents(JournalEntryKind.CODE_REVIEW).begin(new StoredSession(ID, said));
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import onsite.app.text.JudgementJson;
 import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
-import onsite.catalog.ProblemLinks;
+import onsite.catalog.ProblemReferenceCheck;
 import onsite.exercise.Judgement;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -128,7 +128,7 @@ class KnownTaskTest {
         copy(directory, "first", "aliases: [LeetCode 1]");
         copy(directory, "second", "aliases: [LeetCode 1]\nfollowUpTo: third");
 
-        assertThat(ProblemLinks.mistakes(Catalog.read(directory)))
+        assertThat(ProblemReferenceCheck.mistakes(Catalog.read(directory)))
                 .extracting(Diagnostic::message)
                 .containsExactlyInAnyOrder(
                         "LeetCode 1 is also an alias of first: move one to similarTo",

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.workshop.sandbox.HostPrograms;
+import onsite.workshop.sandbox.ExecutableFinder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -216,7 +216,7 @@ class LauncherTest {
 
     @Test
     void aSecondLauncherLeavesTheTrainingToTheFirst() throws Exception {
-        assumeTrue(HostPrograms.find("flock").isPresent(), "needs flock");
+        assumeTrue(ExecutableFinder.find("flock").isPresent(), "needs flock");
         packWithSlowTraining();
         Trainer trainer = trainInBackground();
 

@@ -15,9 +15,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.command.CommandContext;
-import onsite.app.store.ConversationLog;
-import onsite.app.store.EntryKind;
 import onsite.app.store.ExportArchive;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.SessionEventLog;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import org.junit.jupiter.api.AfterAll;
@@ -185,10 +185,11 @@ class NegotiationPagesTest {
             new ExportArchive(to, to.journal(), _ -> Optional.empty())
                     .read(new ByteArrayInputStream(out.toByteArray()), "export.json");
 
-            assertThat(to.journal().conversations(EntryKind.NEGOTIATION).latest(5))
+            assertThat(to.journal().sessionEvents(JournalEntryKind.NEGOTIATION).latest(5))
                     .isNotEmpty()
-                    .isEqualTo(
-                            from.journal().conversations(EntryKind.NEGOTIATION).latest(5));
+                    .isEqualTo(from.journal()
+                            .sessionEvents(JournalEntryKind.NEGOTIATION)
+                            .latest(5));
         }
     }
 
@@ -282,15 +283,15 @@ class NegotiationPagesTest {
     @Test
     void aCallThatAnOlderVersionSavedKeepsItsNumbers() throws Exception {
         var id = SubmissionId.next(Instant.EPOCH, new Random(1));
-        List<ConversationLog.SessionEvent> said = Stream.of(
+        List<SessionEventLog.StoredEvent> said = Stream.of(
                         Map.of("company", "Old", "base", "85.000", "bonus", "0.5", "seed", "1"),
                         Map.of("say", "base", "amount", "86.000"))
-                .map(fields -> new ConversationLog.SessionEvent(fields, Instant.EPOCH))
+                .map(fields -> new SessionEventLog.StoredEvent(fields, Instant.EPOCH))
                 .toList();
         try (Store store = Store.open(context.home().database())) {
             store.journal()
-                    .conversations(EntryKind.NEGOTIATION)
-                    .begin(new ConversationLog.StoredConversation(id, said));
+                    .sessionEvents(JournalEntryKind.NEGOTIATION)
+                    .begin(new SessionEventLog.StoredSession(id, said));
         }
 
         assertThat(api.get("/negotiation/" + id.text()).body())

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import onsite.app.RecordedCandidate.MovedClock;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -441,15 +441,15 @@ class OffersTest {
         try (Store store = Store.open(
                 RecordedPractice.surroundings(home, clock, System.out).home().database())) {
             store.journal()
-                    .entries(EntryKind.OFFER)
+                    .entries(JournalEntryKind.OFFER)
                     .put(
                             "0".repeat(26),
-                            new EntryKind.Fields(
+                            new JournalEntryKind.Fields(
                                     Map.of("company", "Old", "base", "100.000", "bonus", "0.5", "sign-on-1", "€400")),
                             clock.instant());
             store.journal()
-                    .entries(EntryKind.WISHES)
-                    .put(new EntryKind.Fields(Map.of("limit", "120.000")), clock.instant());
+                    .entries(JournalEntryKind.WISHES)
+                    .put(new JournalEntryKind.Fields(Map.of("limit", "120.000")), clock.instant());
         }
 
         assertThat(offers())

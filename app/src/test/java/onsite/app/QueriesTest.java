@@ -11,9 +11,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import onsite.app.command.CommandContext;
-import onsite.app.store.EntryKind;
+import onsite.app.store.CustomExercise;
 import onsite.app.store.Journal;
-import onsite.app.store.OwnExercise;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.coach.memory.Rating;
@@ -53,8 +53,8 @@ class QueriesTest {
     }
 
     private static void practice(Journal journal, String id, Instant at) {
-        journal.entries(EntryKind.OWN_EXERCISE)
-                .put(id, new OwnExercise(id, "Elsewhere " + id, "", "", Difficulty.EASY, 20, at), at);
+        journal.entries(JournalEntryKind.OWN_EXERCISE)
+                .put(id, new CustomExercise(id, "Elsewhere " + id, "", "", Difficulty.EASY, 20, at), at);
         journal.done().add(PracticeEntry.rated(ExerciseId.own(id), Rating.GOOD, Duration.ofMinutes(20), at));
     }
 

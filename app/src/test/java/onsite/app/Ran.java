@@ -33,7 +33,7 @@ public record Ran(int exit, String out, String err) {
                 false,
                 false,
                 environment);
-        var context = new CommandContext(terminal, environment, home, content, snapshot, clock, Features.ALL);
+        var context = new CommandContext(terminal, environment, home, content, snapshot, clock, FeatureRegistry.ALL);
         int exit = FastPathLauncher.run(context, port, words);
         return new Ran(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

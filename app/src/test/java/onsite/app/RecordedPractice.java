@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import onsite.app.command.CommandContext;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import onsite.app.terminal.Terminal;
 import onsite.coach.memory.ReviewState;
@@ -69,7 +69,7 @@ final class RecordedPractice {
                 CONTENT,
                 Optional.empty(),
                 clock,
-                Features.ALL);
+                FeatureRegistry.ALL);
     }
 
     /// Runs a command at [#MOMENT], and returns what it printed.
@@ -111,7 +111,7 @@ final class RecordedPractice {
         var content = context.loadContent();
         try (Store store = Store.open(context.home().database())) {
             LocalDate started = store.journal()
-                    .entries(EntryKind.TARGET)
+                    .entries(JournalEntryKind.TARGET)
                     .only()
                     .orElseThrow()
                     .startedOn();

@@ -140,7 +140,7 @@ record RecordedVersion(int format) {
                 content,
                 Optional.empty(),
                 MORNING,
-                Features.ALL);
+                FeatureRegistry.ALL);
     }
 
     /// What a reader sees of a page, and what is in its forms. Short names of months, so that a

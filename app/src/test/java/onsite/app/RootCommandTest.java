@@ -146,7 +146,7 @@ class RootCommandTest {
                 CONTENT,
                 Optional.empty(),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
 
         RootCommand.run(
                 context, port -> 0, "judge", packaged("wrong_answer", ".py").toString());
@@ -343,7 +343,7 @@ class RootCommandTest {
                 CONTENT,
                 Optional.empty(),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
         Thread watching =
                 Thread.ofPlatform().start(() -> RootCommand.run(context, port -> 0, "watch", folder.toString()));
         try {
@@ -371,7 +371,7 @@ class RootCommandTest {
                 CONTENT,
                 Optional.empty(),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
         Thread watching = Thread.ofPlatform()
                 .start(() -> RootCommand.run(context, port -> 0, "watch", "--problem", "two-sum", file.toString()));
         try {

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Random;
 import onsite.app.coding.Judgements;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.Language;
@@ -69,7 +69,7 @@ class RudeClientsTest {
             for (int i = 0; i < SUBMISSIONS; i++) {
                 SubmissionId id = SubmissionId.next(now, random);
                 var submission = Submission.of(new Slug("two-sum"), Language.JAVA, source);
-                store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), now);
+                store.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), now);
                 store.submissions().judged(id, Judgements.accepted(), now);
             }
         }

@@ -59,7 +59,7 @@ class ServerTest {
                 TestContent.FEW,
                 Optional.of(home.resolve("content.snapshot")),
                 Clock.systemUTC(),
-                Features.ALL);
+                FeatureRegistry.ALL);
     }
 
     @BeforeAll

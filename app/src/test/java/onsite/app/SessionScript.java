@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.store.ConversationLog.SessionEvent;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.SessionEventLog.StoredEvent;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.ExerciseId;
 import onsite.incident.drill.DrillCatalog;
@@ -21,7 +21,7 @@ import onsite.incident.drill.DrillCatalog;
 /// How [SessionContractTest] goes through one type of timed session, on its cheapest exercise.
 @SuppressWarnings("ImmutableEnumChecker") // its maps and entry kinds never change
 enum SessionScript {
-    CODE_REVIEW("reviews:threads", EntryKind.CODE_REVIEW, Map.of("language", "java"), "4 of ", "") {
+    CODE_REVIEW("reviews:threads", JournalEntryKind.CODE_REVIEW, Map.of("language", "java"), "4 of ", "") {
         /// Three answers earn a vote. The form for an answer would run the program.
         @Override
         void work(Candidate candidate, String room) throws Exception {
@@ -47,7 +47,7 @@ enum SessionScript {
 
     SYSTEM_DESIGN(
             "design:url-shortener",
-            EntryKind.DESIGN_INTERVIEW,
+            JournalEntryKind.DESIGN_INTERVIEW,
             Map.of("level", "junior"),
             "Size the system",
             "/guess") {
@@ -73,7 +73,7 @@ enum SessionScript {
         }
     },
 
-    ASSISTED("assisted:payouts", EntryKind.ASSISTED, Map.of(), "Explain the code at line 7", "") {
+    ASSISTED("assisted:payouts", JournalEntryKind.ASSISTED, Map.of(), "Explain the code at line 7", "") {
         @Override
         void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/ask", Map.of("button", "explain", "file", "Payouts.java", "cursor", "7")));
@@ -106,7 +106,12 @@ enum SessionScript {
         }
     },
 
-    DRILL("drill:every-other-customer", EntryKind.SHIFT, Map.of("talk", "yes"), "key of orders to 7", "/talk/guess") {
+    DRILL(
+            "drill:every-other-customer",
+            JournalEntryKind.SHIFT,
+            Map.of("talk", "yes"),
+            "key of orders to 7",
+            "/talk/guess") {
         @Override
         void work(Candidate candidate, String room) throws Exception {
             candidate.post(new Form(room + "/talk/do", Map.of("words", "set key of orders to 7")));
@@ -161,7 +166,7 @@ enum SessionScript {
     }
 
     private final String exercise;
-    private final EntryKind<EntryKind.Fields> log;
+    private final JournalEntryKind<JournalEntryKind.Fields> log;
     private final Map<String, String> startForm;
     private final String traceOfWork;
     private final String guessPath;
@@ -170,7 +175,7 @@ enum SessionScript {
     /// @param guessPath empty if the debrief doesn't wait for a guess
     SessionScript(
             String exercise,
-            EntryKind<EntryKind.Fields> log,
+            JournalEntryKind<JournalEntryKind.Fields> log,
             Map<String, String> startForm,
             String traceOfWork,
             String guessPath) {
@@ -218,16 +223,16 @@ enum SessionScript {
 
     /// The fields of a session's stored events.
     List<Map<String, String>> events(Candidate candidate, String room) {
-        return candidate.journal().conversations(log).find(id(room)).orElseThrow().said().stream()
-                .map(SessionEvent::fields)
+        return candidate.journal().sessionEvents(log).find(id(room)).orElseThrow().events().stream()
+                .map(StoredEvent::fields)
                 .toList();
     }
 
     void append(Candidate candidate, String room, Map<String, String> fields) {
         candidate
                 .journal()
-                .conversations(log)
-                .append(id(room), new SessionEvent(fields, candidate.clock().instant()));
+                .sessionEvents(log)
+                .append(id(room), new StoredEvent(fields, candidate.clock().instant()));
     }
 
     private static SubmissionId id(String room) {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import onsite.listening.models.Model;
+import onsite.listening.models.PretrainedModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,7 +46,7 @@ class SpeakingTest {
 
     /// Files of the right size, with nothing in them.
     private void installBrokenModel() throws IOException {
-        for (Model.File file : Model.HEARING.files()) {
+        for (PretrainedModel.File file : PretrainedModel.HEARING.files()) {
             Path path = home.resolve("models/hearing").resolve(file.path());
             Files.createDirectories(path.getParent());
             try (var empty = new RandomAccessFile(path.toFile(), "rw")) {

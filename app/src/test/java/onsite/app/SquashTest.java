@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.codebase.squash.BugSquash;
 import onsite.codebase.squash.SquashCatalog;
 import org.junit.jupiter.api.AfterAll;
@@ -91,7 +91,7 @@ final class SquashTest {
     private static void saveDraft(SortedMap<String, String> files) throws Exception {
         String draft = JsonNodeFactory.instance
                 .objectNode()
-                .put("source", EditorCode.join(files))
+                .put("source", InitialEditorCode.join(files))
                 .toString();
         api.send(api.to(DRAFT)
                 .header("Content-Type", "application/json")

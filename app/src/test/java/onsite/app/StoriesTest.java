@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.career.story.Story;
@@ -63,9 +63,10 @@ class StoriesTest {
     void removeStories() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             store.journal()
-                    .entries(EntryKind.STORY)
+                    .entries(JournalEntryKind.STORY)
                     .current()
-                    .forEach(saved -> store.journal().entries(EntryKind.STORY).remove(saved.id(), Instant.now()));
+                    .forEach(saved ->
+                            store.journal().entries(JournalEntryKind.STORY).remove(saved.id(), Instant.now()));
         }
     }
 
@@ -271,7 +272,7 @@ class StoriesTest {
                         .collect(Collectors.toCollection(TreeSet::new));
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             store.journal()
-                    .entries(EntryKind.STORY)
+                    .entries(JournalEntryKind.STORY)
                     .put("forall", new Story("For all", Map.of(), "", questions), Instant.now());
         }
         assertThat(api.get(session).body()).contains("Your stories for this question: “For all”.");

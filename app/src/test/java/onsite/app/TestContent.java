@@ -6,8 +6,8 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.LongStream;
-import onsite.catalog.snapshot.Content;
 import onsite.catalog.snapshot.ContentSnapshot;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Problem;
 
 /// The exercises that tests use.
@@ -22,19 +22,19 @@ public final class TestContent {
     public static final Path ALL = Path.of("../content").toAbsolutePath().normalize();
 
     private static final class Read {
-        static final Content CONTENT = ContentSnapshot.read(ALL, snapshot());
+        static final LoadedContent CONTENT = ContentSnapshot.read(ALL, snapshot());
     }
 
     private TestContent() {}
 
     /// [#ALL], which each test process reads once.
-    public static Content all() {
+    public static LoadedContent all() {
         return Read.CONTENT;
     }
 
     /// Keeps what [#ALL] was read as, for all test processes. A new build starts a new file.
     public static Path snapshot() {
-        long built = LongStream.of(built(Content.class), built(Problem.class), built(Features.class))
+        long built = LongStream.of(built(LoadedContent.class), built(Problem.class), built(FeatureRegistry.class))
                 .max()
                 .orElseThrow();
         return Path.of("target", "content-" + built + ".snapshot").toAbsolutePath();

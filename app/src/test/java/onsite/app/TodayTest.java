@@ -13,7 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.command.CommandContext;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.coach.memory.Rating;
@@ -216,7 +216,7 @@ class TodayTest {
     private int storedLists() {
         try (Store store = Store.open(context.home().database())) {
             return store.journal()
-                    .entries(EntryKind.DAY)
+                    .entries(JournalEntryKind.DAY)
                     .all(LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
                             .toString())
                     .size();

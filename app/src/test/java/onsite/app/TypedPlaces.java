@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.RecordedCandidate.MovedClock;
 import onsite.app.command.CommandContext;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import onsite.career.application.TrackedApplication;
 
@@ -64,7 +64,11 @@ final class TypedPlaces implements AutoCloseable {
         store = Store.open(context.home().database());
         api.form("/offers", fields("company=Acme&base=100K"));
         offer = "/offers/"
-                + store.journal().entries(EntryKind.OFFER).current().getFirst().id();
+                + store.journal()
+                        .entries(JournalEntryKind.OFFER)
+                        .current()
+                        .getFirst()
+                        .id();
         api.form("/applications", fields("company=Acme&on=2026-11-01"));
         application = "/applications/" + application("Acme").id();
     }
@@ -145,7 +149,7 @@ final class TypedPlaces implements AutoCloseable {
                                 "minutes",
                                 "name=Race&difficulty=easy",
                                 () -> store.journal()
-                                        .entries(EntryKind.OWN_EXERCISE)
+                                        .entries(JournalEntryKind.OWN_EXERCISE)
                                         .current()
                                         .getLast()
                                         .body()
@@ -345,7 +349,7 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private String target() {
-        var target = store.journal().entries(EntryKind.TARGET).only().orElseThrow();
+        var target = store.journal().entries(JournalEntryKind.TARGET).only().orElseThrow();
         return target.date() + " " + target.minutesADay();
     }
 

@@ -45,7 +45,7 @@ public final class Bench {
                 default -> exit = compare(root, scratch, all);
             }
         } finally {
-            Folders.delete(scratch);
+            ScratchFolders.delete(scratch);
         }
         System.exit(exit);
     }
@@ -112,7 +112,7 @@ public final class Bench {
                         judgement.without("id").toString());
             }
         }
-        var table = new GoalTable();
+        var table = new TargetComparisonTable();
         var data = new GeneratedJournal(root.resolve("content"), judgements);
         var large = new LargeJournalBench(root, home, data, table, patience);
         large.importing();

@@ -6,13 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 
 /// The arguments of `bench/run`, such as `against=../old rows=api,floor languages=go 6`.
 ///
 /// @param other a checkout that has been built
-record BenchOptions(Optional<Path> other, Set<SpeedGoal> bars, List<Language> languages, List<String> problems) {
+record BenchOptions(
+        Optional<Path> other, Set<PerformanceTarget> bars, List<Language> languages, List<String> problems) {
 
     /// One problem of each kind in turn, so that a shorter run has the same mix: array, string,
     /// grid, linked list, tree, class. Of each kind, these four have the slugs with the lowest
@@ -48,7 +49,7 @@ record BenchOptions(Optional<Path> other, Set<SpeedGoal> bars, List<Language> la
     /// @throws IllegalArgumentException with a message that names the bad argument
     static BenchOptions of(Path root, List<String> words) {
         Optional<Path> other = Optional.empty();
-        List<SpeedGoal> bars = List.of();
+        List<PerformanceTarget> bars = List.of();
         List<Language> languages = List.of(Language.values());
         int count = PROBLEMS.size();
         List<String> named = new ArrayList<>();
@@ -57,7 +58,7 @@ record BenchOptions(Optional<Path> other, Set<SpeedGoal> bars, List<Language> la
             if (word.startsWith("against=")) {
                 other = Optional.of(built(root.resolve(value).normalize()));
             } else if (word.startsWith("rows=")) {
-                bars = some(SpeedGoal.class, value);
+                bars = some(PerformanceTarget.class, value);
             } else if (word.startsWith("languages=")) {
                 languages = some(Language.class, value);
             } else if (word.matches("[1-9][0-9]{0,5}")) {
@@ -72,7 +73,9 @@ record BenchOptions(Optional<Path> other, Set<SpeedGoal> bars, List<Language> la
             }
         }
         if (bars.isEmpty()) {
-            bars = named.isEmpty() ? List.of(SpeedGoal.values()) : List.of(SpeedGoal.BROWSER, SpeedGoal.FIRST);
+            bars = named.isEmpty()
+                    ? List.of(PerformanceTarget.values())
+                    : List.of(PerformanceTarget.BROWSER, PerformanceTarget.FIRST);
         }
         List<String> problems = named.isEmpty() ? PROBLEMS.subList(0, count) : List.copyOf(named);
         return new BenchOptions(other, Set.copyOf(bars), languages, problems);
@@ -85,7 +88,7 @@ record BenchOptions(Optional<Path> other, Set<SpeedGoal> bars, List<Language> la
         return checkout;
     }
 
-    private static <E extends Enum<E> & Identified> List<E> some(Class<E> type, String text) {
+    private static <E extends Enum<E> & KebabCaseEnum> List<E> some(Class<E> type, String text) {
         List<E> all = List.of(type.getEnumConstants());
         List<String> known = all.stream().map(each -> each.id()).toList();
         List<String> ids = List.of(text.split(",", -1));
@@ -99,7 +102,7 @@ record BenchOptions(Optional<Path> other, Set<SpeedGoal> bars, List<Language> la
     /// Whether the run fills the whole table.
     boolean isComplete() {
         return other.isPresent()
-                && bars.size() == SpeedGoal.values().length
+                && bars.size() == PerformanceTarget.values().length
                 && languages.size() == Language.values().length
                 && problems.equals(PROBLEMS);
     }

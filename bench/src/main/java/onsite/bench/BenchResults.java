@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class BenchResults {
     private static final int REASON_CHARACTERS_MAX = 240;
 
-    private final Set<SpeedGoal> wanted;
+    private final Set<PerformanceTarget> wanted;
     private final Map<String, ResultRow> rows = new LinkedHashMap<>();
     private final Set<String> otherFailures = new LinkedHashSet<>();
     private boolean failed;
@@ -23,16 +23,16 @@ final class BenchResults {
         void run() throws Exception;
     }
 
-    BenchResults(Set<SpeedGoal> wanted) {
+    BenchResults(Set<PerformanceTarget> wanted) {
         this.wanted = Set.copyOf(wanted);
     }
 
-    boolean wantsAny(SpeedGoal... bars) {
+    boolean wantsAny(PerformanceTarget... bars) {
         return Stream.of(bars).anyMatch(wanted::contains);
     }
 
     /// Creates the row on first use.
-    ResultRow row(SpeedGoal goal, String variant) {
+    ResultRow row(PerformanceTarget goal, String variant) {
         return rows.computeIfAbsent(goal + variant, _ -> new ResultRow(goal, variant));
     }
 
@@ -74,7 +74,7 @@ final class BenchResults {
         List<String> lines = new ArrayList<>();
         lines.add("| what | this build | " + otherName + " | ratio | bar | holds |");
         lines.add("|---|--:|--:|--:|---|---|");
-        for (SpeedGoal goal : SpeedGoal.values()) {
+        for (PerformanceTarget goal : PerformanceTarget.values()) {
             if (wanted.contains(goal)) {
                 rows.values().stream().filter(row -> row.bar() == goal).forEach(row -> lines.add(row.text()));
             }

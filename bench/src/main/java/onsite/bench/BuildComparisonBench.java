@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import onsite.exercise.Language;
 
-/// Measures this build against another checkout and against the floor, for every [SpeedGoal].
+/// Measures this build against another checkout and against the floor, for every [PerformanceTarget].
 final class BuildComparisonBench {
     /// A server releases memory within a minute of its last work.
     private static final Duration REST = Duration.ofSeconds(90);
@@ -18,7 +18,7 @@ final class BuildComparisonBench {
     private final BenchOptions options;
     private final Workload workload;
     private final BenchResults results;
-    private final IdleWaiter idle = new IdleWaiter();
+    private final MachineIdleWaiter idle = new MachineIdleWaiter();
     private final List<InstalledBuild> builds = new ArrayList<>();
 
     BuildComparisonBench(Path root, BenchOptions options) {
@@ -47,9 +47,9 @@ final class BuildComparisonBench {
     }
 
     private void install() throws IOException, InterruptedException {
-        ResultRow row = results.row(SpeedGoal.ARCHIVE, "");
+        ResultRow row = results.row(PerformanceTarget.ARCHIVE, "");
         for (InstalledBuild build : builds) {
-            if (results.wantsAny(SpeedGoal.ARCHIVE) || !build.isTrained()) {
+            if (results.wantsAny(PerformanceTarget.ARCHIVE) || !build.isTrained()) {
                 System.err.println("installing " + build.name());
                 results.attempt(build, () -> row.add(build, build.install(idle)), row);
             }
@@ -58,30 +58,31 @@ final class BuildComparisonBench {
 
     private void measure() throws InterruptedException {
         var verdicts = new VerdictLatencyBench(builds, workload, options.languages(), results, idle);
-        if (options.bars().stream().anyMatch(goal -> goal != SpeedGoal.ARCHIVE && goal != SpeedGoal.BUSY)) {
+        if (options.bars().stream()
+                .anyMatch(goal -> goal != PerformanceTarget.ARCHIVE && goal != PerformanceTarget.BUSY)) {
             verdicts.measure();
         }
-        if (results.wantsAny(SpeedGoal.RATE)) {
+        if (results.wantsAny(PerformanceTarget.RATE)) {
             rate(builds);
             rate(builds.reversed());
         }
         // The next two use extra servers, while the ones that judged sit idle.
         Deadline rested = Deadline.in(REST);
-        if (results.wantsAny(SpeedGoal.FIRST)) {
+        if (results.wantsAny(PerformanceTarget.FIRST)) {
             System.err.println("today's plan");
-            ResultRow row = results.row(SpeedGoal.FIRST, "planned");
+            ResultRow row = results.row(PerformanceTarget.FIRST, "planned");
             for (InstalledBuild build : builds) {
                 results.attempt(build, () -> verdicts.planned(build, row), row);
             }
         }
-        if (results.wantsAny(SpeedGoal.BUSY)) {
+        if (results.wantsAny(PerformanceTarget.BUSY)) {
             List<Path> checkouts = List.of(root, options.other().orElse(root));
             new ResponsivenessBench(checkouts, results, idle).measure(builds);
         }
-        if (results.wantsAny(SpeedGoal.MEMORY)) {
+        if (results.wantsAny(PerformanceTarget.MEMORY)) {
             System.err.println("memory at rest");
             Thread.sleep(rested.left());
-            ResultRow row = results.row(SpeedGoal.MEMORY, "");
+            ResultRow row = results.row(PerformanceTarget.MEMORY, "");
             for (InstalledBuild build : builds) {
                 results.attempt(build, () -> row.add(build, megabytes(build)), row);
             }
@@ -95,7 +96,7 @@ final class BuildComparisonBench {
     private void rate(List<InstalledBuild> order) throws InterruptedException {
         System.err.println("verdicts a second");
         Language language = options.languages().getFirst();
-        ResultRow row = results.row(SpeedGoal.RATE, language.label());
+        ResultRow row = results.row(PerformanceTarget.RATE, language.label());
         int count = Math.max(RATE_VERDICTS_MIN, 2 * workload.problems().size());
         for (InstalledBuild build : order) {
             BenchResults.Step step = () -> {

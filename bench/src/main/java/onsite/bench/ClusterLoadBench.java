@@ -36,7 +36,7 @@ final class ClusterLoadBench {
 
     private final LoadTestOptions options;
     private final Cluster cluster;
-    private final List<SolutionPair> solutions;
+    private final List<RightAndWrongSolution> solutions;
     private final LoadTestStats stats = new LoadTestStats();
     private final List<Span> troubles = new CopyOnWriteArrayList<>();
     private final HttpClient http =
@@ -46,7 +46,7 @@ final class ClusterLoadBench {
         void run() throws IOException, InterruptedException, SQLException;
     }
 
-    private ClusterLoadBench(LoadTestOptions options, Cluster cluster, List<SolutionPair> solutions) {
+    private ClusterLoadBench(LoadTestOptions options, Cluster cluster, List<RightAndWrongSolution> solutions) {
         this.options = options;
         this.cluster = cluster;
         this.solutions = solutions;
@@ -65,7 +65,7 @@ final class ClusterLoadBench {
             System.err.println("Run this as root, because it creates network namespaces.");
             return 2;
         }
-        var solutions = SolutionPair.draw(root.resolve("content/problems"), options.problems());
+        var solutions = RightAndWrongSolution.draw(root.resolve("content/problems"), options.problems());
         Path folder = Files.createTempDirectory("onsite-crowd");
         System.err.println("starting; the logs are in " + folder);
         boolean whole;
@@ -75,7 +75,7 @@ final class ClusterLoadBench {
             whole = new ClusterLoadBench(options, cluster, solutions).measure();
         }
         if (whole) {
-            Folders.delete(folder);
+            ScratchFolders.delete(folder);
         }
         return whole ? 0 : 1;
     }
@@ -124,7 +124,7 @@ final class ClusterLoadBench {
     /// Each worker generates a problem's tests and measures its time limits once. A group's workers
     /// have done that on earlier days.
     private void warmUp(SimulatedUser user) throws IOException, InterruptedException {
-        for (SolutionPair work : solutions) {
+        for (RightAndWrongSolution work : solutions) {
             user.open("/problems/" + work.problem());
             user.save(work);
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -153,7 +153,7 @@ final class ClusterLoadBench {
                             : "/problems/" + work.get().problem());
         });
         repeat(threads, random.nextLong(), 60 / options.rate(), end, () -> {
-            SolutionPair now = work.get();
+            RightAndWrongSolution now = work.get();
             boolean right = random.nextDouble() < RIGHT_SHARE;
             start(submitting, () -> user.submit(now, right));
             if (right) {

@@ -72,7 +72,7 @@ final class InstalledBuild implements AutoCloseable {
             return;
         }
         System.err.println("packing " + name);
-        Folders.empty(folder);
+        ScratchFolders.empty(folder);
         Path output = newFolder();
         Path script = checkout.resolve("scripts/package.sh");
         Subprocesses.run(script.toString(), "--output", output.toString());
@@ -83,7 +83,7 @@ final class InstalledBuild implements AutoCloseable {
                             .orElseThrow(),
                     archive());
         }
-        Folders.delete(output);
+        ScratchFolders.delete(output);
     }
 
     private boolean hasChangedSince(long millis) throws IOException {
@@ -101,8 +101,8 @@ final class InstalledBuild implements AutoCloseable {
     /// that later starts use that.
     ///
     /// @return milliseconds from unpacking to the first page
-    double install(IdleWaiter idle) throws IOException, InterruptedException {
-        Folders.empty(installation());
+    double install(MachineIdleWaiter idle) throws IOException, InterruptedException {
+        ScratchFolders.empty(installation());
         idle.await();
         long began = System.nanoTime();
         Subprocesses.run(

@@ -56,11 +56,11 @@ final class LargeJournalBench {
     private final Path root;
     private final Path home;
     private final GeneratedJournal data;
-    private final GoalTable table;
+    private final TargetComparisonTable table;
     private final int patience;
 
     /// @param patience multiplies the timeouts
-    LargeJournalBench(Path root, Path home, GeneratedJournal data, GoalTable table, int patience) {
+    LargeJournalBench(Path root, Path home, GeneratedJournal data, TargetComparisonTable table, int patience) {
         this.root = root;
         this.home = home;
         this.data = data;

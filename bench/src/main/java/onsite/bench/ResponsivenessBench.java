@@ -48,7 +48,7 @@ final class ResponsivenessBench {
 
     private final List<Path> checkouts;
     private final BenchResults results;
-    private final IdleWaiter idle;
+    private final MachineIdleWaiter idle;
 
     @FunctionalInterface
     private interface Work {
@@ -59,7 +59,7 @@ final class ResponsivenessBench {
     private record Times(double pageMillis, double saveMillis, boolean cutOff) {}
 
     /// @param checkouts the first one with models in `target/models` provides them
-    ResponsivenessBench(List<Path> checkouts, BenchResults results, IdleWaiter idle) {
+    ResponsivenessBench(List<Path> checkouts, BenchResults results, MachineIdleWaiter idle) {
         this.checkouts = checkouts;
         this.results = results;
         this.idle = idle;
@@ -74,7 +74,7 @@ final class ResponsivenessBench {
     private void measure(List<InstalledBuild> builds, String name, List<String> models, Work work)
             throws InterruptedException {
         System.err.println("pages and saves while " + name);
-        ResultRow row = results.row(SpeedGoal.BUSY, name);
+        ResultRow row = results.row(PerformanceTarget.BUSY, name);
         for (InstalledBuild build : builds) {
             results.attempt(build, () -> measure(build, row, models, work), row);
         }

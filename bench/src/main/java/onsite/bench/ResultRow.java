@@ -5,7 +5,7 @@ import java.util.OptionalDouble;
 
 /// The samples of both builds for one line of the table.
 final class ResultRow {
-    private final SpeedGoal goal;
+    private final PerformanceTarget goal;
     private final String variant;
     private final Cell own = new Cell();
     private final Cell other = new Cell();
@@ -24,12 +24,12 @@ final class ResultRow {
         }
     }
 
-    ResultRow(SpeedGoal goal, String variant) {
+    ResultRow(PerformanceTarget goal, String variant) {
         this.goal = goal;
         this.variant = variant;
     }
 
-    SpeedGoal bar() {
+    PerformanceTarget bar() {
         return goal;
     }
 

@@ -72,7 +72,7 @@ final class SimulatedUser {
     }
 
     /// If a node was killed since the last save, this first checks that the draft survived.
-    synchronized void save(SolutionPair work) throws IOException, InterruptedException {
+    synchronized void save(RightAndWrongSolution work) throws IOException, InterruptedException {
         String path = "/api/v1/drafts/" + work.problem() + "/" + work.language().id();
         Saved last = saved.get(path);
         int kills = stats.kills.get();
@@ -89,7 +89,7 @@ final class SimulatedUser {
     }
 
     /// Waits for the explanation, but only the time to the verdict counts.
-    void submit(SolutionPair work, boolean right) throws IOException, InterruptedException {
+    void submit(RightAndWrongSolution work, boolean right) throws IOException, InterruptedException {
         String source = work.source(right);
         String language = work.language().id();
         long began = System.nanoTime();

@@ -49,7 +49,7 @@ final class VerdictLatencyBench {
     private final Workload workload;
     private final List<Language> languages;
     private final BenchResults results;
-    private final IdleWaiter idle;
+    private final MachineIdleWaiter idle;
     private final Map<InstalledBuild, BrowserDriver> browsers = new HashMap<>();
 
     VerdictLatencyBench(
@@ -57,7 +57,7 @@ final class VerdictLatencyBench {
             Workload workload,
             List<Language> languages,
             BenchResults results,
-            IdleWaiter idle) {
+            MachineIdleWaiter idle) {
         this.builds = builds;
         this.workload = workload;
         this.languages = languages;
@@ -99,21 +99,21 @@ final class VerdictLatencyBench {
             for (InstalledBuild build : order) {
                 results.attempt(build, () -> open(build, problem, language));
             }
-            if (results.wantsAny(SpeedGoal.API, SpeedGoal.FLOOR, SpeedGoal.AGAIN)
-                    || (language == lead && results.wantsAny(SpeedGoal.FIRST))) {
+            if (results.wantsAny(PerformanceTarget.API, PerformanceTarget.FLOOR, PerformanceTarget.AGAIN)
+                    || (language == lead && results.wantsAny(PerformanceTarget.FIRST))) {
                 for (InstalledBuild build : order) {
                     api(build, problem, language, language == lead ? List.of(first) : List.of());
                 }
             }
-            if (results.wantsAny(SpeedGoal.BROWSER)) {
-                ResultRow row = results.row(SpeedGoal.BROWSER, language.label());
+            if (results.wantsAny(PerformanceTarget.BROWSER)) {
+                ResultRow row = results.row(PerformanceTarget.BROWSER, language.label());
                 for (InstalledBuild build : order) {
                     results.attempt(build, () -> browser(build, problem, language, row), row);
                 }
             }
         }
-        if (results.wantsAny(SpeedGoal.JUDGE)) {
-            ResultRow row = results.row(SpeedGoal.JUDGE, "");
+        if (results.wantsAny(PerformanceTarget.JUDGE)) {
+            ResultRow row = results.row(PerformanceTarget.JUDGE, "");
             for (InstalledBuild build : order) {
                 results.attempt(build, () -> command(build, problem, row), row);
             }
@@ -130,7 +130,7 @@ final class VerdictLatencyBench {
     /// @param started whether it begins with `onsite start` instead of its page
     private ResultRow first(List<InstalledBuild> order, String problem, Language language, boolean started)
             throws InterruptedException {
-        ResultRow row = results.row(SpeedGoal.FIRST, started ? "started" : "opened");
+        ResultRow row = results.row(PerformanceTarget.FIRST, started ? "started" : "opened");
         for (InstalledBuild build : order) {
             BenchResults.Step start = () -> {
                 String folder = build.newFolder().resolve(problem).toString();
@@ -157,12 +157,12 @@ final class VerdictLatencyBench {
     /// @param firsts rows for which this is the later submission
     private void api(InstalledBuild build, String problem, Language language, List<ResultRow> firsts)
             throws InterruptedException {
-        ResultRow api = results.row(SpeedGoal.API, language.label());
-        ResultRow floor = results.row(SpeedGoal.FLOOR, language.label());
-        ResultRow again = results.row(SpeedGoal.AGAIN, language.label());
+        ResultRow api = results.row(PerformanceTarget.API, language.label());
+        ResultRow floor = results.row(PerformanceTarget.FLOOR, language.label());
+        ResultRow again = results.row(PerformanceTarget.AGAIN, language.label());
         BenchResults.Step step = () -> {
             OnsiteServer.Judged rested = rested(build.server(), problem, language);
-            if (results.wantsAny(SpeedGoal.AGAIN)) {
+            if (results.wantsAny(PerformanceTarget.AGAIN)) {
                 again.add(
                         build,
                         workload.submit(build.server(), problem, language).millis());

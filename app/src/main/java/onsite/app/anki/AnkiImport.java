@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import onsite.app.store.EntryKind;
+import onsite.app.store.CustomCard;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
-import onsite.app.store.OwnCard;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SubmissionId;
 import onsite.app.text.SizeLimit;
 import onsite.app.text.TextFileDecoder;
@@ -45,7 +45,7 @@ public final class AnkiImport {
     private static final int NAMED_MAX = 20;
 
     /// Allows for HTML markup, which rarely makes a field ten times as long.
-    private static final int HTML_CHARACTERS_MAX = 10 * OwnCard.CHARACTERS_MAX;
+    private static final int HTML_CHARACTERS_MAX = 10 * CustomCard.CHARACTERS_MAX;
 
     /// Nothing was imported. The message says why.
     public static final class Refused extends RuntimeException {
@@ -58,7 +58,7 @@ public final class AnkiImport {
         }
     }
 
-    private final Map<String, OwnCard> cards = new LinkedHashMap<>();
+    private final Map<String, CustomCard> cards = new LinkedHashMap<>();
     private final Set<String> seen = new HashSet<>();
     private final List<String> skipped = new ArrayList<>();
     private final Set<String> builtIn;
@@ -160,10 +160,10 @@ public final class AnkiImport {
             skip(question + answer, "it has no " + (question.isBlank() ? "question" : "answer"));
         } else if (isMedia(question) || isMedia(answer) || answer.contains("image-occlusion:")) {
             skip(question, "it needs a picture or a sound");
-        } else if (Math.max(question.length(), answer.length()) > OwnCard.CHARACTERS_MAX) {
+        } else if (Math.max(question.length(), answer.length()) > CustomCard.CHARACTERS_MAX) {
             skip(question, "a side has more than 10,000 characters");
         } else {
-            cards.putIfAbsent(id(card, question + "\n\n" + answer), new OwnCard(question, answer));
+            cards.putIfAbsent(id(card, question + "\n\n" + answer), new CustomCard(question, answer));
         }
     }
 
@@ -190,12 +190,12 @@ public final class AnkiImport {
     ///
     /// @return what happened, in sentences
     public List<String> addTo(Journal journal, Instant now) {
-        JournalEntries<OwnCard> own = journal.entries(EntryKind.OWN_CARD);
-        Set<OwnCard> there =
+        JournalEntries<CustomCard> own = journal.entries(JournalEntryKind.OWN_CARD);
+        Set<CustomCard> there =
                 own.current().stream().map(JournalEntry::body).collect(Collectors.toCollection(HashSet::new));
-        Map<String, OwnCard> missing = new LinkedHashMap<>(cards);
+        Map<String, CustomCard> missing = new LinkedHashMap<>(cards);
         missing.values().removeIf(card -> !there.add(card));
-        List<OwnCard> added = own.addMissing(missing, now);
+        List<CustomCard> added = own.addMissing(missing, now);
         List<String> sentences = new ArrayList<>();
         sentences.add("Added " + HumanFormat.count(added.size(), "card") + ".");
         int known = total - skipped.size() - added.size();

@@ -10,7 +10,7 @@ import onsite.app.command.CommandContext;
 import onsite.app.models.LanguageModelClient;
 import onsite.app.models.LanguageModelSettings;
 import onsite.app.session.SessionStore;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.SharedProgramRunner;
@@ -26,7 +26,7 @@ import onsite.codebase.assisted.round.AssistedEvent;
 import onsite.codebase.assisted.round.AssistedRound;
 import onsite.codebase.assisted.round.AssistedRound.Phase;
 import onsite.codebase.assisted.round.AssistedStep;
-import onsite.codebase.assisted.round.ProposalOffer;
+import onsite.codebase.assisted.round.PresentedProposal;
 import onsite.codebase.diff.CodeDiff;
 import onsite.exercise.text.HumanFormat;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ public final class AssistantCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var folder = new RoundFolder(directory);
+        var folder = new AssistedWorkingDirectory(directory);
         AssistedExercise exercise = folder.slug()
                 .flatMap(slug -> AssistedCatalog.read(context.content(), slug, new Diagnostics()))
                 .orElseThrow(() -> new BadInputException(
@@ -94,7 +94,7 @@ public final class AssistantCommand implements Callable<Integer> {
                 SharedProgramRunner shared =
                         context.runnerForOneSubmission(exercise.about().language())) {
             var sessions = new SessionStore<>(
-                    AssistedActions.format(exercise), store.journal(Person.LOCAL), context.clock(), Optional.empty());
+                    AssistedActions.format(exercise), store.journal(PersonId.LOCAL), context.clock(), Optional.empty());
             var actions = new AssistedActions(sessions, id, exercise, shared::runner);
             if (sessions.find(id).isEmpty()) {
                 String path = directory.toAbsolutePath().normalize().toString();
@@ -121,7 +121,7 @@ public final class AssistantCommand implements Callable<Integer> {
         }
     }
 
-    private int move(AssistedActions actions, RoundFolder folder) throws InterruptedException {
+    private int move(AssistedActions actions, AssistedWorkingDirectory folder) throws InterruptedException {
         List<String> rest = words.stream().skip(1).toList();
         switch (words.isEmpty() ? "" : words.getFirst()) {
             case "" -> status(actions);
@@ -187,7 +187,7 @@ public final class AssistantCommand implements Callable<Integer> {
         }
     }
 
-    private int test(AssistedActions actions, RoundFolder folder) throws InterruptedException {
+    private int test(AssistedActions actions, AssistedWorkingDirectory folder) throws InterruptedException {
         AssistedRound round = actions.round();
         for (String file : folder.tampered(round)) {
             context.terminal()
@@ -214,7 +214,7 @@ public final class AssistantCommand implements Callable<Integer> {
                 .get()
                 .orElseThrow(() -> new BadInputException("You have no language model yet. Add one under Setup."));
         String host = own.server().host();
-        if (!ModelAssistant.isAllowed(actions.round(), own.server())) {
+        if (!LlmAssistantPrompt.isAllowed(actions.round(), own.server())) {
             if (!allowed.equals(host)) {
                 throw new BadInputException(
                         "This would send your code, the task and the test results to %s, which is another computer. To allow that, add --send-to %s."
@@ -227,7 +227,7 @@ public final class AssistantCommand implements Callable<Integer> {
 
     private void reply(AssistedRound round) {
         AssistedStep last = round.steps().getLast();
-        Optional<ProposalOffer> offer = round.open().filter(_ -> last.is(AssistedEvent.Proposed.class));
+        Optional<PresentedProposal> offer = round.open().filter(_ -> last.is(AssistedEvent.Proposed.class));
         print(offer.map(AssistedRoundFormatter::offer).orElseGet(() -> List.of(last.text())));
     }
 

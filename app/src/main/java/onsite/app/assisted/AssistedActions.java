@@ -15,7 +15,7 @@ import onsite.app.models.LanguageModelClient;
 import onsite.app.session.EventCodec;
 import onsite.app.session.Session;
 import onsite.app.session.SessionStore;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
 import onsite.codebase.assisted.AssistedExercise;
@@ -27,12 +27,12 @@ import onsite.codebase.assisted.round.AssistedRound;
 import onsite.codebase.assisted.round.AssistedRound.Phase;
 import onsite.codebase.assisted.round.FileDeltas;
 import onsite.codebase.assisted.round.HiddenTestReplay;
-import onsite.codebase.assisted.round.ModelReplyParser;
-import onsite.codebase.assisted.round.ProposalOffer;
+import onsite.codebase.assisted.round.LlmProposalParser;
+import onsite.codebase.assisted.round.PresentedProposal;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 
 /// The candidate's actions in one round, from the browser or a terminal. An invalid action throws [HttpErrorException]
 /// and changes nothing.
@@ -51,7 +51,7 @@ record AssistedActions(
 
     static SessionStore.Format<AssistedEvent, AssistedRound> format(AssistedExercise exercise) {
         return new SessionStore.Format<>(
-                exercise.id(), EntryKind.ASSISTED, CODEC, events -> AssistedRound.of(exercise, events));
+                exercise.id(), JournalEntryKind.ASSISTED, CODEC, events -> AssistedRound.of(exercise, events));
     }
 
     /// Returns the first event. The parameters are those of [AssistedEvent.Began].
@@ -121,7 +121,7 @@ record AssistedActions(
     }
 
     private <T> T withTester(Job<T> job) throws InterruptedException {
-        try (Slot slot = runner.get().acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = runner.get().acquire(JudgingListener.NONE)) {
             slot.moveToUntimedPool();
             return job.run(new AssistedTestRunner(exercise, slot));
         } catch (IOException e) {
@@ -158,16 +158,16 @@ record AssistedActions(
     /// Blocks until the model replies. If it fails, the conversation is unchanged.
     void ask(String text, LanguageModelClient model) {
         AssistedRound round = coding();
-        if (!ModelAssistant.isAllowed(round, model.server())) {
+        if (!LlmAssistantPrompt.isAllowed(round, model.server())) {
             throw refusal("You haven't allowed Onsite to send your code to "
                     + model.server().host()
                     + ".");
         }
-        var messages = new ArrayList<>(ModelAssistant.messages(round));
+        var messages = new ArrayList<>(LlmAssistantPrompt.messages(round));
         messages.add(new LanguageModelClient.Message("user", checked(text)));
         String reply;
         try {
-            reply = model.reply(messages, ModelAssistant.TOKENS_MAX);
+            reply = model.reply(messages, LlmAssistantPrompt.TOKENS_MAX);
         } catch (LanguageModelClient.Unavailable e) {
             throw new HttpErrorException(502, "No reply", e.sentence());
         }
@@ -175,17 +175,17 @@ record AssistedActions(
         String name = model.server().model();
         add(new AssistedEvent.Asked(text.strip(), name));
         add(
-                ModelReplyParser.proposal(exercise, reply).isPresent()
+                LlmProposalParser.proposal(exercise, reply).isPresent()
                         ? new AssistedEvent.Proposed("", reply, name)
                         : new AssistedEvent.Replied(reply, name));
     }
 
-    ProposalOffer open() {
+    PresentedProposal open() {
         return coding().open().orElseThrow(() -> refusal("No proposal is open. Ask for one first."));
     }
 
     void apply() {
-        ProposalOffer offer = open();
+        PresentedProposal offer = open();
         SortedMap<String, String> files = round().files();
         if (!offer.fits(files)) {
             throw refusal("The lines that this proposal replaces have changed. Copy it by hand.");
@@ -197,7 +197,7 @@ record AssistedActions(
 
     /// Records that the candidate copied the open proposal by hand.
     void copied() {
-        ProposalOffer offer = open();
+        PresentedProposal offer = open();
         if (round().files().equals(offer.made().files())) {
             throw refusal("Your code hasn't changed yet. Copy the proposal into it first.");
         }
@@ -211,7 +211,7 @@ record AssistedActions(
 
     /// Discards the open proposal, unless the assistant has no other.
     void anotherWay(String line) {
-        ProposalOffer offer = open();
+        PresentedProposal offer = open();
         Optional<Proposal> other = new ScriptedAssistant(round()).instead(offer.proposal());
         if (other.isPresent()) {
             discard(line);
@@ -223,7 +223,7 @@ record AssistedActions(
 
     void undo() {
         AssistedRound round = coding();
-        ProposalOffer offer = round.undoable()
+        PresentedProposal offer = round.undoable()
                 .orElseThrow(
                         () -> refusal("There's nothing to undo. Once you've edited a file, change it back by hand."));
         Map<String, String> before = round.filesBefore(offer.decision().orElseThrow());

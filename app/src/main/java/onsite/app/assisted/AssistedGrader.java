@@ -17,8 +17,8 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Judges a program outside a round, against the tests of all stages. Only [TestScope.All] includes the hidden tests.
@@ -32,7 +32,7 @@ record AssistedGrader(AssistedExercise exercise, Supplier<ProgramRunner> worksho
             String why = "This program is in " + exercise.about().language().label() + ".";
             return judgement(submission, Verdict.COMPILE_ERROR, failed(why), began);
         }
-        try (Slot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
             slot.moveToUntimedPool();
             progress.compiling();
             var tester = new AssistedTestRunner(exercise, slot);

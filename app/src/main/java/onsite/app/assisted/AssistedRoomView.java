@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import onsite.app.models.ModelServer;
-import onsite.app.submissions.EditorCode;
+import onsite.app.models.LlmEndpoint;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.app.web.Html;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.Markdown;
@@ -20,14 +20,14 @@ import onsite.codebase.assisted.round.AssistedRound;
 import onsite.codebase.assisted.round.AssistedScore;
 import onsite.codebase.assisted.round.AssistedStep;
 import onsite.codebase.assisted.round.HiddenTestReplay;
+import onsite.codebase.assisted.round.PresentedProposal;
 import onsite.codebase.assisted.round.ProposalDecision;
-import onsite.codebase.assisted.round.ProposalOffer;
 import onsite.codebase.diff.MultiFileDiff;
 
 /// The view model of an assisted round's workspace. It never reveals whether a proposal is correct.
 ///
 /// @param model the candidate's own language model, if they have one
-public record AssistedRoomView(String address, AssistedRound round, Optional<ModelServer> model, Instant now) {
+public record AssistedRoomView(String address, AssistedRound round, Optional<LlmEndpoint> model, Instant now) {
     public static final int REPAIR_MINUTES = 5;
 
     /// @param mine whether the candidate said it
@@ -95,7 +95,7 @@ public record AssistedRoomView(String address, AssistedRound round, Optional<Mod
 
     public List<Line> lines() {
         var lines = new ArrayList<Line>();
-        List<ProposalOffer> offers = round.offers();
+        List<PresentedProposal> offers = round.offers();
         for (AssistedStep step : round.steps()) {
             if (step.is(AssistedEvent.Asked.class)) {
                 lines.add(new Line("You", true, plain(step.text())));
@@ -115,7 +115,7 @@ public record AssistedRoomView(String address, AssistedRound round, Optional<Mod
         return Markdown.render(text.replaceAll("\\p{Punct}", "\\\\$0"));
     }
 
-    private static String state(ProposalOffer offer) {
+    private static String state(PresentedProposal offer) {
         if (offer.isApplied()) {
             return offer.isKept() ? "applied" : "undone";
         }
@@ -144,7 +144,8 @@ public record AssistedRoomView(String address, AssistedRound round, Optional<Mod
     }
 
     public boolean mayAskModel() {
-        return model.filter(server -> ModelAssistant.isAllowed(round, server)).isPresent();
+        return model.filter(server -> LlmAssistantPrompt.isAllowed(round, server))
+                .isPresent();
     }
 
     /// Whether the results are the debrief's, which lack the candidate's own tests.
@@ -190,7 +191,7 @@ public record AssistedRoomView(String address, AssistedRound round, Optional<Mod
                 .put("address", address)
                 .put("language", exercise.about().language().id())
                 .put("version", round.version())
-                .put("text", EditorCode.join(files))
+                .put("text", InitialEditorCode.join(files))
                 .put("first", firstFile())
                 .put("tests", exercise.dialect().ownTests())
                 .put("frozen", !isCoding() && !isRepair());
@@ -199,8 +200,9 @@ public record AssistedRoomView(String address, AssistedRound round, Optional<Mod
         exercise.tests().keySet().forEach(reserved::add);
         exercise.hidden().keySet().forEach(reserved::add);
         reserved.add(exercise.dialect().question());
-        return EditorCode.script(
+        return InitialEditorCode.script(
                 json,
-                List.of(EditorCode.of(exercise.about().language(), true, EditorCode.join(starter), Optional.empty())));
+                List.of(InitialEditorCode.of(
+                        exercise.about().language(), true, InitialEditorCode.join(starter), Optional.empty())));
     }
 }

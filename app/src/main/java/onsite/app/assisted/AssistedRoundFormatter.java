@@ -6,8 +6,8 @@ import onsite.app.rounds.DebriefView;
 import onsite.coach.session.ScoreRow;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.TestRun;
+import onsite.codebase.assisted.round.PresentedProposal;
 import onsite.codebase.assisted.round.ProposalDecision;
-import onsite.codebase.assisted.round.ProposalOffer;
 import onsite.codebase.diff.CodeDiff;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.text.HumanFormat;
@@ -38,14 +38,14 @@ final class AssistedRoundFormatter {
     }
 
     /// The diff lines that the candidate can blame; [#offer] numbers them from 1.
-    static List<CodeDiff.Row> rows(ProposalOffer offer) {
+    static List<CodeDiff.Row> rows(PresentedProposal offer) {
         return offer.changes(offer.made().files()).files().stream()
                 .flatMap(file -> file.diff().rows().stream())
                 .filter(row -> !row.kind().equals("gap"))
                 .toList();
     }
 
-    static List<String> offer(ProposalOffer offer) {
+    static List<String> offer(PresentedProposal offer) {
         var lines = new ArrayList<>(
                 List.of(offer.proposal().title(), "", offer.proposal().says()));
         int number = 1;

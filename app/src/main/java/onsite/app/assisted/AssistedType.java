@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.context.AppContext;
-import onsite.app.context.TerminalExercise;
+import onsite.app.context.CliAdapter;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionType;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.codebase.assisted.AssistedCatalog;
 import onsite.codebase.assisted.AssistedCheck;
 import onsite.codebase.assisted.AssistedExercise;
@@ -33,8 +33,8 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.REVIEWS.inChapters(
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.REVIEWS.inChapters(
                 each -> NAME + " in " + each.languages().getFirst().label(), List.of());
     }
 
@@ -50,7 +50,7 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     }
 
     @Override
-    public Exercise describe(AssistedExercise assisted, Content content) {
+    public Exercise describe(AssistedExercise assisted, LoadedContent content) {
         AssistedExercise.About about = assisted.about();
         return new Exercise(
                         assisted.id(),
@@ -82,12 +82,12 @@ public final class AssistedType implements ExerciseType<AssistedExercise> {
     }
 
     @Override
-    public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
-        return AssistedCatalog.read(content, slug, new Diagnostics()).map(AssistedTerminalView::new);
+    public Optional<CliAdapter> inTerminal(Slug slug, Path content) {
+        return AssistedCatalog.read(content, slug, new Diagnostics()).map(AssistedCliAdapter::new);
     }
 
     @Override
     public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, AssistedExercise> exercises) {
-        return Optional.of(new AssistedSessions(app, exercises));
+        return Optional.of(new AssistedSessionType(app, exercises));
     }
 }

@@ -56,8 +56,8 @@ record ScriptedAssistant(AssistedRound round) {
                 return explanation(named.get());
             }
         }
-        return RequestClassifier.task(typed, round.exercise(), round.stage(), embedder)
-                .map(task -> task.equals(RequestClassifier.FIX) ? fix() : forTask(task))
+        return AssistantRequestClassifier.task(typed, round.exercise(), round.stage(), embedder)
+                .map(task -> task.equals(AssistantRequestClassifier.FIX) ? fix() : forTask(task))
                 .orElseGet(
                         () -> new Reply.Words(
                                 "I don't have a change for that. I can work on this stage's task, write a test, or explain a method."));

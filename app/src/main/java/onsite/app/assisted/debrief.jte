@@ -1,10 +1,10 @@
-@import onsite.app.assisted.AssistedSessions
+@import onsite.app.assisted.AssistedSessionType
 @import onsite.app.assisted.AssistedRoomView
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Markdown
 @param PageLayout chrome
-@param AssistedSessions.Over view
+@param AssistedSessionType.Over view
 !{var debrief = view.debrief(); var repaired = debrief.repairedAfter(); boolean broken = !debrief.score().failures().isEmpty() && repaired.isEmpty();}
 @template.rounds.debrief(chrome = chrome, view = debrief.shared(), moment = @`
   @if(repaired.isPresent())<p class="lead" id="repaired">After the debrief, you got every test to pass in ${HumanFormat.clock(repaired.get())}. <a href="${view.address()}/repair">See your code</a></p>@endif

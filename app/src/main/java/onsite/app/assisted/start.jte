@@ -1,7 +1,7 @@
-@import onsite.app.assisted.AssistedSessions
+@import onsite.app.assisted.AssistedSessionType
 @import onsite.app.web.PageLayout
 @param PageLayout chrome
-@param AssistedSessions.Start view
+@param AssistedSessionType.Start view
 !{var about = view.assisted().about(); var start = view.start(); var open = start.open().filter(it -> !it.state().isInFolder());}
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">

@@ -20,7 +20,7 @@ import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
-import onsite.catalog.ProblemLinks;
+import onsite.catalog.ProblemReferenceCheck;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
 import onsite.judge.verify.Mutant;
@@ -77,7 +77,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
     }
 
     /// A target, and how to check it.
-    private record Job(CheckTarget target, CheckTarget.Read work) {}
+    private record Job(ContentCheckTarget target, ContentCheckTarget.Read work) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -86,7 +86,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
                     "--unproved runs nothing, so it can't go with --pages, --solutions or --again.");
         }
         try (SharedProgramRunner shared = context.programRunner()) {
-            List<CheckTarget> targets = new CheckSelection(context, shared, !noMutants).of(named);
+            List<ContentCheckTarget> targets = new ContentCheckArguments(context, shared, !noMutants).of(named);
             if (unproved) {
                 return listUnproved(targets, proofs(shared));
             }
@@ -102,34 +102,34 @@ public final class ContentCheckCommand implements Callable<Integer> {
         }
     }
 
-    private ProofCache proofs(SharedProgramRunner shared) {
-        return new ProofCache(context.home().cache().resolve("proofs"), shared.environment(), context.clock());
+    private PassedCheckCache proofs(SharedProgramRunner shared) {
+        return new PassedCheckCache(context.home().cache().resolve("proofs"), shared.environment(), context.clock());
     }
 
-    private int listUnproved(List<CheckTarget> targets, ProofCache proofs) {
+    private int listUnproved(List<ContentCheckTarget> targets, PassedCheckCache proofs) {
         List<String> names = targets.stream()
                 .filter(target -> target.inputs()
                         .flatMap(proofs::key)
                         .flatMap(proofs::find)
                         .isEmpty())
-                .map(CheckTarget::name)
+                .map(ContentCheckTarget::name)
                 .toList();
         names.forEach(this::println);
         context.terminal().err().println((targets.size() - names.size()) + " proved, " + names.size() + " unproved");
         return names.isEmpty() ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
     }
 
-    private List<Job> jobs(List<CheckTarget> targets, SharedProgramRunner shared) {
+    private List<Job> jobs(List<ContentCheckTarget> targets, SharedProgramRunner shared) {
         if (pagesOnly || targets.isEmpty()) {
             return targets.stream()
                     .map(target -> new Job(target, target.read()))
                     .toList();
         }
-        ProofCache proofs = proofs(shared);
+        PassedCheckCache proofs = proofs(shared);
         return targets.stream().map(target -> job(target, proofs)).toList();
     }
 
-    private Job job(CheckTarget target, ProofCache proofs) {
+    private Job job(ContentCheckTarget target, PassedCheckCache proofs) {
         Optional<String> key = target.inputs().flatMap(proofs::key);
         Optional<ContentCheckResult> remembered = again ? Optional.empty() : key.flatMap(proofs::find);
         if (remembered.isPresent()) {
@@ -166,7 +166,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
                     .map(job -> checkers.submit(() -> job.work().check(progress::detail)))
                     .toList();
             for (int i = 0; i < jobs.size(); i++) {
-                CheckTarget target = jobs.get(i).target();
+                ContentCheckTarget target = jobs.get(i).target();
                 ContentCheckResult checked =
                         results.get(i).get().withPage(target.exercise().map(badPages::get));
                 progress.erase();
@@ -202,7 +202,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
     private int showGuide() {
         Catalog catalog = context.catalog();
         Map<Path, List<String>> wrong = Stream.concat(
-                        catalog.guideDiagnostics().stream(), ProblemLinks.mistakes(catalog).stream())
+                        catalog.guideDiagnostics().stream(), ProblemReferenceCheck.mistakes(catalog).stream())
                 .collect(Collectors.groupingBy(
                         Diagnostic::file, TreeMap::new, Collectors.mapping(Diagnostic::toString, Collectors.toList())));
         wrong.forEach(

@@ -2,9 +2,9 @@ package onsite.app.authoring;
 
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.practice.WellKnownList;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.terminal.ExitCode;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -22,8 +22,8 @@ public final class ContentTableCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Content content = context.loadContent();
-        var table = new CatalogTable(content.catalog(), WellKnownList.of(content));
+        LoadedContent content = context.loadContent();
+        var table = new CatalogOverviewTable(content.catalog(), CuratedProblemList.of(content));
         context.terminal().out().print(table.markdown());
         return ExitCode.DONE;
     }

@@ -30,12 +30,12 @@ record ProblemChecks(CommandContext context, SharedProgramRunner shared, boolean
         ContentCheckResult check(Problem problem) throws InterruptedException;
     }
 
-    CheckTarget of(Path folder) {
+    ContentCheckTarget of(Path folder) {
         String name = String.valueOf(folder.getFileName());
         if (KattisPackage.isOne(folder)) {
             // Never cached: a Kattis package may use compilers that the cache key doesn't cover.
-            CheckTarget.Read all = progress -> kattis(folder, steps(name, progress));
-            return new CheckTarget(
+            ContentCheckTarget.Read all = progress -> kattis(folder, steps(name, progress));
+            return new ContentCheckTarget(
                     name,
                     inCatalog(folder, name),
                     Optional.empty(),
@@ -43,7 +43,7 @@ record ProblemChecks(CommandContext context, SharedProgramRunner shared, boolean
                     all,
                     (_, progress) -> all.check(progress));
         }
-        return new CheckTarget(
+        return new ContentCheckTarget(
                 name,
                 inCatalog(folder, name),
                 Optional.of(new ExerciseCheck.Inputs(folder, ProblemChecks.class)),

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.practice.CardQueue;
-import onsite.app.practice.LearnedExercise;
-import onsite.app.practice.OwnDeck;
+import onsite.app.practice.CustomCardDeck;
+import onsite.app.practice.DueCardQueue;
+import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.PracticeEntryLog;
@@ -24,7 +24,7 @@ import onsite.app.terminal.Terminal;
 import onsite.app.text.DurationFormat;
 import onsite.app.text.TextLayout;
 import onsite.catalog.Decks;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewState;
 import onsite.exercise.Card;
@@ -57,11 +57,11 @@ public final class CardReviewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Content all = context.loadContent();
+        LoadedContent all = context.loadContent();
         Decks decks = context.requireCards(all.decks());
         try (Store store = Store.open(context.home().database())) {
             var history = context.practice(all, store.journal());
-            new Round(store.journal().done(), OwnDeck.with(decks, store.journal()), history).run();
+            new Round(store.journal().done(), CustomCardDeck.with(decks, store.journal()), history).run();
         }
         return ExitCode.DONE;
     }
@@ -79,8 +79,8 @@ public final class CardReviewCommand implements Callable<Integer> {
 
         void run() throws IOException {
             while (true) {
-                CardQueue queue =
-                        CardQueue.of(history.now(), decks, history.exercises(), clock.instant(), history.zone());
+                DueCardQueue queue =
+                        DueCardQueue.of(history.now(), decks, history.exercises(), clock.instant(), history.zone());
                 Optional<Card> card = queue.next();
                 if (card.isEmpty()) {
                     say(queue.later()
@@ -135,7 +135,7 @@ public final class CardReviewCommand implements Callable<Integer> {
 
         private boolean grade(Card card, Instant asked, Optional<Boolean> right) throws IOException {
             Optional<ReviewState> before =
-                    history.now().of(ExerciseId.card(card.id())).map(LearnedExercise::memory);
+                    history.now().of(ExerciseId.card(card.id())).map(ExerciseReviewState::memory);
             var choice = new StringBuilder();
             for (Rating rating : Rating.values()) {
                 ReviewState after = history.scheduler().review(before, rating, clock.instant());

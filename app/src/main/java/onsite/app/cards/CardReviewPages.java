@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.practice.CardQueue;
-import onsite.app.practice.LearnedExercise;
-import onsite.app.practice.OwnDeck;
+import onsite.app.practice.CustomCardDeck;
+import onsite.app.practice.DueCardQueue;
+import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.PracticeState;
 import onsite.app.practice.SelfRatingView;
 import onsite.app.store.PracticeEntry;
@@ -40,7 +40,7 @@ public final class CardReviewPages implements Routes {
     }
 
     private Decks decks(UserContext user) {
-        return OwnDeck.with(app.decks(), user.journal());
+        return CustomCardDeck.with(app.decks(), user.journal());
     }
 
     @Override
@@ -55,7 +55,7 @@ public final class CardReviewPages implements Routes {
         UserContext user = app.user(context);
         Instant now = app.now();
         PracticeState remembered = user.practice().now();
-        CardQueue queue = CardQueue.of(
+        DueCardQueue queue = DueCardQueue.of(
                 remembered,
                 decks(user),
                 user.practice().exercises(),
@@ -77,7 +77,7 @@ public final class CardReviewPages implements Routes {
 
     private CardReviewView.Asked asked(
             UserContext user, Context context, Card card, PracticeState remembered, Instant now) {
-        Optional<LearnedExercise> known = remembered.of(ExerciseId.card(card.id()));
+        Optional<ExerciseReviewState> known = remembered.of(ExerciseId.card(card.id()));
         String typed = context.queryParam("typed");
         boolean shown = typed != null || context.queryParam("show") != null;
         return new CardReviewView.Asked(
@@ -86,11 +86,11 @@ public final class CardReviewPages implements Routes {
                 Markdown.render(card.question()),
                 code(card, Card.Side.QUESTION),
                 card.kind() == Card.Kind.PRINTS,
-                known.map(LearnedExercise::times).orElse(0),
+                known.map(ExerciseReviewState::times).orElse(0),
                 shown ? since(context.queryParam("since"), now) : now.toEpochMilli(),
                 shown
-                        ? Optional.of(
-                                answer(user, card, Optional.ofNullable(typed), known.map(LearnedExercise::memory), now))
+                        ? Optional.of(answer(
+                                user, card, Optional.ofNullable(typed), known.map(ExerciseReviewState::memory), now))
                         : Optional.empty());
     }
 
@@ -147,7 +147,7 @@ public final class CardReviewPages implements Routes {
         int seen = user.practice()
                 .now()
                 .of(ExerciseId.card(card.id()))
-                .map(LearnedExercise::times)
+                .map(ExerciseReviewState::times)
                 .orElse(0);
         if (seen == FormParams.integer(context, "seen")) { // a form that is sent twice counts once
             long since = since(context.formParam("since"), now);

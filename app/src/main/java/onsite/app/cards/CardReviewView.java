@@ -2,7 +2,7 @@ package onsite.app.cards;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.practice.SelfRatingView;
 import onsite.app.web.Html;
 
@@ -14,7 +14,7 @@ import onsite.app.web.Html;
 /// @param left cards remaining today
 /// @param next empty while there is a card
 public record CardReviewView(
-        Optional<Asked> card, String later, int done, int left, Optional<NextStep> next, boolean undoable) {
+        Optional<Asked> card, String later, int done, int left, Optional<Recommendation> next, boolean undoable) {
 
     /// @param code the question's code, as HTML; empty if it has none
     /// @param typing whether the candidate types the answer

@@ -14,7 +14,7 @@ import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
 import onsite.catalog.Decks;
 import onsite.exercise.Card;
-import onsite.judge.verify.CardCheck;
+import onsite.judge.verify.FlashcardCodeCheck;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -42,7 +42,7 @@ public final class CardsCheckCommand implements Callable<Integer> {
         try (SharedProgramRunner shared = context.programRunner();
                 var progress = new ProgressLine(context.terminal());
                 var checkers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            var check = new CardCheck(shared.runner());
+            var check = new FlashcardCodeCheck(shared.runner());
             var checks = new ArrayList<Future<Optional<String>>>();
             withCode.forEach(card -> checks.add(checkers.submit(() -> fault(check, card, progress))));
             for (int i = 0; i < withCode.size(); i++) {
@@ -61,7 +61,7 @@ public final class CardsCheckCommand implements Callable<Integer> {
         return wrong == 0 && decks.diagnostics().isEmpty() ? ExitCode.DONE : ExitCode.NOT_ACCEPTED;
     }
 
-    private static Optional<String> fault(CardCheck check, Card card, ProgressLine progress)
+    private static Optional<String> fault(FlashcardCodeCheck check, Card card, ProgressLine progress)
             throws IOException, InterruptedException {
         progress.detail(card.id().text());
         return check.fault(card);

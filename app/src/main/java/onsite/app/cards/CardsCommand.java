@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import onsite.app.command.CommandContext;
-import onsite.app.practice.OwnDeck;
+import onsite.app.practice.CustomCardDeck;
 import onsite.app.store.Journal;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
@@ -49,7 +49,7 @@ public final class CardsCommand implements Callable<Integer> {
 
         /// @throws BadInputException if there are no cards, or none on this topic
         List<Deck> of(CommandContext context, Journal journal) {
-            Decks decks = OwnDeck.with(context.decks(), journal);
+            Decks decks = CustomCardDeck.with(context.decks(), journal);
             SortedSet<String> topics = new TreeSet<>();
             decks.cards().forEach(card -> topics.addAll(card.topics()));
             if (!topic.isEmpty() && !topics.contains(topic)) {

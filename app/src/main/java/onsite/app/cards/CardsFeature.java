@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
+import onsite.app.practice.CustomCardDeck;
 import onsite.app.practice.ExerciseCollection;
-import onsite.app.practice.OwnDeck;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Card;
 import onsite.exercise.Deck;
 import onsite.exercise.Difficulty;
@@ -25,28 +25,29 @@ public final class CardsFeature implements Feature {
     private static final Duration EXPECTED = Duration.ofMinutes(2);
 
     @Override
-    public ExerciseCollection shelf(Content content, Journal journal) {
+    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
         List<Exercise> cards = content.decks().decks().values().stream()
                 .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, deck, card.topics())))
                 .toList();
         return new ExerciseCollection(
                 ExerciseId.CARD,
                 "Cards",
-                () -> OwnDeck.of(journal)
+                () -> CustomCardDeck.of(journal)
                         .map(own -> Stream.concat(
                                         own.cards().stream().map(card -> exercise(card, own, List.of())),
                                         cards.stream())
                                 .toList())
                         .orElse(cards),
-                PracticeListing.of("Cards", 80, "/practice/card", "Review key facts just before you'd forget them.")
-                        .linking(new Tab("Write a card", OwnCardPages.PATH)));
+                PracticeMenuPlacement.of(
+                                "Cards", 80, "/practice/card", "Review key facts just before you'd forget them.")
+                        .linking(new Tab("Write a card", CustomCardPages.PATH)));
     }
 
     @Override
     public Routes pages(AppContext app) {
         return routes -> {
             new CardReviewPages(app).addTo(routes);
-            new OwnCardPages(app).addTo(routes);
+            new CustomCardPages(app).addTo(routes);
         };
     }
 

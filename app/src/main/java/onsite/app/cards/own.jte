@@ -1,7 +1,7 @@
 @import onsite.app.web.PageLayout
 @import onsite.exercise.text.HumanFormat
 @param PageLayout chrome
-@param onsite.app.cards.OwnCardPages.View view
+@param onsite.app.cards.CustomCardPages.View view
 !{var form = view.form(); boolean isNew = view.seen().isEmpty();}
 @template.web.layout(chrome = chrome, script = "unsaved.js", content = @`
 <div class="page narrow sections">

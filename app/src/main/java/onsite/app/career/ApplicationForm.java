@@ -19,7 +19,7 @@ import onsite.career.application.Appointment.Kind;
 import onsite.career.application.DateLabels;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// An application's form values and validation errors. The second date's field names end in 2, and so on.
 public final class ApplicationForm extends Form {
@@ -188,7 +188,7 @@ public final class ApplicationForm extends Form {
     }
 
     private Optional<Appointment> appointment(String row, ApplicationForm saved, LocalDate today) {
-        Optional<Kind> kind = Identified.of(Kind.class, value(KIND + row));
+        Optional<Kind> kind = KebabCaseEnum.of(Kind.class, value(KIND + row));
         Optional<LocalDate> date = read(DATE + row, text -> InputParser.date(text, today));
         Optional<LocalTime> time = read(TIME + row, InputParser::time);
         if (kind.isPresent()) {

@@ -23,7 +23,7 @@ import onsite.app.text.Csv.Row;
 import onsite.app.text.SizeLimit;
 import onsite.app.text.TextLayout;
 import onsite.career.application.Application;
-import onsite.career.application.Stage;
+import onsite.career.application.ApplicationStage;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.text.HumanFormat;
 
@@ -48,10 +48,10 @@ public final class ApplicationImport {
 
     private record Kept(Row row, ImportedApplication listed, boolean hasDate) {}
 
-    private final ImportSheet sheet;
-    private final ImportOverrides overrides;
+    private final ImportedSpreadsheet sheet;
+    private final ImportMappingOverrides overrides;
     private final List<ImportColumn> columns = new ArrayList<>();
-    private final RowStatusFinder statusTexts;
+    private final ImportStatusDetector statusTexts;
     private final ApplicationStatus withoutStatus;
     private final List<String> dateCells;
     private final ImportDateParser dates;
@@ -62,12 +62,12 @@ public final class ApplicationImport {
     private final List<String> problems = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
 
-    ApplicationImport(String text, ImportOverrides overrides, LocalDate today) {
+    ApplicationImport(String text, ImportMappingOverrides overrides, LocalDate today) {
         this.overrides = overrides;
         Optional<String> unfit = unfit(text);
-        ImportSheet whole = ImportSheet.of(unfit.isPresent() ? "" : text, overrides.isFirstRowData());
+        ImportedSpreadsheet whole = ImportedSpreadsheet.of(unfit.isPresent() ? "" : text, overrides.isFirstRowData());
         unfit = unfit.or(() -> unfit(whole));
-        this.sheet = unfit.isPresent() ? ImportSheet.of("", false) : whole;
+        this.sheet = unfit.isPresent() ? ImportedSpreadsheet.of("", false) : whole;
         List<ImportColumn> guessed = sheet.columns();
         List<Optional<ImportColumn>> chosen =
                 sheet.names().stream().map(overrides::column).toList();
@@ -76,7 +76,7 @@ public final class ApplicationImport {
             boolean taken = !guess.repeats() && chosen.contains(Optional.of(guess));
             columns.add(chosen.get(i).orElse(taken ? ImportColumn.NOTES : guess));
         }
-        this.statusTexts = new RowStatusFinder(sheet, columns);
+        this.statusTexts = new ImportStatusDetector(sheet, columns);
         // LinkedIn's list of saved jobs has no status.
         boolean saved = sheet.has("saveddate|datesaved") && !columns.contains(ImportColumn.APPLIED);
         this.withoutStatus = saved ? ApplicationStatus.SAVED : ApplicationStatus.APPLIED;
@@ -109,7 +109,7 @@ public final class ApplicationImport {
                 .filter(_ -> text.indexOf(0) >= 0);
     }
 
-    private static Optional<String> unfit(ImportSheet sheet) {
+    private static Optional<String> unfit(ImportedSpreadsheet sheet) {
         if (sheet.rows().size() > ROWS_MAX || sheet.names().size() > COLUMNS_MAX) {
             return Optional.of(String.format(
                     Locale.US,
@@ -149,7 +149,7 @@ public final class ApplicationImport {
             if (sheet.header().filter(it -> it.cells().equals(row.cells())).isPresent()) {
                 continue;
             }
-            if (ImportSheet.isAnotherHeader(row)) {
+            if (ImportedSpreadsheet.isAnotherHeader(row)) {
                 complain(row, "A table with other columns starts here. Import it separately.");
                 return;
             }
@@ -165,7 +165,7 @@ public final class ApplicationImport {
                                         sheet.header().isEmpty()
                                                 ? "Add a first line that names the columns."
                                                 : "Remove the extra comma, or put quotes around text that has one."));
-            } else if (ImportSheet.isSummary(row)) {
+            } else if (ImportedSpreadsheet.isSummary(row)) {
                 skip(row, "it looks like a total or a heading");
             } else {
                 status(row).ifPresent(status -> read(row, status));
@@ -181,7 +181,7 @@ public final class ApplicationImport {
         String id =
                 overrides.status(text).or(() -> read.map(ApplicationStatus::id)).orElse("");
         statuses.merge(
-                ImportOverrides.key(text),
+                ImportMappingOverrides.key(text),
                 new ReadStatus(text, id, 1),
                 (first, _) -> new ReadStatus(first.text(), id, first.lines() + 1));
         if (id.isEmpty()) {
@@ -191,7 +191,7 @@ public final class ApplicationImport {
                                     row.line(),
                                     sheet.names().get(columns.indexOf(ImportColumn.STATUS)),
                                     ErrorText.quoted(text)));
-        } else if (id.equals(ImportOverrides.SKIP)) {
+        } else if (id.equals(ImportMappingOverrides.SKIP)) {
             skip(row, "you chose to skip this status");
         }
         return ApplicationStatus.withId(id);
@@ -216,7 +216,9 @@ public final class ApplicationImport {
     }
 
     private void skip(Row row, String reason) {
-        String text = ImportSheet.filled(row).collect(Collectors.joining(", ")).replace('\n', ' ');
+        String text = ImportedSpreadsheet.filled(row)
+                .collect(Collectors.joining(", "))
+                .replace('\n', ' ');
         skipped.add("Skipped line %s, \"%s\": %s.".formatted(row.line(), TextLayout.cut(text, 60), reason));
     }
 
@@ -275,7 +277,7 @@ public final class ApplicationImport {
         List<String> remarks = new ArrayList<>(skipped);
         int undated = (int) kept.values().stream()
                 .filter(each -> !each.hasDate())
-                .filter(each -> each.listed().application().stage() != Stage.SAVED)
+                .filter(each -> each.listed().application().stage() != ApplicationStage.SAVED)
                 .count();
         if (undated > 0) {
             remarks.add(HumanFormat.count(undated, "application has", "applications have")
@@ -315,7 +317,7 @@ public final class ApplicationImport {
 
     private static String count(List<ImportedApplication> all) {
         int saved = (int) all.stream()
-                .filter(it -> it.application().stage() == Stage.SAVED)
+                .filter(it -> it.application().stage() == ApplicationStage.SAVED)
                 .count();
         String applications = HumanFormat.count(all.size() - saved, "application");
         String jobs = HumanFormat.count(saved, "saved job");

@@ -20,7 +20,7 @@ import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Adds many applications from pasted text or a file, after a preview.
 public final class ApplicationImportPages implements Routes {
@@ -102,16 +102,16 @@ public final class ApplicationImportPages implements Routes {
         return form;
     }
 
-    private static ImportOverrides corrections(Map<String, String> form) {
-        var overrides = new ImportOverrides();
-        Identified.of(ImportDateParser.Order.class, form.getOrDefault("order", ""))
+    private static ImportMappingOverrides corrections(Map<String, String> form) {
+        var overrides = new ImportMappingOverrides();
+        KebabCaseEnum.of(ImportDateParser.Order.class, form.getOrDefault("order", ""))
                 .ifPresent(overrides::order);
         if ("no".equals(form.get("header"))) {
             overrides.firstRowIsData();
         }
         form.forEach((field, value) -> {
             if (field.startsWith(COLUMN)) {
-                Identified.of(ImportColumn.class, value)
+                KebabCaseEnum.of(ImportColumn.class, value)
                         .ifPresent(it -> overrides.column(field.substring(COLUMN.length()), it));
             } else if (field.startsWith(STATUS)) {
                 overrides.status(field.substring(STATUS.length()), value);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.store.EntryKind;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
@@ -19,11 +19,11 @@ import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
+import onsite.career.application.ApplicationOutcome;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.Appointment;
-import onsite.career.application.Outcome;
-import onsite.career.application.Stage;
 import onsite.career.application.TrackedApplication;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Routes for the application board and for a single application.
 public final class ApplicationPages implements Routes {
@@ -136,7 +136,7 @@ public final class ApplicationPages implements Routes {
         ApplicationBoard board = board(app, user);
         TrackedApplication application = application(context, board);
         Optional<LocalDate> planned =
-                user.journal().entries(EntryKind.TARGET).only().map(StoredTarget::date);
+                user.journal().entries(JournalEntryKind.TARGET).only().map(StoredInterviewTarget::date);
         ApplicationView view = new ApplicationPresenter(board, application, planned).view(typed, since);
         app.show(context, "career/application", application.company(), PageLayout.Section.JOBS, view);
     }
@@ -186,9 +186,9 @@ public final class ApplicationPages implements Routes {
         TrackedApplication application = application(context, board(app, user));
         Application now = application.now();
         String to = FormParams.text(context, "to", 20);
-        Application after = Identified.of(Stage.class, to)
+        Application after = KebabCaseEnum.of(ApplicationStage.class, to)
                 .map(stage -> stage == now.stage() && now.isOpen() ? now : now.movedTo(stage, today()))
-                .or(() -> Identified.of(Outcome.class, to).map(now::ended))
+                .or(() -> KebabCaseEnum.of(ApplicationOutcome.class, to).map(now::ended))
                 .orElseThrow(() -> new HttpErrorException(
                         422, "No such stage", "Choose one of the stages on the page, not '" + to + "'."));
         change(user, application, after);
@@ -206,13 +206,13 @@ public final class ApplicationPages implements Routes {
         Application now = application.now();
         Application after = switch (FormParams.text(context, "outcome", 20)) {
             case "passed" -> now.stage().next().map(now::at).orElse(now);
-            case "failed" -> now.ended(Outcome.REJECTED);
+            case "failed" -> now.ended(ApplicationOutcome.REJECTED);
             default -> throw new HttpErrorException(422, "No such outcome", "Use 'passed' or 'failed'.");
         };
         String stage = switch (FormParams.text(context, "stage", 60)) {
-            case "application" -> Stage.APPLIED.id();
-            case "committee" -> Stage.ONSITE.id();
-            case "start" -> Stage.SIGNED.id();
+            case "application" -> ApplicationStage.APPLIED.id();
+            case "committee" -> ApplicationStage.ONSITE.id();
+            case "start" -> ApplicationStage.SIGNED.id();
             case String same -> same;
         };
         if (now.isOpen() && now.stage().id().equals(stage)) {

@@ -9,12 +9,12 @@ import onsite.app.career.ApplicationView.Action;
 import onsite.app.career.ApplicationView.Event;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.Appointment;
 import onsite.career.application.DateLabels;
 import onsite.career.application.EmailType;
 import onsite.career.application.EmailWriter;
 import onsite.career.application.FollowUp;
-import onsite.career.application.Stage;
 import onsite.career.application.TrackedApplication;
 
 /// Builds the view of one application.
@@ -57,10 +57,10 @@ record ApplicationPresenter(ApplicationBoard board, TrackedApplication applicati
             return "You haven't heard from them in over a month. Companies that stay quiet this long"
                     + " rarely get back to you.";
         }
-        if (application.now().isOpen() && application.now().stage() == Stage.SAVED) {
+        if (application.now().isOpen() && application.now().stage() == ApplicationStage.SAVED) {
             return "You haven't applied yet. Reminders start once you do.";
         }
-        return application.now().isOpen() && application.now().stage() == Stage.SIGNED
+        return application.now().isOpen() && application.now().stage() == ApplicationStage.SIGNED
                 ? "You signed. Congratulations!"
                 : "There's nothing to do right now.";
     }
@@ -82,7 +82,7 @@ record ApplicationPresenter(ApplicationBoard board, TrackedApplication applicati
         }
         return application.sent(EmailType.ACCEPT).isEmpty()
                 ? Action.link("Add the date", "#dates")
-                : new Action("I signed", page + "/move", Map.of("stay", "1", "to", Stage.SIGNED.id()));
+                : new Action("I signed", page + "/move", Map.of("stay", "1", "to", ApplicationStage.SIGNED.id()));
     }
 
     private Action interview(LocalDate date) {

@@ -6,19 +6,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.career.application.Outcome;
-import onsite.career.application.Stage;
+import onsite.career.application.ApplicationOutcome;
+import onsite.career.application.ApplicationStage;
 
 /// An application's stage and outcome, with the phrases that job trackers use for it.
-public record ApplicationStatus(Stage stage, Outcome outcome) {
-    static final ApplicationStatus SAVED = open(Stage.SAVED);
-    static final ApplicationStatus APPLIED = open(Stage.APPLIED);
+public record ApplicationStatus(ApplicationStage stage, ApplicationOutcome outcome) {
+    static final ApplicationStatus SAVED = open(ApplicationStage.SAVED);
+    static final ApplicationStatus APPLIED = open(ApplicationStage.APPLIED);
 
     /// The statuses that users can choose.
-    public static final List<ApplicationStatus> ALL = Stream.of(Outcome.OPEN, Outcome.REJECTED, Outcome.WITHDRAWN)
-            .flatMap(end -> Stream.of(Stage.values()).map(at -> new ApplicationStatus(at, end)))
-            .filter(each -> each.outcome == Outcome.OPEN || each.stage != Stage.SIGNED)
-            .filter(each -> each.outcome != Outcome.REJECTED || each.stage != Stage.SAVED)
+    public static final List<ApplicationStatus> ALL = Stream.of(
+                    ApplicationOutcome.OPEN, ApplicationOutcome.REJECTED, ApplicationOutcome.WITHDRAWN)
+            .flatMap(end -> Stream.of(ApplicationStage.values()).map(at -> new ApplicationStatus(at, end)))
+            .filter(each -> each.outcome == ApplicationOutcome.OPEN || each.stage != ApplicationStage.SIGNED)
+            .filter(each -> each.outcome != ApplicationOutcome.REJECTED || each.stage != ApplicationStage.SAVED)
             .toList();
 
     private static final String PLANNED = "(scheduled|booked|done|completed?|passed|stage|sent)?";
@@ -37,7 +38,7 @@ public record ApplicationStatus(Stage stage, Outcome outcome) {
                     "(under|in)review|reviewing|underconsideration|pending|followed?up|followup",
                     "(a?waiting)(for)?(a)?(response|reply|feedback)?|ghosted|active|open",
                     "no(response|reply|answer)(yet)?|referred"),
-            open(Stage.SCREEN),
+            open(ApplicationStage.SCREEN),
             phrases(
                     "(phone|recruiter|hr|tech|technical|initial|intro|hiringmanager)?"
                             + "(screen|screening|call|interview(s|ing|ed)?)"
@@ -46,20 +47,20 @@ public record ApplicationStatus(Stage stage, Outcome outcome) {
                     "(takehome(test|assignment|challenge)?|oa|(online|technical)?assessment"
                             + "|coding(challenge|test))"
                             + PLANNED),
-            open(Stage.ONSITE),
+            open(ApplicationStage.ONSITE),
             phrases("((virtual)?onsite|final|loop|panel|superday)(rounds?)?(interviews?)?" + PLANNED),
-            open(Stage.OFFER),
+            open(ApplicationStage.OFFER),
             phrases("(job|verbal|received|got)?offer(s|ed|received|extended)?|negotiati(ng|on)"),
-            open(Stage.SIGNED),
+            open(ApplicationStage.SIGNED),
             phrases("(offer)?(signed|accepted)|(signed|accepted)offer|hired"),
-            new ApplicationStatus(Stage.APPLIED, Outcome.REJECTED),
+            new ApplicationStatus(ApplicationStage.APPLIED, ApplicationOutcome.REJECTED),
             phrases(
                     "(auto)?reject(ed|ions?)?|denied|unsuccessful|nooffer|positionfilled",
                     "not(selected|movingforward|successful|hired)",
                     "nolongerunderconsideration"),
-            new ApplicationStatus(Stage.APPLIED, Outcome.WITHDRAWN),
+            new ApplicationStatus(ApplicationStage.APPLIED, ApplicationOutcome.WITHDRAWN),
             phrases("(i|application)?withdr(awn|ew|aw)(application)?"),
-            new ApplicationStatus(Stage.OFFER, Outcome.WITHDRAWN),
+            new ApplicationStatus(ApplicationStage.OFFER, ApplicationOutcome.WITHDRAWN),
             phrases("offer(declined|turneddown)|i?(declined|turneddown)(the)?offer"));
 
     private static final Pattern BETWEEN = Pattern.compile("(?i)[/,;:()>→–—]| - |\\b(after|at|post)\\b");
@@ -67,8 +68,8 @@ public record ApplicationStatus(Stage stage, Outcome outcome) {
     /// "Interview ❌" is over, but doesn't say who ended it.
     private static final Pattern CROSSED_OUT = Pattern.compile("[❌✗✘✖🚫⛔👎]|~~");
 
-    private static ApplicationStatus open(Stage stage) {
-        return new ApplicationStatus(stage, Outcome.OPEN);
+    private static ApplicationStatus open(ApplicationStage stage) {
+        return new ApplicationStatus(stage, ApplicationOutcome.OPEN);
     }
 
     private static Pattern phrases(String... alternatives) {
@@ -86,7 +87,7 @@ public record ApplicationStatus(Stage stage, Outcome outcome) {
                         .map(ApplicationStatus::phrase)
                         .reduce((one, other) -> one.flatMap(a -> other.flatMap(a::and)))
                         .flatMap(status -> status))
-                .filter(status -> status.outcome != Outcome.OPEN
+                .filter(status -> status.outcome != ApplicationOutcome.OPEN
                         || !CROSSED_OUT.matcher(text).find());
     }
 
@@ -99,12 +100,12 @@ public record ApplicationStatus(Stage stage, Outcome outcome) {
     }
 
     private Optional<ApplicationStatus> and(ApplicationStatus other) {
-        Stage furthest = stage.compareTo(other.stage) > 0 ? stage : other.stage;
-        Outcome end = outcome == Outcome.OPEN ? other.outcome : outcome;
-        boolean contradicts = other.outcome != Outcome.OPEN && other.outcome != end;
+        ApplicationStage furthest = stage.compareTo(other.stage) > 0 ? stage : other.stage;
+        ApplicationOutcome end = outcome == ApplicationOutcome.OPEN ? other.outcome : outcome;
+        boolean contradicts = other.outcome != ApplicationOutcome.OPEN && other.outcome != end;
         // "Offer, rejected" doesn't say by whom, and "Saved, active" not whether it was sent.
-        boolean unclear = (end == Outcome.REJECTED && furthest == Stage.OFFER)
-                || (stage == Stage.SAVED) != (other.stage == Stage.SAVED);
+        boolean unclear = (end == ApplicationOutcome.REJECTED && furthest == ApplicationStage.OFFER)
+                || (stage == ApplicationStage.SAVED) != (other.stage == ApplicationStage.SAVED);
         return Optional.of(new ApplicationStatus(furthest, end))
                 .filter(both -> !contradicts && !unclear && ALL.contains(both));
     }
@@ -115,15 +116,15 @@ public record ApplicationStatus(Stage stage, Outcome outcome) {
 
     /// Such as `onsite`, `rejected` or `rejected-onsite`.
     public String id() {
-        if (outcome == Outcome.OPEN) {
+        if (outcome == ApplicationOutcome.OPEN) {
             return stage.id();
         }
-        return outcome.id() + (stage == Stage.APPLIED ? "" : "-" + stage.id());
+        return outcome.id() + (stage == ApplicationStage.APPLIED ? "" : "-" + stage.id());
     }
 
     public String label() {
-        if (outcome == Outcome.OPEN) {
-            return stage == Stage.SAVED ? "Saved, not applied yet" : stage.label();
+        if (outcome == ApplicationOutcome.OPEN) {
+            return stage == ApplicationStage.SAVED ? "Saved, not applied yet" : stage.label();
         }
         return switch (stage) {
             case SAVED -> "Closed without applying";

@@ -14,11 +14,11 @@ import onsite.app.career.BoardView.Next;
 import onsite.app.context.AppContext;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.Appointment;
 import onsite.career.application.DateLabels;
 import onsite.career.application.EmailType;
 import onsite.career.application.FollowUp;
-import onsite.career.application.Stage;
 import onsite.career.application.StagePassRate;
 import onsite.career.application.TrackedApplication;
 import onsite.career.application.TrackedApplication.Change;
@@ -56,12 +56,12 @@ final class BoardPresenter {
                 board.all().isEmpty() ? Optional.empty() : Optional.of(next()),
                 (int) board.open()
                         .map(each -> each.now().stage())
-                        .filter(stage -> stage != Stage.SAVED && stage != Stage.SIGNED)
+                        .filter(stage -> stage != ApplicationStage.SAVED && stage != ApplicationStage.SIGNED)
                         .count(),
-                Stream.of(Stage.values())
+                Stream.of(ApplicationStage.values())
                         .map(this::column)
-                        .filter(each ->
-                                each.stage() != Stage.SAVED || !each.cards().isEmpty())
+                        .filter(each -> each.stage() != ApplicationStage.SAVED
+                                || !each.cards().isEmpty())
                         .toList(),
                 board.all().stream()
                         .filter(each -> !each.now().isOpen())
@@ -99,7 +99,9 @@ final class BoardPresenter {
     }
 
     private static boolean needsDate(Application now) {
-        return now.isOpen() && now.next().isEmpty() && (now.stage().hasInterviews() || now.stage() == Stage.OFFER);
+        return now.isOpen()
+                && now.next().isEmpty()
+                && (now.stage().hasInterviews() || now.stage() == ApplicationStage.OFFER);
     }
 
     /// Describes a change, such as `Checked in`; empty if only details were edited.
@@ -162,8 +164,9 @@ final class BoardPresenter {
 
     private Next nothingPlanned() {
         Optional<TrackedApplication> signed = board.signed();
-        Optional<TrackedApplication> saved =
-                board.open().filter(each -> each.now().stage() == Stage.SAVED).findFirst();
+        Optional<TrackedApplication> saved = board.open()
+                .filter(each -> each.now().stage() == ApplicationStage.SAVED)
+                .findFirst();
         if (signed.isEmpty() && saved.isPresent()) {
             return new Next(
                     "Nothing due today",
@@ -189,7 +192,7 @@ final class BoardPresenter {
     }
 
     private Next due(FollowUp due) {
-        boolean offer = due.application().now().stage() == Stage.OFFER;
+        boolean offer = due.application().now().stage() == ApplicationStage.OFFER;
         String page = address(due.application().id());
         String eyebrow = due.isFixed() && !due.on().isBefore(today) ? due.when(today) : DateLabels.due(due.on(), today);
         boolean answers = due.is(Appointment.Kind.ANSWER);
@@ -233,7 +236,7 @@ final class BoardPresenter {
         return each.on().isBefore(today) ? "Overdue" : each.when(today);
     }
 
-    private Column column(Stage stage) {
+    private Column column(ApplicationStage stage) {
         return new Column(
                 stage,
                 board.open()
@@ -263,14 +266,14 @@ final class BoardPresenter {
     }
 
     private Chance chance(StagePassRate odds) {
-        Stage to = odds.stage().next().orElseThrow();
+        ApplicationStage to = odds.stage().next().orElseThrow();
         return new Chance(
                 odds, to, count(odds.stage()).flatMap(from -> count(to).map(passed -> (double) passed / from)));
     }
 
     /// How many applications reach this stage in the typical hiring funnel.
-    private Optional<Integer> count(Stage stage) {
-        String id = stage == Stage.APPLIED ? "application" : stage.id();
+    private Optional<Integer> count(ApplicationStage stage) {
+        String id = stage == ApplicationStage.APPLIED ? "application" : stage.id();
         return usual.stream()
                 .flatMap(process -> process.funnel().stream())
                 .filter(step -> step.stage().equals(id) && step.count() > 0)

@@ -2,7 +2,7 @@ package onsite.app.career;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.career.application.Stage;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.StagePassRate;
 import onsite.exercise.interview.HiringProcess;
 
@@ -45,11 +45,11 @@ public record BoardView(
             String otherAddress,
             String sketch) {}
 
-    public record Column(Stage stage, List<Card> cards) {}
+    public record Column(ApplicationStage stage, List<Card> cards) {}
 
     /// @param role empty unless the candidate applied to the company more than once
     /// @param lines what comes next, interviews and deadlines first
-    public record Card(String id, String company, String role, List<Line> lines, Optional<Stage> to) {
+    public record Card(String id, String company, String role, List<Line> lines, Optional<ApplicationStage> to) {
         public boolean due() {
             return lines.stream().anyMatch(Line::due);
         }
@@ -63,7 +63,7 @@ public record BoardView(
 
     /// @param to the next stage
     /// @param typical the usual odds, from 0 to 1
-    public record Chance(StagePassRate own, Stage to, Optional<Double> typical) {
+    public record Chance(StagePassRate own, ApplicationStage to, Optional<Double> typical) {
         /// Such as `3 of 4`.
         public String count() {
             return (own.passed() == 0 ? "None" : own.passed()) + " of " + own.decided();

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.store.EntryKind;
-import onsite.app.store.EntryKind.Text;
 import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.JournalEntryKind.Text;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.HttpErrorException;
@@ -19,7 +19,7 @@ import onsite.career.application.ApplicationBoard;
 import onsite.career.application.EmailType;
 import onsite.career.application.EmailWriter;
 import onsite.career.application.TrackedApplication;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Routes for an application's email drafts.
 public final class EmailPages implements Routes {
@@ -39,7 +39,7 @@ public final class EmailPages implements Routes {
     }
 
     private static EmailType letter(Context context) {
-        return Identified.of(EmailType.class, context.pathParam("letter"))
+        return KebabCaseEnum.of(EmailType.class, context.pathParam("letter"))
                 .orElseThrow(() -> new HttpErrorException(404, "No such email", "This email doesn't exist."));
     }
 
@@ -77,7 +77,7 @@ public final class EmailPages implements Routes {
     }
 
     private static JournalEntries<Text> signature(UserContext user) {
-        return user.journal().entries(EntryKind.SIGNATURE);
+        return user.journal().entries(JournalEntryKind.SIGNATURE);
     }
 
     private void sign(Context context) {

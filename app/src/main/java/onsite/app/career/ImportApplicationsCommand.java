@@ -28,7 +28,7 @@ import onsite.app.terminal.ExitCode;
 import onsite.app.text.TextFileDecoder;
 import onsite.app.text.TextLayout;
 import onsite.catalog.text.ErrorText;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,7 +49,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     private final CommandContext context;
     private final Optional<InputStream> keyboard;
     private final PrintStream err;
-    private final ImportOverrides overrides = new ImportOverrides();
+    private final ImportMappingOverrides overrides = new ImportMappingOverrides();
     private String text = "";
 
     @Parameters(
@@ -253,7 +253,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     }
 
     private boolean setOrder(String typed) {
-        var order = Identified.of(ImportDateParser.Order.class, id(typed));
+        var order = KebabCaseEnum.of(ImportDateParser.Order.class, id(typed));
         order.ifPresent(overrides::order);
         return order.isPresent();
     }
@@ -267,7 +267,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
     }
 
     private static boolean isSame(String one, String other) {
-        return ImportOverrides.key(one).equals(ImportOverrides.key(other));
+        return ImportMappingOverrides.key(one).equals(ImportMappingOverrides.key(other));
     }
 
     private void setColumn(String name, String what) {
@@ -276,7 +276,7 @@ public final class ImportApplicationsCommand implements Callable<Integer> {
         }
         overrides.column(
                 name,
-                Identified.of(ImportColumn.class, id(what))
+                KebabCaseEnum.of(ImportColumn.class, id(what))
                         .orElseThrow(() -> new BadInputException(
                                 ErrorText.quoted(what) + " isn't a kind of column. Use one of " + COLUMNS + ".")));
     }

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// The meaning of an imported column, with the header names that job trackers use for it.
-public enum ImportColumn implements Identified {
+public enum ImportColumn implements KebabCaseEnum {
     COMPANY("Company", "company", "(company|employer|organi[sz]ation)(name)?|companies", "name|firm"),
     ROLE("Role", "role", "(job)?(role|position)(title|name|applied(for|to)?)?|job(title|name)", "title|job|name"),
     APPLIED(

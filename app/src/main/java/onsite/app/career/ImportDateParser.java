@@ -12,7 +12,7 @@ import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
 import onsite.career.typed.ParseResult.Choice;
 import onsite.catalog.text.ErrorText;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Parses an imported table's dates, using unambiguous ones to infer the day/month order.
 ///
@@ -28,7 +28,7 @@ record ImportDateParser(Optional<Order> order, LocalDate today) {
     private static final int AHEAD_MONTHS = 9;
 
     /// How to read `03/12/2027`.
-    enum Order implements Identified {
+    enum Order implements KebabCaseEnum {
         MDY,
         DMY
     }

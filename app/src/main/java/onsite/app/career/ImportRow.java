@@ -29,12 +29,12 @@ final class ImportRow {
     private final List<String> notes = new ArrayList<>();
     private final boolean hasDate;
 
-    ImportRow(ImportSheet sheet, List<ImportColumn> columns, ImportDateParser dates, Row row) {
+    ImportRow(ImportedSpreadsheet sheet, List<ImportColumn> columns, ImportDateParser dates, Row row) {
         this.dates = dates;
         this.line = row.line();
         for (int i = 0; i < columns.size(); i++) {
             names.putIfAbsent(columns.get(i).field(), sheet.names().get(i));
-            String cell = ImportSheet.cell(row, i);
+            String cell = ImportedSpreadsheet.cell(row, i);
             if (!cell.isEmpty()) {
                 take(
                         isNote(columns.get(i), cell) ? ImportColumn.NOTES : columns.get(i),

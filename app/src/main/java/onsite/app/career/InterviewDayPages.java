@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.store.EntryKind;
-import onsite.app.store.EntryKind.Text;
 import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.JournalEntryKind.Text;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -89,6 +89,6 @@ public final class InterviewDayPages implements Routes {
     }
 
     private static JournalEntries<Text> wins(UserContext user) {
-        return user.journal().entries(EntryKind.WIN);
+        return user.journal().entries(JournalEntryKind.WIN);
     }
 }

@@ -3,7 +3,7 @@
 @import onsite.app.career.ApplicationView
 @import onsite.career.application.Appointment
 @import onsite.career.application.EmailWriter
-@import onsite.career.application.Stage
+@import onsite.career.application.ApplicationStage
 @param PageLayout chrome
 @param ApplicationView view
 !{var now = view.now(); var form = view.form(); var page = "/applications/" + view.id();}
@@ -15,14 +15,14 @@
     <h1 id="name">${now.company()}</h1>
     <form method="post" action="${page}/move" aria-label="Stage">
       <input type="hidden" name="stay" value="1">
-      <div class="stages">@for(var stage : Stage.values())
+      <div class="stages">@for(var stage : ApplicationStage.values())
         !{boolean here = now.isOpen() && stage == now.stage(); boolean done = stage.compareTo(now.stage()) < 0;}
         <button name="to" value="${stage.id()}" aria-pressed="${String.valueOf(here)}" class="plain${done ? " done" : ""}">${Icons.of(here ? "circle-dot" : done ? "circle-check" : stage == now.stage() ? "circle-x" : "circle")}${stage.label()}</button>
       @endfor</div>
-      @if(now.isOpen() && now.stage() == Stage.SAVED)
+      @if(now.isOpen() && now.stage() == ApplicationStage.SAVED)
       <p class="row hint-line">Click Applied once you've applied. Or close it: <button name="to" value="withdrawn">I won't apply</button></p>
       @elseif(now.isOpen())
-      <p class="row hint-line">Click a stage when you reach it. Or close it: <span class="row"><button name="to" value="rejected">They said no</button><button name="to" value="${now.stage() == Stage.OFFER ? "declined" : "withdrawn"}">${now.stage() == Stage.OFFER ? "I declined" : "I withdrew"}</button></span></p>
+      <p class="row hint-line">Click a stage when you reach it. Or close it: <span class="row"><button name="to" value="rejected">They said no</button><button name="to" value="${now.stage() == ApplicationStage.OFFER ? "declined" : "withdrawn"}">${now.stage() == ApplicationStage.OFFER ? "I declined" : "I withdrew"}</button></span></p>
       @else<p><b>${now.outcome().label()}.</b> Click a stage to reopen it.</p>@endif
     </form>
   </section>

@@ -10,16 +10,16 @@ import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionRunner;
 import onsite.app.store.Journal;
 import onsite.app.web.Routes;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
-import onsite.exercise.Teaser;
 import onsite.exercise.interview.RoundType;
 import onsite.explorer.Kata;
 import onsite.explorer.KataCatalog;
@@ -58,21 +58,21 @@ public final class CodeReviewFeature implements Feature {
                         Duration.ofMinutes(MINUTES),
                         Optional.empty(),
                         text)
-                .with(new Teaser(question, ""));
+                .with(new ExerciseTeaser(question, ""));
     }
 
     @Override
-    public ExerciseCollection shelf(Content content, Journal journal) {
+    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
         // A content folder without `reviews.tsv` has nothing to review.
         List<Exercise> rounds =
                 Files.exists(content.root().resolve(ReviewProgramPool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();
         return new ExerciseCollection(
-                KIND, "Code reviews", () -> rounds, PracticeListing.REVIEWS.inChapter("Code reviews"));
+                KIND, "Code reviews", () -> rounds, PracticeMenuPlacement.REVIEWS.inChapter("Code reviews"));
     }
 
     @Override
     public Routes pages(AppContext app) {
-        var reviews = new CodeReviewSessions(app, () -> problems.of(app.content()), () -> katas.of(app.content()));
+        var reviews = new CodeReviewSessionType(app, () -> problems.of(app.content()), () -> katas.of(app.content()));
         return new SessionRunner<>(app, KIND, reviews);
     }
 }

@@ -10,7 +10,7 @@ import onsite.app.web.StatementSection;
 import onsite.catalog.InputNotation;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ReviewRound;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
@@ -34,8 +34,8 @@ public record CodeReviewView(
         String opened,
         String typed,
         String complaint) {
-    public static final List<Growth> GROWTHS =
-            List.of(Growth.LINEAR, Growth.QUADRATIC, Growth.CUBIC, Growth.EXPONENTIAL);
+    public static final List<ComplexityClass> GROWTHS = List.of(
+            ComplexityClass.LINEAR, ComplexityClass.QUADRATIC, ComplexityClass.CUBIC, ComplexityClass.EXPONENTIAL);
 
     public CodeReviewView {
         passages = List.copyOf(passages);

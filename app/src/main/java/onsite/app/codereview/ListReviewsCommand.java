@@ -12,10 +12,10 @@ import onsite.app.command.CommandContext;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.text.ErrorText;
-import onsite.codebase.review.ReviewProgram;
-import onsite.codebase.review.ReviewProgram.Flaw;
+import onsite.codebase.review.ProgramUnderReview;
+import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.exercise.Problem;
 import onsite.judge.Judge;
 import picocli.CommandLine.Command;
@@ -42,7 +42,7 @@ public final class ListReviewsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        Content content = context.loadContent();
+        LoadedContent content = context.loadContent();
         List<Problem> problems = content.catalog().problems().values().stream()
                 .filter(it -> slugs.isEmpty() || slugs.contains(it.slug().text()))
                 .toList();
@@ -67,10 +67,10 @@ public final class ListReviewsCommand implements Callable<Integer> {
         Map<String, String> known = Map.copyOf(rows);
         rows.keySet().removeIf(key -> key.startsWith(problem.id().text() + "/"));
         int before = rows.size();
-        List<ReviewProgram> flawed = ReviewProgramFilter.readable(problem).stream()
+        List<ProgramUnderReview> flawed = ReviewProgramFilter.readable(problem).stream()
                 .filter(it -> it.flaw() != Flaw.NONE)
                 .toList();
-        for (ReviewProgram each : flawed) {
+        for (ProgramUnderReview each : flawed) {
             ReviewProgramFilter.evidence(judge, problem, each, Optional.ofNullable(known.get(each.key())))
                     .ifPresent(it -> rows.put(each.key(), it));
         }

@@ -11,16 +11,16 @@ import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.codebase.review.ProgramReview;
 import onsite.codebase.review.ProgramReview.Claim;
+import onsite.codebase.review.ProgramUnderReview;
 import onsite.codebase.review.ReviewEvent;
 import onsite.codebase.review.ReviewEvent.ProgramRun;
-import onsite.codebase.review.ReviewProgram;
 import onsite.codebase.review.ReviewRound;
-import onsite.exercise.Growth;
-import onsite.exercise.Identified;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Problem;
 
 /// POST routes for the candidate's actions in a code review round.
-record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> runner, CodeReviewSessions pages) {
+record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> runner, CodeReviewSessionType pages) {
     private static final int TEXT_MAX = 20_000;
 
     /// @param problem empty for a kata
@@ -73,21 +73,21 @@ record ReviewActions(AppContext app, SessionRunner<ReviewEvent, ReviewRound> run
         });
     }
 
-    private ClaimVerifier verifier(Turn turn) {
-        ReviewProgram program = turn.review().program();
-        return new ClaimVerifier(program, app.submissions().grader(program.exercise()));
+    private ReviewedProgramRunner verifier(Turn turn) {
+        ProgramUnderReview program = turn.review().program();
+        return new ReviewedProgramRunner(program, app.submissions().grader(program.exercise()));
     }
 
     private String answer(Turn turn) {
         // Only an input or a fix proves that a program is wrong.
-        Claim claim = Identified.of(Claim.class, FormParams.field(turn.request(), "claim"))
+        Claim claim = KebabCaseEnum.of(Claim.class, FormParams.field(turn.request(), "claim"))
                 .filter(it -> it != (turn.problem().isEmpty() ? Claim.SLOW : Claim.WRONG))
                 .map(it -> it == Claim.WRONG ? Claim.SUSPECT : it)
                 .orElseThrow(() -> new HttpErrorException(422, "No such answer", "Choose one of the answers."));
         if (turn.review().outcome().isEmpty()) {
             String growth = claim != Claim.SLOW
                     ? ""
-                    : Growth.of(FormParams.field(turn.request(), "growth"))
+                    : ComplexityClass.of(FormParams.field(turn.request(), "growth"))
                             .orElseThrow(() -> new HttpErrorException(422, "No complexity", "Say how its time grows."))
                             .notation();
             answer(turn, claim, growth, "", verifier(turn).ofFlaw(turn.problem()));

@@ -3,7 +3,7 @@ package onsite.app.codereview;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
 import onsite.coach.session.ScoreRow;
 import onsite.coach.session.SessionResult;
@@ -16,7 +16,8 @@ import onsite.exercise.text.HumanFormat;
 /// The view model of the debrief after a code review round.
 ///
 /// @param onward the URL at which the mock round continues; empty if there is none
-public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<NextStep> next) {
+public record ReviewDebrief(
+        DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<Recommendation> next) {
 
     public record Named(String name, ProgramReview review) {}
 
@@ -29,7 +30,7 @@ public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<St
             Exercise exercise,
             ExerciseRegistry all,
             Optional<String> onward,
-            Optional<NextStep> next) {
+            Optional<Recommendation> next) {
         List<Named> reviews = round.answered().stream()
                 .map(it -> new Named(all.name(it.program().exercise()), it))
                 .toList();

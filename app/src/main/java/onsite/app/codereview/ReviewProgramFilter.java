@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.catalog.PackagedSubmission;
+import onsite.catalog.ExampleSubmission;
 import onsite.codebase.review.ProgramReview;
-import onsite.codebase.review.ReviewProgram;
-import onsite.codebase.review.ReviewProgram.Flaw;
+import onsite.codebase.review.ProgramUnderReview;
+import onsite.codebase.review.ProgramUnderReview.Flaw;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -53,12 +53,12 @@ final class ReviewProgramFilter {
 
     /// The solutions that pass the static criteria. The correct ones are the reference solutions, which have the
     /// expected complexity.
-    static List<ReviewProgram> readable(Problem problem) {
+    static List<ProgramUnderReview> readable(Problem problem) {
         if (problem.difficulty() == Difficulty.HARD || problem.topics().stream().anyMatch(BEYOND_READING::contains)) {
             return List.of();
         }
-        List<ReviewProgram> all = new ArrayList<>();
-        for (PackagedSubmission each : PackagedSubmission.list(problem.directory())) {
+        List<ProgramUnderReview> all = new ArrayList<>();
+        for (ExampleSubmission each : ExampleSubmission.list(problem.directory())) {
             Path file = each.file();
             String name = each.expected().folder() + "/" + file.getFileName();
             Optional<Flaw> flaw = flaw(each, file);
@@ -67,7 +67,8 @@ final class ReviewProgramFilter {
             }
             CommentStrippedSource code = CommentStrippedSource.of(read(file), each.language());
             String about = flaw.get() == Flaw.NONE ? "" : code.about();
-            var specimen = new ReviewProgram(problem.id(), name, each.language(), code.source(), flaw.get(), about, "");
+            var specimen =
+                    new ProgramUnderReview(problem.id(), name, each.language(), code.source(), flaw.get(), about, "");
             all.add(specimen);
         }
         return all.stream()
@@ -82,7 +83,7 @@ final class ReviewProgramFilter {
     /// "It's slow" counts as a miss for a wrong program, so it must not be true. Wrong programs aren't measured;
     /// the heuristic is whether the loops nest deeper than both the reference solution's and the expected
     /// complexity allow.
-    private static boolean mayBeSlowToo(ReviewProgram program, Problem problem, List<ReviewProgram> all) {
+    private static boolean mayBeSlowToo(ProgramUnderReview program, Problem problem, List<ProgramUnderReview> all) {
         int expected = all.stream()
                 .filter(it -> it.flaw() == Flaw.NONE && it.language() == program.language())
                 .mapToInt(it -> nesting(it.source(), LOOP_OR_COMPREHENSION))
@@ -107,7 +108,7 @@ final class ReviewProgramFilter {
         return most;
     }
 
-    private static Optional<Flaw> flaw(PackagedSubmission each, Path file) {
+    private static Optional<Flaw> flaw(ExampleSubmission each, Path file) {
         return switch (each.expected()) {
             case ACCEPTED ->
                 Optional.of(Flaw.NONE)
@@ -128,7 +129,7 @@ final class ReviewProgramFilter {
     }
 
     /// Nested loops and recursion are too easy to spot. A good review hides its cost in a call.
-    static boolean isPlainlySlow(ReviewProgram program) {
+    static boolean isPlainlySlow(ProgramUnderReview program) {
         if (nesting(program.source(), LOOP) > 1) {
             return true;
         }
@@ -143,7 +144,7 @@ final class ReviewProgramFilter {
     /// @param known the existing evidence, which is kept if it still holds
     /// @return a short failing input, or its measured time complexity; empty if it fails an example, which its
     ///     author would have noticed, or if there's no such evidence
-    static Optional<String> evidence(Judge judge, Problem problem, ReviewProgram program, Optional<String> known)
+    static Optional<String> evidence(Judge judge, Problem problem, ProgramUnderReview program, Optional<String> known)
             throws InterruptedException {
         Submission code = program.with(program.source());
         if (judge.judge(problem, code, new TestScope.Samples(), JudgingListener.NONE)
@@ -161,7 +162,7 @@ final class ReviewProgramFilter {
                     .flatMap(MeasuredComplexity::measured)
                     .filter(growth -> ProgramReview.degree(growth)
                             > ProgramReview.degree(problem.complexity().time()))
-                    .map(Growth::notation);
+                    .map(ComplexityClass::notation);
         }
         return all.failure().filter(_ -> all.verdict() == Verdict.WRONG_ANSWER).stream()
                 .flatMap(it -> Stream.concat(it.smallest().map(Counterexample::input).stream(), it.input().stream()))

@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.catalog.Catalog;
-import onsite.codebase.review.ReviewProgram;
-import onsite.codebase.review.ReviewProgram.Flaw;
+import onsite.codebase.review.ProgramUnderReview;
+import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.codebase.review.ReviewRound;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -27,7 +27,7 @@ import onsite.exercise.Problem;
 import onsite.explorer.Kata;
 
 /// The programs that rounds are drawn from.
-record ReviewProgramPool(List<ReviewProgram> programs) {
+record ReviewProgramPool(List<ProgramUnderReview> programs) {
     /// Lists the flawed programs that passed the [ReviewProgramFilter], each with its evidence.
     static final String FILE = "reviews.tsv";
 
@@ -59,12 +59,12 @@ record ReviewProgramPool(List<ReviewProgram> programs) {
 
     static ReviewProgramPool ofProblems(Catalog catalog, Path content) {
         Map<String, String> listed = listed(content);
-        List<ReviewProgram> all = new ArrayList<>();
+        List<ProgramUnderReview> all = new ArrayList<>();
         for (Problem problem : catalog.problems().values()) {
-            for (ReviewProgram it : ReviewProgramFilter.readable(problem)) {
+            for (ProgramUnderReview it : ReviewProgramFilter.readable(problem)) {
                 if (it.flaw() == Flaw.NONE || listed.containsKey(it.key())) {
                     String evidence = listed.getOrDefault(it.key(), "");
-                    all.add(new ReviewProgram(
+                    all.add(new ProgramUnderReview(
                             it.exercise(), it.name(), it.language(), it.source(), it.flaw(), it.about(), evidence));
                 }
             }
@@ -73,7 +73,7 @@ record ReviewProgramPool(List<ReviewProgram> programs) {
     }
 
     static ReviewProgramPool ofKatas(Iterable<Kata> katas) {
-        List<ReviewProgram> all = new ArrayList<>();
+        List<ProgramUnderReview> all = new ArrayList<>();
         for (Kata original : katas) {
             if (!ReviewProgramFilter.suits(original)) {
                 continue;
@@ -86,9 +86,9 @@ record ReviewProgramPool(List<ReviewProgram> programs) {
         return new ReviewProgramPool(all);
     }
 
-    private static Optional<ReviewProgram> version(Kata kata, Kata.Version version, Flaw flaw) {
+    private static Optional<ProgramUnderReview> version(Kata kata, Kata.Version version, Flaw flaw) {
         CommentStrippedSource code = CommentStrippedSource.of(version.source(), kata.language());
-        return Optional.of(new ReviewProgram(
+        return Optional.of(new ProgramUnderReview(
                         new ExerciseId(ExerciseRegistry.KATA, kata.slug()),
                         Integer.toHexString(code.source().hashCode()),
                         kata.language(),
@@ -104,7 +104,7 @@ record ReviewProgramPool(List<ReviewProgram> programs) {
     ///
     /// @param seen keys of programs from earlier rounds, which are drawn last
     /// @param familiar exercises whose statement the candidate already knows, which are drawn first
-    List<ReviewProgram> draw(
+    List<ProgramUnderReview> draw(
             Language language, Set<String> seen, Predicate<ExerciseId> familiar, RandomGenerator random) {
         var left = new ArrayList<>(
                 programs.stream().filter(it -> it.language() == language).toList());
@@ -112,16 +112,16 @@ record ReviewProgramPool(List<ReviewProgram> programs) {
         // If an exercise only had correct programs, its name would give the answer away.
         Set<ExerciseId> flawed = left.stream()
                 .filter(it -> it.flaw() != Flaw.NONE)
-                .map(ReviewProgram::exercise)
+                .map(ProgramUnderReview::exercise)
                 .collect(Collectors.toSet());
         left.removeIf(it -> !flawed.contains(it.exercise()));
-        left.sort(Comparator.comparing((ReviewProgram it) -> seen.contains(it.key()))
+        left.sort(Comparator.comparing((ProgramUnderReview it) -> seen.contains(it.key()))
                 .thenComparing(it -> !familiar.test(it.exercise())));
-        List<ReviewProgram> round = new ArrayList<>();
+        List<ProgramUnderReview> round = new ArrayList<>();
         while (round.size() < ReviewRound.SIZE && !left.isEmpty()) {
             long right = round.stream().filter(it -> it.flaw() == Flaw.NONE).count();
             boolean wantsRight = random.nextInt(3) == 0 && right < RIGHT_MAX;
-            ReviewProgram next = left.stream()
+            ProgramUnderReview next = left.stream()
                     .filter(it -> (it.flaw() == Flaw.NONE) == wantsRight)
                     .findFirst()
                     .orElse(left.getFirst());

@@ -1,10 +1,10 @@
 @import onsite.app.codereview.CodeReviewView
-@import onsite.codebase.review.ReviewProgram
+@import onsite.codebase.review.ProgramUnderReview
 @import onsite.exercise.text.HumanFormat
 @import onsite.app.web.Icons
 @param CodeReviewView view
 @param boolean repairing
-!{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.address(); boolean repairable = review.program().flaw() != ReviewProgram.Flaw.NONE && !review.isRepaired();}
+!{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.address(); boolean repairable = review.program().flaw() != ProgramUnderReview.Flaw.NONE && !review.isRepaired();}
 @if(review.isRepaired() && !review.isProvenByFix())
 <h2 class="verdict v-ac">${Icons.of("check")}Repaired</h2>
 <p>You changed ${HumanFormat.count(review.changedLines(), "line", "lines")}, and the judge accepts it.</p>

@@ -2,8 +2,7 @@
 ///
 /// In: the correct and flawed solutions that validate the tests of problems and katas. [ReviewProgramFilter] selects
 /// those worth reviewing, and [ReviewProgramPool] draws five. Out: a [onsite.codebase.review.ReviewRound], in which
-/// [ClaimVerifier] runs code
-/// to check the candidate's claims.
+/// [ReviewedProgramRunner] runs code to check the candidate's claims.
 @NullMarked
 package onsite.app.codereview;
 

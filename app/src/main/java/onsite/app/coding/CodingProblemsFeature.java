@@ -7,18 +7,18 @@ import java.util.SequencedSet;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
-import onsite.app.editor.CodePages;
+import onsite.app.editor.EditorRoutes;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.LazyContent;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
 import onsite.catalog.Catalog;
-import onsite.catalog.TeaserFiles;
+import onsite.catalog.TeaserReader;
 import onsite.catalog.guide.Roadmap;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.exercise.Category;
 import onsite.exercise.Exercise;
@@ -31,17 +31,19 @@ import onsite.judge.ProblemGrader;
 
 /// Registers coding problems as an exercise type.
 public final class CodingProblemsFeature implements Feature {
-    private static final PracticeListing LISTING = PracticeListing.CODING
+    private static final PracticeMenuPlacement LISTING = PracticeMenuPlacement.CODING
             .inChapters(
                     Exercise::group,
-                    PracticeListing.CATEGORIES.stream().map(Category::label).toList())
+                    PracticeMenuPlacement.CATEGORIES.stream()
+                            .map(Category::label)
+                            .toList())
             .linking(new Tab("Your topics", "/roadmap"), new Tab("When to use which", "/approaches"));
 
     private final LazyContent<List<Exercise>> listed =
             LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));
 
     @Override
-    public ExerciseCollection shelf(Content content, Journal journal) {
+    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
         return shelf(listed.of(content));
     }
 
@@ -63,15 +65,15 @@ public final class CodingProblemsFeature implements Feature {
 
     @Override
     public Routes pages(AppContext app) {
-        return new CodePages<>(
+        return new EditorRoutes<>(
                 app,
                 ExerciseId.PROBLEM,
-                new ProblemTask(),
+                new ProblemEditorAdapter(),
                 slug -> app.catalog().problem(slug).orElseThrow());
     }
 
     @Override
-    public Optional<Grader> grader(ExerciseId exercise, Content content, SharedProgramRunner shared) {
+    public Optional<Grader> grader(ExerciseId exercise, LoadedContent content, SharedProgramRunner shared) {
         return content.catalog().problem(exercise).map(problem -> new ProblemGrader(problem, shared::judge));
     }
 
@@ -94,7 +96,7 @@ public final class CodingProblemsFeature implements Feature {
                 ExpectedTime.of(problem.difficulty()),
                 Optional.empty(),
                 problem.statement(),
-                TeaserFiles.read(problem.directory(), problem.directory()).teaser(),
+                TeaserReader.read(problem.directory(), problem.directory()).teaser(),
                 List.of(Language.values()));
     }
 }

@@ -7,7 +7,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.DraftKey;
 import onsite.app.submissions.DraftRequestHandler;
-import onsite.app.submissions.RequestLookup;
+import onsite.app.submissions.RequestParameterResolver;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
@@ -56,6 +56,7 @@ public final class DraftRoutes implements Routes {
     }
 
     private static DraftKey editor(UserContext user, Context context) {
-        return DraftKey.at(exercise(user, context).shortText(), RequestLookup.language(context.pathParam("language")));
+        return DraftKey.at(
+                exercise(user, context).shortText(), RequestParameterResolver.language(context.pathParam("language")));
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import onsite.app.drawing.Drawing;
+import onsite.app.drawing.DiagramSequence;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.exercise.Language;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// An editorial as a sequence of prose, solutions and diagrams.
 ///
 /// A `solutions` code block lists files in `submissions/accepted`, so the page only shows code that has been judged.
-/// See [Drawing] for diagram blocks.
+/// See [DiagramSequence] for diagram blocks.
 public record Editorial(List<Block> blocks) {
     private static final Logger log = LoggerFactory.getLogger(Editorial.class);
     private static final String ACCEPTED = "submissions/accepted";
@@ -44,7 +44,7 @@ public record Editorial(List<Block> blocks) {
             }
         }
 
-        record Drawn(Drawing drawing) implements Block {}
+        record Drawn(DiagramSequence drawing) implements Block {}
     }
 
     /// @param label such as `Python`, or `Python, recursive` for `recursive.py`
@@ -100,7 +100,7 @@ public record Editorial(List<Block> blocks) {
     private static Optional<Block> special(Problem problem, FencedCodeBlock code, int number, boolean best) {
         String kind = code.getInfo() == null ? "" : code.getInfo().strip();
         if (!kind.equals("solutions")) {
-            return Drawing.of(kind, code.getLiteral()).map(Block.Drawn::new);
+            return DiagramSequence.of(kind, code.getLiteral()).map(Block.Drawn::new);
         }
         List<Solution> each =
                 code.getLiteral().lines().map(file -> solution(problem, file)).toList();

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import onsite.app.command.CommandContext;
-import onsite.app.context.TerminalExercise;
+import onsite.app.context.CliAdapter;
 import onsite.app.practice.ExerciseStage;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id of the submission, such as `lab:like-counter-stage-2`
 /// @param text empty if its type has no terminal formatting of its own
-record ExerciseArgument(ExerciseId id, Optional<TerminalExercise> text) {
+record ExerciseArgument(ExerciseId id, Optional<CliAdapter> text) {
     static final String STAGE_HELP =
             "of a lab or an object design; by default the first, or the one that --problem names (lab:SLUG is the last)";
 
-    TerminalExercise.Layout layout() {
-        return text.map(TerminalExercise::layout).orElse(TerminalExercise.Layout.FILE);
+    CliAdapter.Layout layout() {
+        return text.map(CliAdapter::layout).orElse(CliAdapter.Layout.FILE);
     }
 
     /// Empty if the arguments refer to a coding problem.
@@ -76,13 +76,13 @@ record ExerciseArgument(ExerciseId id, Optional<TerminalExercise> text) {
                 .map(text -> at(text, 1));
     }
 
-    private static Optional<TerminalExercise> text(CommandContext context, Slug slug) {
+    private static Optional<CliAdapter> text(CommandContext context, Slug slug) {
         return context.features().stream()
                 .flatMap(feature -> feature.inTerminal(slug, context.content()).stream())
                 .findFirst();
     }
 
-    static ExerciseArgument at(TerminalExercise text, int stage) {
+    static ExerciseArgument at(CliAdapter text, int stage) {
         if (stage < 1 || stage > text.stages()) {
             throw new BadInputException("%s has %s, so there's no stage %s."
                     .formatted(text.name(), HumanFormat.count(text.stages(), "stage"), stage));

@@ -3,12 +3,12 @@ package onsite.app.coding;
 import java.util.Optional;
 import onsite.app.command.CommandContext;
 import onsite.app.submissions.LanguageLookup;
+import onsite.app.submissions.PauseRetryingGrader;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.app.submissions.StallRetryingGrader;
 import onsite.app.submissions.VerdictOnlyGrader;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.Terminal;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
@@ -28,9 +28,10 @@ final class InProcessJudge implements AutoCloseable {
 
     /// @return the exit code
     /// @throws BadInputException if the exercise has no grader, or the language isn't installed
-    int run(JudgeTask task, Terminal terminal) throws InterruptedException {
+    int run(CliJudgeRequest task, Terminal terminal) throws InterruptedException {
         // A coding problem is already loaded, and needs no other content.
-        Optional<Content> content = task.problem().isPresent() ? Optional.empty() : Optional.of(context.loadContent());
+        Optional<LoadedContent> content =
+                task.problem().isPresent() ? Optional.empty() : Optional.of(context.loadContent());
         Grader grader = task.problem()
                 .<Grader>map(each -> new ProblemGrader(each, own::judge))
                 .orElseGet(() -> grader(task.submission().exercise(), content.orElseThrow()));
@@ -38,7 +39,7 @@ final class InProcessJudge implements AutoCloseable {
         LanguageLookup.require(own.runner().toolchain(language), language, BadInputException::new);
         Grader wanted = task.explain() ? grader : new VerdictOnlyGrader(grader);
         return task.run(
-                new StallRetryingGrader(wanted, context.clock()),
+                new PauseRetryingGrader(wanted, context.clock()),
                 graded -> context.report(graded, content.orElseThrow()),
                 terminal);
     }
@@ -50,7 +51,7 @@ final class InProcessJudge implements AutoCloseable {
         }
     }
 
-    private Grader grader(ExerciseId exercise, Content content) {
+    private Grader grader(ExerciseId exercise, LoadedContent content) {
         return context.grader(exercise, content, own)
                 .orElseThrow(() ->
                         new BadInputException("There's no exercise " + exercise + " that you can submit code for."));

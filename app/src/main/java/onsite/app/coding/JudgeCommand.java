@@ -15,7 +15,7 @@ import onsite.app.command.SourceFile;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
@@ -70,7 +70,9 @@ public final class JudgeCommand implements Callable<Integer> {
     static final class Notations implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Stream.of(Growth.values()).map(Growth::notation).iterator();
+            return Stream.of(ComplexityClass.values())
+                    .map(ComplexityClass::notation)
+                    .iterator();
         }
     }
 
@@ -132,7 +134,7 @@ public final class JudgeCommand implements Callable<Integer> {
     /// Judges in this process. `Main` has already asked the server.
     @Override
     public Integer call() throws InterruptedException {
-        Optional<JudgeTask> task = task();
+        Optional<CliJudgeRequest> task = task();
         if (task.isEmpty()) {
             var judge = new KattisPackageJudge(context, kattis().orElseThrow());
             return ExitCode.of(judge.print(new SubmittedFiles(files, language), json));
@@ -144,7 +146,7 @@ public final class JudgeCommand implements Callable<Integer> {
     }
 
     /// Builds the task on the server, resolving paths against the client's working directory.
-    Optional<JudgeTask> task(UnaryOperator<Path> locate) {
+    Optional<CliJudgeRequest> task(UnaryOperator<Path> locate) {
         files = files.stream().map(locate).toList();
         if (where != null && where.directory != null) {
             where.directory = locate.apply(where.directory);
@@ -153,13 +155,14 @@ public final class JudgeCommand implements Callable<Integer> {
     }
 
     /// Empty for a Kattis package.
-    private Optional<JudgeTask> task() {
+    private Optional<CliJudgeRequest> task() {
         Optional<ExerciseArgument> other = other();
         if (other.isPresent()) {
             Submission submission = new SubmittedFiles(files, language).to(other.get());
-            return Optional.of(new JudgeTask(Optional.empty(), other.get().text(), submission, json, !verdictOnly));
+            return Optional.of(
+                    new CliJudgeRequest(Optional.empty(), other.get().text(), submission, json, !verdictOnly));
         }
-        Optional<Growth> stated = stated();
+        Optional<ComplexityClass> stated = stated();
         if (kattis().isPresent()) {
             if (stated.isPresent()) {
                 throw new BadInputException(
@@ -175,7 +178,7 @@ public final class JudgeCommand implements Callable<Integer> {
         Language spoken = source.language(language);
         Problem problem = problem(file);
         Submission submission = source.submission(problem.id(), spoken).withStatedTime(stated);
-        return Optional.of(new JudgeTask(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
+        return Optional.of(new CliJudgeRequest(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
     }
 
     private Optional<ExerciseArgument> other() {
@@ -186,7 +189,7 @@ public final class JudgeCommand implements Callable<Integer> {
         return ExerciseArgument.find(context, name, files.getFirst(), stage);
     }
 
-    private Optional<Growth> stated() {
+    private Optional<ComplexityClass> stated() {
         return Optional.ofNullable(complexity)
                 .map(notation -> LanguageLookup.complexity(notation, BadInputException::new));
     }

@@ -9,7 +9,7 @@ import onsite.app.terminal.TerminalColors;
 import onsite.app.text.ComplexityDescriber;
 import onsite.app.text.TextLayout;
 import onsite.catalog.InputNotation;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Counterexample;
@@ -24,7 +24,7 @@ public final class JudgementFormatter {
     private static final int LABEL = 12;
     private static final int VALUE_LINES_MAX = 12;
     private static final int MESSAGE_LINES_MAX = 5;
-    private static final ComplexityDescriber WORDS = new ComplexityDescriber(Growth::notation);
+    private static final ComplexityDescriber WORDS = new ComplexityDescriber(ComplexityClass::notation);
 
     private final Problem problem;
     private final Submission submission;

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.OptionalDouble;
 import onsite.app.text.JudgementJson;
-import onsite.kattis.GroupResult;
 import onsite.kattis.KattisJudgement;
+import onsite.kattis.TestGroupResult;
 
 /// Serializes a Kattis judgement: the usual judgement JSON, plus `score`, `groups` and `notes`.
 public final class KattisJson {
@@ -23,8 +23,8 @@ public final class KattisJson {
         return json;
     }
 
-    private static void groups(ArrayNode array, List<GroupResult> groups) {
-        for (GroupResult group : groups) {
+    private static void groups(ArrayNode array, List<TestGroupResult> groups) {
+        for (TestGroupResult group : groups) {
             ObjectNode json = array.addObject();
             json.put("name", group.name());
             json.put("verdict", group.verdict().code());

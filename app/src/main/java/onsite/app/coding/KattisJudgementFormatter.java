@@ -12,8 +12,8 @@ import onsite.app.text.TextLayout;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.Failure;
 import onsite.exercise.Verdict;
-import onsite.kattis.GroupResult;
 import onsite.kattis.KattisJudgement;
+import onsite.kattis.TestGroupResult;
 
 /// Formats a Kattis judgement for the terminal: a one-line verdict, the failure, then the test groups with their
 /// scores.
@@ -104,7 +104,7 @@ public final class KattisJudgementFormatter {
         judgement.groups().forEach(group -> group(group, 2));
     }
 
-    private void group(GroupResult group, int indent) {
+    private void group(TestGroupResult group, int indent) {
         String points = group.score().isPresent()
                 ? shown(group.score().getAsDouble())
                         + (group.scoreMax().isPresent()

@@ -3,10 +3,10 @@ package onsite.app.coding;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.submissions.InputHelp;
+import onsite.app.submissions.InputFormatHelp;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Problem;
 import onsite.exercise.text.HumanFormat;
 
@@ -32,7 +32,7 @@ public record ProblemView(
     /// A time complexity that the candidate can claim.
     public record ComplexityOption(String notation, String words) {
         public static List<ComplexityOption> all() {
-            return Stream.of(Growth.values())
+            return Stream.of(ComplexityClass.values())
                     .map(growth -> new ComplexityOption(growth.notation(), HumanFormat.growth(growth)))
                     .toList();
         }
@@ -53,7 +53,7 @@ public record ProblemView(
 
     /// How to write an input; empty if an example says enough.
     public String inputHelp() {
-        return InputHelp.of(problem.signature());
+        return InputFormatHelp.of(problem.signature());
     }
 
     public List<ProblemStatement.Block.Sample> samples() {

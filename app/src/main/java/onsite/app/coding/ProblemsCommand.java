@@ -10,16 +10,16 @@ import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import onsite.app.command.CommandContext;
 import onsite.app.context.Feature;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseSearch;
 import onsite.app.practice.SubmissionProgress;
-import onsite.app.practice.WellKnownList;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
 import onsite.catalog.Catalog;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -63,7 +63,7 @@ public final class ProblemsCommand implements Callable<Integer> {
         if (!difficulty.isEmpty() && Difficulty.of(difficulty).isEmpty()) {
             throw new BadInputException("'" + difficulty + "' isn't a difficulty. Use easy, medium or hard.");
         }
-        Content content = context.loadContent();
+        LoadedContent content = context.loadContent();
         Catalog catalog = content.catalog();
         SortedSet<String> topics = new TreeSet<>();
         catalog.problems().values().forEach(problem -> topics.addAll(problem.topics()));
@@ -71,7 +71,8 @@ public final class ProblemsCommand implements Callable<Integer> {
             throw new BadInputException(
                     "No problem has the topic '%s'. Use one of %s.".formatted(topic, String.join(", ", topics)));
         }
-        Optional<WellKnownList> list = WellKnownList.named(WellKnownList.of(content), String.join(" ", words));
+        Optional<CuratedProblemList> list =
+                CuratedProblemList.named(CuratedProblemList.of(content), String.join(" ", words));
         boolean searches = !words.isEmpty() && list.isEmpty();
         List<Exercise> found = searches ? find(content) : List.of();
         List<Problem> chosen = (!searches
@@ -101,7 +102,7 @@ public final class ProblemsCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private List<Exercise> find(Content content) {
+    private List<Exercise> find(LoadedContent content) {
         try (Store store = Store.open(context.home().database())) {
             return ExerciseSearch.find(
                     Feature.exercises(context.features(), content, store.journal()), String.join(" ", words));

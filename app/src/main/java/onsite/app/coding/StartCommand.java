@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import onsite.app.command.BackgroundTestGeneration;
 import onsite.app.command.CommandContext;
-import onsite.app.command.ProblemPreparation;
-import onsite.app.context.TerminalExercise;
+import onsite.app.context.CliAdapter;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
@@ -63,7 +63,7 @@ public final class StartCommand implements Callable<Integer> {
     public Integer call() {
         Optional<ExerciseArgument> other = ExerciseArgument.named(context, slug);
         if (other.isPresent()) {
-            TerminalExercise exercise = other.get().text().orElseThrow(this::unknown);
+            CliAdapter exercise = other.get().text().orElseThrow(this::unknown);
             if (stage == 1) {
                 start(exercise, spoken(exercise.language()));
             } else {
@@ -75,7 +75,7 @@ public final class StartCommand implements Callable<Integer> {
             Language spoken = spoken(Optional.empty());
             Problem problem = new ProblemFinder(context).bySlug(slug);
             start(problem, spoken);
-            new ProblemPreparation(List.of(problem.slug()), spoken).begin(context);
+            new BackgroundTestGeneration(List.of(problem.slug()), spoken).begin(context);
         }
         return ExitCode.DONE;
     }
@@ -104,7 +104,7 @@ public final class StartCommand implements Callable<Integer> {
         tell(file, problem.name(), spoken, judging(file, isFoundFromFolder(slug) ? "" : "--problem " + slug + " "));
     }
 
-    private void start(TerminalExercise exercise, Language spoken) {
+    private void start(CliAdapter exercise, Language spoken) {
         String name = exercise.id().slug().text();
         Path folder = folder(name);
         SortedMap<String, String> files = exercise.starter(spoken);
@@ -134,7 +134,7 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     /// Adds a later stage's files. Only overwrites unmodified files from an earlier stage.
-    private void advance(TerminalExercise exercise, Language spoken) {
+    private void advance(CliAdapter exercise, Language spoken) {
         SortedMap<String, String> first = exercise.handout(spoken, 1);
         if (first.isEmpty()) {
             throw withoutHandout();
@@ -174,7 +174,7 @@ public final class StartCommand implements Callable<Integer> {
         out.println("Read the task: " + folder.resolve(exercise.statement(stage)));
     }
 
-    private static boolean isHandedOut(TerminalExercise exercise, Language spoken, String name, String text) {
+    private static boolean isHandedOut(CliAdapter exercise, Language spoken, String name, String text) {
         return IntStream.rangeClosed(1, exercise.stages())
                 .anyMatch(number -> text.equals(exercise.handout(spoken, number).get(name)));
     }

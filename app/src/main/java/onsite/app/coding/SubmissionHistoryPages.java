@@ -12,7 +12,7 @@ import onsite.app.editor.SubmissionView;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.SubmissionHistoryView;
@@ -83,7 +83,7 @@ public final class SubmissionHistoryPages implements Routes {
                         + "before="
                         + rows.getLast().id())
                 : Optional.empty();
-        Optional<NextStep> next = exercise.isPresent()
+        Optional<Recommendation> next = exercise.isPresent()
                 ? Optional.empty()
                 : rows.isEmpty()
                         ? user.next().among(List.of(ExerciseId.PROBLEM))

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.app.command.SourceFile;
-import onsite.app.context.TerminalExercise;
+import onsite.app.context.CliAdapter;
 import onsite.app.submissions.LanguageLookup;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
@@ -31,8 +31,8 @@ record SubmittedFiles(List<Path> given, String named) {
 
     /// For an exercise whose submissions can have several files.
     Submission to(ExerciseArgument exercise) {
-        Set<String> extra = exercise.text().map(TerminalExercise::extraFiles).orElse(Set.of());
-        if (exercise.layout() == TerminalExercise.Layout.PROGRAM
+        Set<String> extra = exercise.text().map(CliAdapter::extraFiles).orElse(Set.of());
+        if (exercise.layout() == CliAdapter.Layout.PROGRAM
                 && given.size() == 1
                 && Files.isRegularFile(given.getFirst())) {
             // Naming one file submits its whole folder.

@@ -14,11 +14,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import onsite.app.command.BackgroundTestGeneration;
 import onsite.app.command.CommandContext;
-import onsite.app.command.ProblemPreparation;
 import onsite.app.command.ServerClient;
 import onsite.app.command.SourceFile;
-import onsite.app.context.TerminalExercise;
+import onsite.app.context.CliAdapter;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.exercise.Language;
@@ -53,9 +53,9 @@ public final class WatchCommand implements Callable<Integer> {
     private String language = "";
 
     /// @param read throws a `BadInputException` if the files can't be judged as they are
-    private record Watched(Supplier<Submission> read, Optional<Problem> problem, Optional<TerminalExercise> text) {
-        JudgeTask task(Submission submission) {
-            return new JudgeTask(problem, text, submission, false, true);
+    private record Watched(Supplier<Submission> read, Optional<Problem> problem, Optional<CliAdapter> text) {
+        CliJudgeRequest task(Submission submission) {
+            return new CliJudgeRequest(problem, text, submission, false, true);
         }
     }
 
@@ -102,13 +102,13 @@ public final class WatchCommand implements Callable<Integer> {
     /// Warms up for the next save: the file may have been empty, and a verdict doesn't prepare everything.
     private void prepare(InProcessJudge judge, Problem problem) {
         Language spoken = SourceFile.language(file, language);
-        if (!new ProblemPreparation(List.of(problem.slug()), spoken).beginOnServer(context)) {
+        if (!new BackgroundTestGeneration(List.of(problem.slug()), spoken).beginOnServer(context)) {
             judge.prepare(problem, spoken);
         }
     }
 
     /// Builds the task for one save on the server, resolving the path against the client's working directory.
-    JudgeTask task(UnaryOperator<Path> locate) {
+    CliJudgeRequest task(UnaryOperator<Path> locate) {
         file = locate.apply(file);
         Watched watched = watched();
         return watched.task(watched.read().get());
@@ -131,7 +131,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     private Watched watched() {
         Optional<ExerciseArgument> other = ExerciseArgument.find(context, slug, file, stage);
-        if (other.isPresent() && other.get().layout() != TerminalExercise.Layout.FILE && Files.exists(file)) {
+        if (other.isPresent() && other.get().layout() != CliAdapter.Layout.FILE && Files.exists(file)) {
             var files = new SubmittedFiles(List.of(file), language);
             return new Watched(
                     () -> files.to(other.get()), Optional.empty(), other.get().text());

@@ -5,7 +5,7 @@
 /// as JSON. Scripts rely on the JSON of [onsite.app.text.JudgementJson]. `onsite.judge` decides the
 /// verdict and writes the sentence below it; `onsite.app.submissions` shows both on a page.
 ///
-/// A command line becomes a [JudgeTask], which the server ([CommandRoutes]) or [InProcessJudge] runs.
+/// A command line becomes a [CliJudgeRequest], which the server ([RemoteCommandRoutes]) or [InProcessJudge] runs.
 @NullMarked
 package onsite.app.coding;
 

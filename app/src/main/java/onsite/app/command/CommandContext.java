@@ -16,17 +16,17 @@ import onsite.app.context.Feature;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
-import onsite.app.rounds.PastRounds;
+import onsite.app.rounds.MockRoundHistory;
 import onsite.app.store.DataFolder;
 import onsite.app.store.Journal;
-import onsite.app.submissions.SandboxWaiver;
 import onsite.app.submissions.SharedProgramRunner;
+import onsite.app.submissions.UnsandboxedRunConsent;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.Terminal;
 import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
-import onsite.catalog.snapshot.Content;
 import onsite.catalog.snapshot.ContentSnapshot;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.SchedulerSettings;
 import onsite.exercise.ExerciseId;
@@ -85,23 +85,23 @@ public record CommandContext(
     public SharedProgramRunner runnerForServer() {
         DataFolder home = home();
         return new SharedProgramRunner(
-                () -> open(settings().forOnePerson()), new SandboxWaiver(() -> home, environment));
+                () -> open(settings().forOnePerson()), new UnsandboxedRunConsent(() -> home, environment));
     }
 
     /// A program runner for `cores` concurrent timed runs.
     public SharedProgramRunner runnerForWorker(int cores) {
         ProgramRunnerSettings some = settings().withWorkers(cores);
-        return new SharedProgramRunner(() -> open(some), new SandboxWaiver(this::home, environment, false));
+        return new SharedProgramRunner(() -> open(some), new UnsandboxedRunConsent(this::home, environment, false));
     }
 
     /// Empty if the exercise doesn't exist or has no grader.
-    public Optional<Grader> grader(ExerciseId exercise, Content everything, SharedProgramRunner shared) {
+    public Optional<Grader> grader(ExerciseId exercise, LoadedContent everything, SharedProgramRunner shared) {
         return features.stream()
                 .flatMap(feature -> feature.grader(exercise, everything, shared).stream())
                 .findFirst();
     }
 
-    public Report report(GradedSubmission graded, Content everything) {
+    public Report report(GradedSubmission graded, LoadedContent everything) {
         return features.stream()
                 .flatMap(feature -> feature.report(graded, everything).stream())
                 .findFirst()
@@ -110,7 +110,8 @@ public record CommandContext(
 
     /// A program runner that always requires a sandbox, even if the data folder or the environment waives it.
     public SharedProgramRunner runnerForGroup() {
-        return new SharedProgramRunner(() -> open(settings()), new SandboxWaiver(this::home, environment, false));
+        return new SharedProgramRunner(
+                () -> open(settings()), new UnsandboxedRunConsent(this::home, environment, false));
     }
 
     /// A program runner for a single submission: it opens faster and doesn't start other languages.
@@ -119,11 +120,11 @@ public record CommandContext(
     }
 
     private SharedProgramRunner asking(Supplier<ProgramRunnerSettings> settings) {
-        var waiver = new SandboxWaiver(this::home, environment);
+        var waiver = new UnsandboxedRunConsent(this::home, environment);
         return new SharedProgramRunner(
                 () -> open(settings.get().forOnePerson()),
                 waiver,
-                new SandboxWaiverPrompt(waiver, terminal, keyboard()));
+                new UnsandboxedRunPrompt(waiver, terminal, keyboard()));
     }
 
     private ProgramRunnerSettings settings() {
@@ -178,15 +179,15 @@ public record CommandContext(
     /// Loads all content.
     ///
     /// @throws BadInputException if there are no problems
-    public Content loadContent() {
+    public LoadedContent loadContent() {
         requireProblems();
-        return snapshot.map(file -> ContentSnapshot.read(content, file)).orElseGet(() -> Content.read(content));
+        return snapshot.map(file -> ContentSnapshot.read(content, file)).orElseGet(() -> LoadedContent.read(content));
     }
 
-    public PracticeHistory practice(Content everything, Journal journal) {
+    public PracticeHistory practice(LoadedContent everything, Journal journal) {
         return new PracticeHistory(
                 journal,
-                new PastRounds(journal.sessions()),
+                new MockRoundHistory(journal.sessions()),
                 Feature.exercises(features, everything, journal),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneId.systemDefault(),

@@ -43,16 +43,17 @@ public record ServerClient(Terminal terminal, Map<String, String> environment, P
     public Reply run(List<String> words) {
         try {
             DataFolder home = DataFolder.at(environment, userHome);
-            Optional<RunningServer> server = RunningServer.find(home, environment);
+            Optional<RunningServerInfo> server = RunningServerInfo.find(home, environment);
             return server.isPresent() ? send(server.get(), home, words) : Reply.NONE;
         } catch (IOException | IllegalArgumentException e) {
             return Reply.NONE; // the caller reports what's wrong, if it matters without a server
         }
     }
 
-    private Reply send(RunningServer server, DataFolder home, List<String> words) throws IOException {
+    private Reply send(RunningServerInfo server, DataFolder home, List<String> words) throws IOException {
         Path directory = Path.of("").toAbsolutePath();
-        var command = new CommandRequest(server.key(), directory, content, terminal.paint(), terminal.lively(), words);
+        var command =
+                new RemoteCommandRequest(server.key(), directory, content, terminal.paint(), terminal.lively(), words);
         try (var socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.port()), CONNECT_MILLIS_MAX);
@@ -65,7 +66,7 @@ public record ServerClient(Terminal terminal, Map<String, String> environment, P
 
     /// Uses HTTP/1.0 to avoid a chunked response.
     private static byte[] request(byte[] body, Optional<AccessToken> token) {
-        var head = new StringBuilder("POST " + CommandRequest.PATH + " HTTP/1.0\r\n");
+        var head = new StringBuilder("POST " + RemoteCommandRequest.PATH + " HTTP/1.0\r\n");
         head.append("Host: 127.0.0.1\r\nContent-Type: application/octet-stream\r\n");
         if (token.isPresent()) {
             head.append("Authorization: ").append(token.get().authorization()).append("\r\n");
@@ -94,16 +95,16 @@ public record ServerClient(Terminal terminal, Map<String, String> environment, P
         int lines = 0;
         try {
             byte kind = frames.readByte();
-            while (kind == CommandOutput.OUT || kind == CommandOutput.ERR) {
+            while (kind == RemoteCommandOutput.OUT || kind == RemoteCommandOutput.ERR) {
                 byte[] bytes = frames.readNBytes(frames.readInt());
-                var stream = kind == CommandOutput.OUT ? terminal.out() : terminal.err();
+                var stream = kind == RemoteCommandOutput.OUT ? terminal.out() : terminal.err();
                 stream.writeBytes(bytes);
                 stream.flush();
-                lines += kind == CommandOutput.OUT ? lineBreaks(bytes) : 0;
+                lines += kind == RemoteCommandOutput.OUT ? lineBreaks(bytes) : 0;
                 kind = frames.readByte();
             }
             return new Reply(
-                    kind == CommandOutput.EXIT ? OptionalInt.of(frames.readInt()) : OptionalInt.empty(), lines);
+                    kind == RemoteCommandOutput.EXIT ? OptionalInt.of(frames.readInt()) : OptionalInt.empty(), lines);
         } catch (IOException e) {
             return new Reply(OptionalInt.empty(), lines);
         }

@@ -9,20 +9,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import onsite.app.models.InterviewerRemarks;
 import onsite.app.models.LanguageModelSettings;
+import onsite.app.models.LlmInterviewerRemarks;
 import onsite.app.practice.ExerciseSearch;
-import onsite.app.practice.NextSteps;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.RankedRecommendations;
 import onsite.app.practice.SelfRating;
 import onsite.app.rounds.MockRoundLinker;
 import onsite.app.store.Journal;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.submissions.CustomInputValidator;
 import onsite.app.submissions.DraftRequestHandler;
-import onsite.app.submissions.RequestLookup;
+import onsite.app.submissions.RequestParameterResolver;
 import onsite.app.submissions.ResultViewBuilder;
 import onsite.app.submissions.SubmissionService;
 import onsite.app.web.PageLayout;
@@ -30,7 +30,7 @@ import onsite.app.web.Templates;
 import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
 import onsite.catalog.interview.InterviewContent;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
 import onsite.exercise.Language;
 import onsite.listening.models.ModelStore;
@@ -49,12 +49,12 @@ import onsite.workshop.language.Toolchain;
 /// @param installed a nonblocking `toolchains`: true until detection has finished
 /// @param zone the time zone for day boundaries
 public record AppContext(
-        Content content,
+        LoadedContent content,
         Store store,
-        Function<Context, Person> people,
+        Function<Context, PersonId> people,
         PerPersonCache<PracticeHistory> practice,
-        Function<Person, NextSteps> next,
-        Function<Person, MockRoundLinker> rooms,
+        Function<PersonId, RankedRecommendations> next,
+        Function<PersonId, MockRoundLinker> rooms,
         ExerciseSearch search,
         ModelStore models,
         QuestionMatcher understanding,
@@ -73,7 +73,7 @@ public record AppContext(
         return user(people.apply(context));
     }
 
-    public UserContext user(Person person) {
+    public UserContext user(PersonId person) {
         Journal journal = store.journal(person);
         PracticeHistory history = practice.of(person);
         return new UserContext(
@@ -81,7 +81,7 @@ public record AppContext(
                 journal,
                 history,
                 new SelfRating(history, journal.done(), clock),
-                new RequestLookup(
+                new RequestParameterResolver(
                         catalog(), history.exercises(), submissions::judges, journal.history()::find, toolchains),
                 new DraftRequestHandler(journal, clock),
                 results().with(done -> next.apply(person).after(done), catalog()::followUps),
@@ -108,8 +108,8 @@ public record AppContext(
     }
 
     /// The remarks of the user's language model in a conversation.
-    public InterviewerRemarks remarks(UserContext user, String conversation) {
-        return new InterviewerRemarks(ownModel, user.journal(), conversation, clock);
+    public LlmInterviewerRemarks remarks(UserContext user, String conversation) {
+        return new LlmInterviewerRemarks(ownModel, user.journal(), conversation, clock);
     }
 
     public Catalog catalog() {

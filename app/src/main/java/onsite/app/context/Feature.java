@@ -11,17 +11,17 @@ import onsite.app.report.Report;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 
 /// The extension point through which an exercise type provides its exercises, pages, graders and checks.
 public interface Feature {
-    ExerciseCollection shelf(Content content, Journal journal);
+    ExerciseCollection shelf(LoadedContent content, Journal journal);
 
     /// Collects the exercises of all features.
-    static ExerciseRegistry exercises(List<Feature> features, Content content, Journal journal) {
+    static ExerciseRegistry exercises(List<Feature> features, LoadedContent content, Journal journal) {
         return new ExerciseRegistry(features.stream()
                 .map(feature -> feature.shelf(content, journal))
                 .toList());
@@ -35,12 +35,12 @@ public interface Feature {
     /// The grader for an exercise's submissions. Empty if the exercise is of another type, or takes no code.
     ///
     /// @param shared only use it once there's a submission, because it may still be starting
-    default Optional<Grader> grader(ExerciseId exercise, Content content, SharedProgramRunner shared) {
+    default Optional<Grader> grader(ExerciseId exercise, LoadedContent content, SharedProgramRunner shared) {
         return Optional.empty();
     }
 
     /// Describes a judgement for the terminal. Empty if the exercise is of another type.
-    default Optional<Report> report(GradedSubmission graded, Content content) {
+    default Optional<Report> report(GradedSubmission graded, LoadedContent content) {
         return Optional.empty();
     }
 
@@ -48,12 +48,12 @@ public interface Feature {
     ///
     /// @param content the content folder rather than the loaded content, because a command reads as little as it
     ///     can
-    default Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
+    default Optional<CliAdapter> inTerminal(Slug slug, Path content) {
         return Optional.empty();
     }
 
     /// The checks for `content check`. Coding problems have their own.
-    default List<ExerciseCheck> checks(Content content, SharedProgramRunner shared) {
+    default List<ExerciseCheck> checks(LoadedContent content, SharedProgramRunner shared) {
         return List.of();
     }
 }

@@ -3,16 +3,16 @@ package onsite.app.context;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
-import onsite.app.practice.NextSteps;
 import onsite.app.practice.PracticeHistory;
+import onsite.app.practice.RankedRecommendations;
+import onsite.app.practice.Recommendation;
 import onsite.app.practice.SelfRating;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Person;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.PersonId;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.submissions.DraftRequestHandler;
-import onsite.app.submissions.RequestLookup;
+import onsite.app.submissions.RequestParameterResolver;
 import onsite.app.submissions.ResultViewBuilder;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -24,30 +24,30 @@ import onsite.exercise.Language;
 /// @param drafts the saved text of each editor
 /// @param results builds result views that suggest the next step
 public record UserContext(
-        Person person,
+        PersonId person,
         Journal journal,
         PracticeHistory practice,
         SelfRating rating,
-        RequestLookup lookup,
+        RequestParameterResolver lookup,
         DraftRequestHandler drafts,
         ResultViewBuilder results,
-        Supplier<NextSteps> recommending) {
+        Supplier<RankedRecommendations> recommending) {
     private static final int RECENT_SUBMISSIONS = 50;
 
     /// The recommended next steps. Call it once per page, because it ranks every exercise.
-    public NextSteps next() {
+    public RankedRecommendations next() {
         return recommending.get();
     }
 
     /// The recommendation after finishing an exercise.
-    public Optional<NextStep> next(ExerciseId done) {
+    public Optional<Recommendation> next(ExerciseId done) {
         return results.next(done);
     }
 
     /// The language of the user's interview target, or the last one they used, whichever is newer. Object designs
     /// in Java don't count, because many exist in no other language.
     public Optional<Language> usualLanguage() {
-        Optional<StoredTarget> target = journal.entries(EntryKind.TARGET)
+        Optional<StoredInterviewTarget> target = journal.entries(JournalEntryKind.TARGET)
                 .only()
                 .filter(there -> !there.languages().isEmpty());
         return journal.history().newest(Optional.empty(), Optional.empty(), RECENT_SUBMISSIONS).stream()

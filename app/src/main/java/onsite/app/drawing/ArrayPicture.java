@@ -3,8 +3,8 @@ package onsite.app.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import onsite.app.drawing.Drawing.Step;
-import onsite.app.drawing.Picture.Shape;
+import onsite.app.drawing.DiagramSequence.Step;
+import onsite.app.drawing.SvgPicture.Shape;
 
 /// An array, with the names of pointers below its elements.
 final class ArrayPicture {
@@ -19,7 +19,7 @@ final class ArrayPicture {
     /// @param line such as `3 [5 8] 9 | left 1, right 2 | the sum is 13`
     static Step step(String line) {
         String[] parts = line.split("\\|", -1);
-        List<Cell> cells = Cell.read(parts[0]);
+        List<DiagramCell> cells = DiagramCell.read(parts[0]);
         List<Pointer> pointers = parts.length > 1 ? pointers(parts[1], cells.size()) : List.of();
         return new Step(picture(cells, pointers), parts.length > 2 ? parts[2].strip() : "");
     }
@@ -42,15 +42,15 @@ final class ArrayPicture {
         return pointers;
     }
 
-    private static Picture picture(List<Cell> cells, List<Pointer> pointers) {
+    private static SvgPicture picture(List<DiagramCell> cells, List<Pointer> pointers) {
         int name = pointers.stream()
                 .mapToInt(pointer -> pointer.name.length())
                 .max()
                 .orElse(0);
-        int width = Cell.width(cells, Math.max(HEIGHT, 7 * name + 4));
+        int width = DiagramCell.width(cells, Math.max(HEIGHT, 7 * name + 4));
         List<Shape> shapes = new ArrayList<>();
         for (int i = 0; i < cells.size(); i++) {
-            Cell cell = cells.get(i);
+            DiagramCell cell = cells.get(i);
             double x = 2 + i * (width + GAP);
             String style = cell.mark().style();
             if (!cell.isBlank()) {
@@ -71,16 +71,17 @@ final class ArrayPicture {
             }
             rows = Math.max(rows, here.size());
         }
-        return new Picture(4 + places * (width + GAP), HEIGHT + 6 + rows * LINE, description(cells, pointers), shapes);
+        return new SvgPicture(
+                4 + places * (width + GAP), HEIGHT + 6 + rows * LINE, description(cells, pointers), shapes);
     }
 
-    private static String description(List<Cell> cells, List<Pointer> pointers) {
+    private static String description(List<DiagramCell> cells, List<Pointer> pointers) {
         String marked = cells.stream()
-                .filter(cell -> cell.mark() == Cell.Mark.ON)
-                .map(Cell::text)
+                .filter(cell -> cell.mark() == DiagramCell.Mark.ON)
+                .map(DiagramCell::text)
                 .collect(Collectors.joining(", "));
         return "Array: "
-                + cells.stream().map(Cell::text).collect(Collectors.joining(", "))
+                + cells.stream().map(DiagramCell::text).collect(Collectors.joining(", "))
                 + (marked.isEmpty() ? "" : ". Marked: " + marked)
                 + pointers.stream()
                         .map(pointer -> ". " + pointer.name + " is at index " + pointer.index)

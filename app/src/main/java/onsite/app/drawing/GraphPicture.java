@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.app.drawing.Picture.Shape;
+import onsite.app.drawing.SvgPicture.Shape;
 
 /// Draws a graph. The first lines place its nodes in rows, with `.` for a gap. The edges follow: `a-b`, `a>b` if
 /// directed, or `a>b:5` with a weight.
@@ -20,14 +20,14 @@ final class GraphPicture {
     private static final int BEND = 72;
     private static final Pattern EDGE = Pattern.compile("([^\\s>:-]+)([>-])([^\\s>:-]+)(?::(\\S+))?");
 
-    private record Node(Cell cell, double x, double y) {
+    private record Node(DiagramCell cell, double x, double y) {
         Node lower(double by) {
             return new Node(cell, x, y + by);
         }
     }
 
     /// @param arrow whether it's directed
-    private record Edge(String from, String to, boolean arrow, String weight, Cell.Mark mark) {}
+    private record Edge(String from, String to, boolean arrow, String weight, DiagramCell.Mark mark) {}
 
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final List<Edge> edges = new ArrayList<>();
@@ -36,7 +36,7 @@ final class GraphPicture {
 
     private GraphPicture(List<String> lines) {
         for (String line : lines) {
-            List<Cell> cells = Cell.read(line);
+            List<DiagramCell> cells = DiagramCell.read(line);
             if (EDGE.matcher(cells.getFirst().text()).matches()) {
                 cells.forEach(this::addEdge);
             } else {
@@ -45,13 +45,13 @@ final class GraphPicture {
         }
     }
 
-    static Picture of(List<String> lines) {
+    static SvgPicture of(List<String> lines) {
         return new GraphPicture(lines).picture();
     }
 
-    private void addRow(List<Cell> cells) {
+    private void addRow(List<DiagramCell> cells) {
         for (int column = 0; column < cells.size(); column++) {
-            Cell cell = cells.get(column);
+            DiagramCell cell = cells.get(column);
             if (!cell.isBlank()) {
                 double x = 12 + RADIUS + column * ACROSS;
                 nodes.put(cell.text(), new Node(cell, x, 2 + RADIUS + rows * DOWN));
@@ -61,7 +61,7 @@ final class GraphPicture {
         rows++;
     }
 
-    private void addEdge(Cell cell) {
+    private void addEdge(DiagramCell cell) {
         Matcher edge = EDGE.matcher(cell.text());
         if (!edge.matches() || !nodes.keySet().containsAll(Set.of(edge.group(1), edge.group(3)))) {
             throw new IllegalArgumentException("'" + cell.text() + "' isn't an edge between two nodes of this graph.");
@@ -70,7 +70,7 @@ final class GraphPicture {
         edges.add(new Edge(edge.group(1), edge.group(3), edge.group(2).equals(">"), weight, cell.mark()));
     }
 
-    private Picture picture() {
+    private SvgPicture picture() {
         boolean bent = edges.stream().anyMatch(e -> isBlocked(node(e.from), node(e.to)));
         double room = bent ? BEND / 2.0 : 0;
         nodes.replaceAll((name, node) -> node.lower(room));
@@ -84,7 +84,7 @@ final class GraphPicture {
                 shapes.add(new Shape.Label(node.x, node.y + RADIUS + 11, node.cell.note(), "note " + style));
             }
         }
-        return new Picture(
+        return new SvgPicture(
                 24 + 2 * RADIUS + (columns - 1) * ACROSS,
                 (int) (4 + 2 * RADIUS + (rows - 1) * DOWN + 16 + 2 * room),
                 "Graph: " + edges.stream().map(GraphPicture::sentence).collect(Collectors.joining("; ")),
@@ -117,13 +117,13 @@ final class GraphPicture {
         double startY = towards(from.x, from.y, middleX, middleY, false);
         double endX = towards(to.x, to.y, middleX, middleY, true);
         double endY = towards(to.x, to.y, middleX, middleY, false);
-        var path = new StringBuilder("M" + Picture.at(startX, startY))
-                .append("Q" + Picture.at(middleX, middleY) + " " + Picture.at(endX, endY));
+        var path = new StringBuilder("M" + SvgPicture.at(startX, startY))
+                .append("Q" + SvgPicture.at(middleX, middleY) + " " + SvgPicture.at(endX, endY));
         if (edge.arrow) {
             double angle = Math.atan2(endY - middleY, endX - middleX);
             for (double side : new double[] {-0.5, 0.5}) {
-                path.append("M" + Picture.at(endX, endY) + "L")
-                        .append(Picture.at(endX - 9 * Math.cos(angle + side), endY - 9 * Math.sin(angle + side)));
+                path.append("M" + SvgPicture.at(endX, endY) + "L")
+                        .append(SvgPicture.at(endX - 9 * Math.cos(angle + side), endY - 9 * Math.sin(angle + side)));
             }
         }
         shapes.add(new Shape.Line(path.toString(), edge.mark.style()));

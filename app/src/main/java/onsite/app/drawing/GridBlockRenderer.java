@@ -3,7 +3,7 @@ package onsite.app.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import onsite.app.drawing.Picture.Shape;
+import onsite.app.drawing.SvgPicture.Shape;
 
 /// A grid or a table. A value that ends with a colon labels its row or column.
 final class GridBlockRenderer {
@@ -12,17 +12,17 @@ final class GridBlockRenderer {
 
     private GridBlockRenderer() {}
 
-    static Picture of(List<String> lines) {
-        List<List<Cell>> rows = lines.stream().map(Cell::read).toList();
+    static SvgPicture of(List<String> lines) {
+        List<List<DiagramCell>> rows = lines.stream().map(DiagramCell::read).toList();
         int columns = rows.getFirst().size();
-        int width = Cell.width(rows.stream().flatMap(List::stream).toList(), HEIGHT);
+        int width = DiagramCell.width(rows.stream().flatMap(List::stream).toList(), HEIGHT);
         List<Shape> shapes = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
             if (rows.get(row).size() != columns) {
                 throw new IllegalArgumentException("Row '" + lines.get(row) + "' doesn't have " + columns + " values.");
             }
             for (int column = 0; column < columns; column++) {
-                Cell cell = rows.get(row).get(column);
+                DiagramCell cell = rows.get(row).get(column);
                 double x = 2 + column * (width + GAP);
                 double y = 2 + row * (HEIGHT + GAP);
                 boolean label = cell.text().endsWith(":");
@@ -39,18 +39,18 @@ final class GridBlockRenderer {
                 }
             }
         }
-        return new Picture(
+        return new SvgPicture(
                 4 + columns * (width + GAP),
                 4 + rows.size() * (HEIGHT + GAP),
                 "Grid: " + rows.stream().map(GridBlockRenderer::row).collect(Collectors.joining("; ")),
                 shapes);
     }
 
-    private static String withoutColon(Cell cell) {
+    private static String withoutColon(DiagramCell cell) {
         return cell.text().substring(0, cell.text().length() - 1);
     }
 
-    private static String row(List<Cell> cells) {
+    private static String row(List<DiagramCell> cells) {
         return cells.stream()
                 .filter(cell -> !cell.text().equals(":"))
                 .map(cell -> cell.isBlank() ? "empty" : cell.text())

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import onsite.app.drawing.Picture.Shape;
+import onsite.app.drawing.SvgPicture.Shape;
 
 /// A binary tree, written level by level like the inputs of problems, with `.` for a missing child.
 final class TreePicture {
@@ -21,10 +21,10 @@ final class TreePicture {
     private TreePicture() {}
 
     private static final class Node {
-        private final Cell cell;
+        private final DiagramCell cell;
         private final List<Node> children = new ArrayList<>(); // left, then right
 
-        Node(Cell cell) {
+        Node(DiagramCell cell) {
             this.cell = cell;
         }
 
@@ -35,22 +35,22 @@ final class TreePicture {
 
     private record Place(double x, double y) {}
 
-    static Picture of(List<String> lines) {
+    static SvgPicture of(List<String> lines) {
         var picture = new TreePicture();
-        picture.place(read(Cell.read(String.join(" ", lines))), 0);
+        picture.place(read(DiagramCell.read(String.join(" ", lines))), 0);
         List<Shape> shapes = new ArrayList<>(picture.lines);
         shapes.addAll(picture.nodes);
-        return new Picture(
+        return new SvgPicture(
                 4 + 2 * RADIUS + (picture.placed - 1) * ACROSS,
                 4 + 2 * RADIUS + picture.deepest * DOWN + 16,
                 "Tree: " + String.join("; ", picture.sentences),
                 shapes);
     }
 
-    private static Node read(List<Cell> cells) {
+    private static Node read(List<DiagramCell> cells) {
         var root = new Node(cells.getFirst());
         Queue<Node> parents = new ArrayDeque<>(List.of(root));
-        for (Cell cell : cells.subList(1, cells.size())) {
+        for (DiagramCell cell : cells.subList(1, cells.size())) {
             Node parent = parents.peek();
             if (parent == null) {
                 throw new IllegalArgumentException("'" + cell.text() + "' has no parent.");
@@ -84,7 +84,7 @@ final class TreePicture {
         var here = new Place(2 + RADIUS + placed++ * ACROSS, 2 + RADIUS + depth * DOWN);
         placeChild(node, 1, depth, below, names);
         for (Place child : below) {
-            lines.add(new Shape.Line("M" + Picture.at(here.x, here.y) + "L" + Picture.at(child.x, child.y), ""));
+            lines.add(new Shape.Line("M" + SvgPicture.at(here.x, here.y) + "L" + SvgPicture.at(child.x, child.y), ""));
         }
         String style = node.cell.mark().style();
         nodes.add(new Shape.Circle(here.x, here.y, RADIUS, style));

@@ -1,7 +1,7 @@
-@import onsite.app.drawing.Drawing
-@import onsite.app.drawing.Picture
-@import onsite.app.drawing.Picture.Shape
-@param Drawing drawing
+@import onsite.app.drawing.DiagramSequence
+@import onsite.app.drawing.SvgPicture
+@import onsite.app.drawing.SvgPicture.Shape
+@param DiagramSequence drawing
 <ol class="drawing">
   @for(var step : drawing.steps())
   !{var picture = step.picture();}

@@ -9,7 +9,7 @@ import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.app.submissions.SubmissionHistoryView;
 import onsite.app.web.Html;
 import onsite.app.web.JsonResponses;
@@ -71,6 +71,6 @@ public record EditorPage(
             case EditorView.Files.Project(String first, String tests) ->
                 json.put("first", first).put("tests", tests).putArray("reserved");
         }
-        return EditorCode.script(json, editor.code().languages());
+        return InitialEditorCode.script(json, editor.code().languages());
     }
 }

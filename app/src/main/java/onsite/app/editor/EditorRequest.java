@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.HintLog;
-import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.app.web.Html;
 import onsite.exercise.Language;
 
@@ -18,7 +18,7 @@ public record EditorRequest<E>(
         AppContext app,
         UserContext user,
         Context context,
-        CodeTask<E> task,
+        EditorAdapter<E> task,
         E exercise,
         StagedAttempt attempt,
         int stage,
@@ -36,11 +36,11 @@ public record EditorRequest<E>(
     }
 
     /// The code in the editor.
-    public EditorCode code() {
+    public InitialEditorCode code() {
         return code(language);
     }
 
-    EditorCode code(Language other) {
+    InitialEditorCode code(Language other) {
         return attempt.code(task, exercise, stage, other, app.installed().test(other));
     }
 

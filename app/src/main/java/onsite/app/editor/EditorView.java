@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.context.AppContext;
-import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.app.web.Html;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.exercise.ExerciseId;
@@ -42,7 +42,8 @@ public record EditorView(
     /// @param language the editor's initial language
     /// @param samples whether the candidate can run the examples without submitting
     /// @param controls beside Run and Submit
-    public record Code(List<EditorCode> languages, String language, Files files, boolean samples, Html controls) {
+    public record Code(
+            List<InitialEditorCode> languages, String language, Files files, boolean samples, Html controls) {
         public Code {
             languages = List.copyOf(languages);
         }
@@ -52,8 +53,7 @@ public record EditorView(
         /// @param names the file's name, by language; a language without an entry uses its default name
         record One(Map<String, String> names) implements Files {}
 
-        /// Source files that the candidate can add, rename and delete, saved in the format of
-        /// [EditorCode#join].
+        /// Source files that the candidate can add, rename and delete, saved in the format of [InitialEditorCode#join].
         ///
         /// @param reserved file names that they can't use
         record Several(List<String> reserved) implements Files {}
@@ -76,8 +76,9 @@ public record EditorView(
     public record Tab(String id, String label, Html content, boolean drawn) {}
 
     /// The Changes tab: a live diff of the draft against the starter code.
-    public static Tab changesTab(AppContext app, EditorCode code) {
-        MultiFileDiff changes = MultiFileDiff.between(EditorCode.files(code.starter()), EditorCode.files(code.text()));
+    public static Tab changesTab(AppContext app, InitialEditorCode code) {
+        MultiFileDiff changes =
+                MultiFileDiff.between(InitialEditorCode.files(code.starter()), InitialEditorCode.files(code.text()));
         return new Tab("changes", "Changes", app.templates().part("editor/changes", changes), true);
     }
 }

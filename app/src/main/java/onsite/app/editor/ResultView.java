@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.practice.CompilerMessageView;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
-import onsite.app.report.Block;
+import onsite.app.practice.Recommendation;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
+import onsite.app.report.ReportBlock;
 import onsite.app.store.StoredSubmission;
 import onsite.app.web.Html;
 import onsite.exercise.Verdict;
@@ -69,7 +69,7 @@ public record ResultView<E>(EditorRequest<E> request, StoredSubmission stored, O
         return request.task().stages(request.exercise()).get(stage - 1);
     }
 
-    public Optional<NextStep> next() {
+    public Optional<Recommendation> next() {
         return finished() && explaining().isEmpty() ? request.task().next(request) : Optional.empty();
     }
 
@@ -93,7 +93,7 @@ public record ResultView<E>(EditorRequest<E> request, StoredSubmission stored, O
         return ExerciseRegistry.address(request.attempt().exercise()) + "/submissions/" + stored.id();
     }
 
-    public Html render(Block.Figure figure) {
+    public Html render(ReportBlock.Figure figure) {
         return new Html(request.app().templates().text(figure.template(), Map.of("view", figure, "page", this)));
     }
 }

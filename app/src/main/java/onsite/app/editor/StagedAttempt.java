@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.ExerciseStage;
-import onsite.app.practice.LearnedExercise;
 import onsite.app.store.Draft;
 import onsite.app.store.Draft.Origin;
 import onsite.app.store.Draft.Text;
 import onsite.app.store.DraftKey;
 import onsite.app.store.Journal;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 
@@ -43,7 +43,7 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
                         .now()
                         .of(exercise)
                         .filter(known -> !known.dueAt(user.practice().zone()).isAfter(now))
-                        .map(LearnedExercise::at)
+                        .map(ExerciseReviewState::at)
                         .orElse(Instant.EPOCH),
                 now);
     }
@@ -125,7 +125,7 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
 
     /// A stage's starter code: the submission that passed the previous stage. If that was in another language, the
     /// previous stage's draft in this one, or else the task's own starter.
-    private <E> String starter(CodeTask<E> task, E model, int stage, Language language) {
+    private <E> String starter(EditorAdapter<E> task, E model, int stage, Language language) {
         return passed(stage - 1)
                 .map(StoredSubmission::submission)
                 .filter(passed -> passed.language() == language)
@@ -134,7 +134,7 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
                                 .getOrDefault(
                                         names.getOrDefault(language.id(), ""),
                                         passed.files().firstEntry().getValue())
-                        : EditorCode.join(passed.files()))
+                        : InitialEditorCode.join(passed.files()))
                 .or(() -> stage == 1 ? Optional.empty() : typed(stage - 1, language))
                 .or(() -> task.starter(model, stage, language))
                 .orElseGet(() -> stage == 1 ? "" : starter(task, model, stage - 1, language));
@@ -152,7 +152,7 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
     }
 
     /// The editor's initial code. Resets a draft from an earlier attempt, which stays in the version history.
-    public <E> EditorCode code(CodeTask<E> task, E model, int stage, Language language, boolean installed) {
+    public <E> InitialEditorCode code(EditorAdapter<E> task, E model, int stage, Language language, boolean installed) {
         String starter = starter(task, model, stage, language);
         DraftKey editor = editor(stage, language);
         Optional<Draft> draft = journal.drafts().find(editor);
@@ -161,6 +161,6 @@ public record StagedAttempt(Journal journal, ExerciseId exercise, int stages, In
                     .save(editor, Text.of(starter), Origin.UNKNOWN, draft.get().version(), List.of(), now);
             draft = journal.drafts().find(editor);
         }
-        return EditorCode.of(language, installed, starter, draft);
+        return InitialEditorCode.of(language, installed, starter, draft);
     }
 }

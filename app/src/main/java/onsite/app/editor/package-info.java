@@ -1,11 +1,11 @@
 /// The code editor that exercise types share, and the submission page.
 ///
-/// In: a [CodeTask], which supplies a type's statement, starter code, hints and report. Out: a page with Problem,
+/// In: an [EditorAdapter], which supplies a type's statement, starter code, hints and report. Out: a page with Problem,
 /// Interview and Solution on the left, the code on the right, and the result below it.
 ///
-/// [CodePages] owns the routes and the shared rules: stages unlock in order ([StagedAttempt]), so do hints
-/// ([StageGuidance]), and a mock round locks the solution. Drafts, versions, conflicts between tabs, reset, shortcuts
-/// and the phone layout come with the page (`editor.jte`, `workbench.js`).
+/// [EditorRoutes] owns the routes and the shared rules: stages unlock in order ([StagedAttempt]), so do hints
+/// ([StageHints]), and a mock round locks the solution. Drafts, versions, conflicts between tabs, reset, shortcuts and
+/// the phone layout come with the page (`editor.jte`, `workbench.js`).
 ///
 /// [ResultView] frames the report with the judge's progress, the next stage and the next exercise.
 ///

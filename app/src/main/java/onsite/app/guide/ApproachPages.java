@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.practice.Handout;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.practice.ProblemQuery;
+import onsite.app.practice.ReferencePage;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
@@ -26,15 +26,15 @@ import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.exercise.text.HumanFormat;
 
-/// Routes for "When to use which", which collects the editorials' approach tables, and for the [Handout]s. Tables of
-/// unsolved problems are collapsed, because they give away the solution.
+/// Routes for "When to use which", which collects the editorials' approach tables, and for the [ReferencePage]s. Tables
+/// of unsolved problems are collapsed, because they give away the solution.
 public final class ApproachPages implements Routes {
     private static final String PATH = "/approaches";
 
     private final AppContext app;
 
     /// An editorial is parsed when its table is first shown.
-    private final Map<Slug, Optional<ApproachTable>> tables = new ConcurrentHashMap<>();
+    private final Map<Slug, Optional<ApproachComparisonTable>> tables = new ConcurrentHashMap<>();
 
     public ApproachPages(AppContext app) {
         this.app = app;
@@ -45,15 +45,15 @@ public final class ApproachPages implements Routes {
         routes.get(PATH, this::index);
         routes.get(PATH + "/category/{category}", this::category);
         routes.get(PATH + "/topic/{topic}", this::topic);
-        routes.get(Handout.PATH + "/{id}", this::handout);
+        routes.get(ReferencePage.PATH + "/{id}", this::handout);
     }
 
-    private List<Handout> handouts() {
-        return Handout.read(app.content().root());
+    private List<ReferencePage> handouts() {
+        return ReferencePage.read(app.content().root());
     }
 
     private void handout(Context context) {
-        Handout handout = handouts().stream()
+        ReferencePage handout = handouts().stream()
                 .filter(each -> each.id().equals(context.pathParam("id")))
                 .findFirst()
                 .orElseThrow(() -> new HttpErrorException(
@@ -63,7 +63,7 @@ public final class ApproachPages implements Routes {
 
     private void index(Context context) {
         List<ApproachesView.Row> rows = new ArrayList<>();
-        for (Category category : PracticeListing.CATEGORIES) {
+        for (Category category : PracticeMenuPlacement.CATEGORIES) {
             List<Problem> problems = with(p -> p.category() == category);
             if (!problems.isEmpty()) {
                 rows.add(new ApproachesView.Row(
@@ -72,7 +72,7 @@ public final class ApproachPages implements Routes {
                         problems.size(),
                         problems.stream()
                                 .flatMap(p -> table(p).stream())
-                                .mapToInt(ApproachTable::approaches)
+                                .mapToInt(ApproachComparisonTable::approaches)
                                 .sum()));
             }
         }
@@ -133,7 +133,7 @@ public final class ApproachPages implements Routes {
         app.show(context, "guide/approaches-of", "When to use which: " + about, PageLayout.Section.PRACTICE, view);
     }
 
-    private static ApproachesView.Entry entry(Problem problem, ApproachTable table, Opened opened) {
+    private static ApproachesView.Entry entry(Problem problem, ApproachComparisonTable table, Opened opened) {
         return new ApproachesView.Entry(
                 problem.slug().text(),
                 problem.name(),
@@ -152,8 +152,8 @@ public final class ApproachPages implements Routes {
                 .toList();
     }
 
-    private Optional<ApproachTable> table(Problem problem) {
-        return tables.computeIfAbsent(problem.slug(), slug -> ApproachTable.of(problem));
+    private Optional<ApproachComparisonTable> table(Problem problem) {
+        return tables.computeIfAbsent(problem.slug(), slug -> ApproachComparisonTable.of(problem));
     }
 
     private Opened opened(UserContext user) {

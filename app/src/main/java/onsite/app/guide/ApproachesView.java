@@ -1,8 +1,8 @@
 package onsite.app.guide;
 
 import java.util.List;
-import onsite.app.practice.Handout;
 import onsite.app.practice.ProblemQuery;
+import onsite.app.practice.ReferencePage;
 import onsite.app.web.Html;
 import onsite.exercise.Difficulty;
 
@@ -26,7 +26,7 @@ public record ApproachesView(String about, String listed, List<Entry> entries) {
             Html table) {}
 
     /// All categories, topics and handouts.
-    public record Index(List<Row> categories, List<Topic> topics, List<Handout> handouts) {
+    public record Index(List<Row> categories, List<Topic> topics, List<ReferencePage> handouts) {
         public Index {
             categories = List.copyOf(categories);
             topics = List.copyOf(topics);

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.SubmissionProgress;
 import onsite.catalog.Catalog;
-import onsite.catalog.guide.PracticeTargets;
+import onsite.catalog.guide.RecommendedProblemCounts;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
@@ -44,7 +44,7 @@ public record ProgressBars(List<Row> categories, Row total, List<Share> difficul
         Map<Category, Integer> asked = catalog.guide()
                 .roadmap()
                 .map(Roadmap::targets)
-                .map(PracticeTargets::problems)
+                .map(RecommendedProblemCounts::problems)
                 .orElse(Map.of());
         List<Row> rows = Stream.of(Category.values())
                 .map(c -> category(c, asked.getOrDefault(c, 0), catalog, progress))
@@ -58,7 +58,7 @@ public record ProgressBars(List<Row> categories, Row total, List<Share> difficul
         Map<Difficulty, Integer> percent = catalog.guide()
                 .roadmap()
                 .map(Roadmap::targets)
-                .map(PracticeTargets::percent)
+                .map(RecommendedProblemCounts::percent)
                 .orElse(Map.of());
         List<Share> shares = Stream.of(Difficulty.values())
                 .map(d -> difficulty(d, percent.getOrDefault(d, 0), catalog, progress))

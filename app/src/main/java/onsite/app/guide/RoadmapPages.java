@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -38,14 +38,14 @@ public final class RoadmapPages implements Routes {
         Optional<Roadmap> roadmap = app.catalog().guide().roadmap();
         List<RoadmapView.Topic> topics =
                 roadmap.map(map -> RoadmapView.topics(map, progress)).orElse(List.of());
-        Optional<NextStep> next = user.next().among(List.of(ExerciseId.PROBLEM));
+        Optional<Recommendation> next = user.next().among(List.of(ExerciseId.PROBLEM));
         var view = new RoadmapView(
                 app.catalog().guideDiagnostics().stream().anyMatch(d -> d.file().equals(Path.of(GuideFiles.ROADMAP))),
                 topics,
                 roadmap.map(map -> drawing(map).with(topics)),
                 ProgressBars.of(app.catalog(), progress),
                 next,
-                next.flatMap(NextStep::exercise)
+                next.flatMap(Recommendation::exercise)
                         .flatMap(id -> roadmap.flatMap(map -> topic(map, id)))
                         .orElse(""));
         app.show(context, "guide/roadmap", "Topics", PageLayout.Section.PROGRESS, view);

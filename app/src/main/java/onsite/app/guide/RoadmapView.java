@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.practice.NextStep;
 import onsite.app.practice.ProblemQuery;
+import onsite.app.practice.Recommendation;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.web.Html;
 import onsite.app.web.Icons;
 import onsite.catalog.guide.Roadmap;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
 
 /// The roadmap with the candidate's progress.
@@ -27,11 +27,11 @@ public record RoadmapView(
         List<Topic> topics,
         Optional<Drawn> drawn,
         ProgressBars bars,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         String current) {
 
     /// The candidate's progress in a topic.
-    public enum TopicStatus implements Identified {
+    public enum TopicStatus implements KebabCaseEnum {
         DONE("Done", "circle-check"),
         BEGUN("Started", "circle-dot"),
         /// No problem is solved yet, but each prerequisite has a solved one.

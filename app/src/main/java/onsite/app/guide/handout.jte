@@ -1,8 +1,8 @@
-@import onsite.app.practice.Handout
+@import onsite.app.practice.ReferencePage
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Markdown
 @param PageLayout chrome
-@param Handout view
+@param ReferencePage view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page">
   <p class="trail"><a href="/approaches">When to use which</a></p>

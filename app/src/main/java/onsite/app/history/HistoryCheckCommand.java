@@ -14,10 +14,10 @@ import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
 import onsite.linearizability.Linearizability;
-import onsite.linearizability.Model;
+import onsite.linearizability.LinearizabilityResult;
 import onsite.linearizability.Operation;
-import onsite.linearizability.Result;
 import onsite.linearizability.SearchBudget;
+import onsite.linearizability.SequentialModel;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,18 +80,20 @@ public final class HistoryCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Model<?> chosen = Optional.ofNullable(Model.byName().get(model))
+        SequentialModel<?> chosen = Optional.ofNullable(SequentialModel.byName().get(model))
                 .orElseThrow(() -> new BadInputException("There is no model %s. Use one of: %s."
                         .formatted(
                                 model,
-                                String.join(", ", new TreeSet<>(Model.byName().keySet())))));
+                                String.join(
+                                        ", ",
+                                        new TreeSet<>(SequentialModel.byName().keySet())))));
         if (seconds < 1) {
             throw new BadInputException("--seconds must be at least 1.");
         }
         HistoryFileReader.Content content = HistoryFileReader.read(file, chosen);
         Instant end = clock.instant().plusSeconds(seconds);
         var budget = new SearchBudget(STATES_MAX, () -> clock.instant().isAfter(end));
-        Result result = Linearizability.check(content.history(), chosen, budget);
+        LinearizabilityResult result = Linearizability.check(content.history(), chosen, budget);
         if (json) {
             terminal.out()
                     .println(new ObjectMapper()
@@ -101,18 +103,18 @@ public final class HistoryCheckCommand implements Callable<Integer> {
             print(result, chosen, content);
         }
         return switch (result) {
-            case Result.Linearizable _ -> ExitCode.DONE;
-            case Result.Violation _ -> ExitCode.NOT_ACCEPTED;
-            case Result.Undecided _ -> UNDECIDED;
+            case LinearizabilityResult.Linearizable _ -> ExitCode.DONE;
+            case LinearizabilityResult.Violation _ -> ExitCode.NOT_ACCEPTED;
+            case LinearizabilityResult.Undecided _ -> UNDECIDED;
         };
     }
 
-    private static Report report(Result result, HistoryFileReader.Content content) {
+    private static Report report(LinearizabilityResult result, HistoryFileReader.Content content) {
         int operations = content.history().operations().size();
         return switch (result) {
-            case Result.Linearizable _ -> new Report("linearizable", operations, null, null);
-            case Result.Undecided _ -> new Report("undecided", operations, null, null);
-            case Result.Violation violation ->
+            case LinearizabilityResult.Linearizable _ -> new Report("linearizable", operations, null, null);
+            case LinearizabilityResult.Undecided _ -> new Report("undecided", operations, null, null);
+            case LinearizabilityResult.Violation violation ->
                 new Report(
                         "violation",
                         operations,
@@ -134,22 +136,22 @@ public final class HistoryCheckCommand implements Callable<Integer> {
                 operation.finished() ? lines.get(operation.end()) : null);
     }
 
-    private void print(Result result, Model<?> chosen, HistoryFileReader.Content content) {
+    private void print(LinearizabilityResult result, SequentialModel<?> chosen, HistoryFileReader.Content content) {
         int operations = content.history().operations().size();
         switch (result) {
-            case Result.Linearizable _ ->
+            case LinearizabilityResult.Linearizable _ ->
                 terminal.out()
                         .println(terminal.paint().good("Linearizable")
                                 + ": an order of all "
                                 + operations
                                 + " operations explains every result.");
-            case Result.Undecided _ -> {
+            case LinearizabilityResult.Undecided _ -> {
                 terminal.out()
                         .println(terminal.paint().warning("Undecided")
                                 + ": there are too many possible orders to try them all.");
                 terminal.out().println("Record a shorter history, or use fewer clients.");
             }
-            case Result.Violation violation -> {
+            case LinearizabilityResult.Violation violation -> {
                 terminal.out().println(terminal.paint().bad("Not linearizable"));
                 TextLayout.wrapped(violation.reason(), Terminal.WIDTH).forEach(terminal.out()::println);
                 terminal.out().println();

@@ -17,8 +17,8 @@ import onsite.app.terminal.BadInputException;
 import onsite.app.text.SizeLimit;
 import onsite.linearizability.History;
 import onsite.linearizability.HistoryRecorder;
-import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
+import onsite.linearizability.SequentialModel;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a history. docs/histories/README.md describes the format.
@@ -27,7 +27,7 @@ final class HistoryFileReader {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final Path file;
-    private final Model<?> model;
+    private final SequentialModel<?> model;
     private final HistoryRecorder recorder = new HistoryRecorder();
     private final Map<Integer, Operation> open = new HashMap<>();
 
@@ -37,7 +37,7 @@ final class HistoryFileReader {
     private long time = Long.MIN_VALUE;
     private int line;
 
-    private HistoryFileReader(Path file, Model<?> model) {
+    private HistoryFileReader(Path file, SequentialModel<?> model) {
         this.file = file;
         this.model = model;
     }
@@ -46,7 +46,7 @@ final class HistoryFileReader {
     record Content(History history, List<Integer> lines) {}
 
     /// @throws BadInputException with the line of the first mistake
-    static Content read(Path file, Model<?> model) {
+    static Content read(Path file, SequentialModel<?> model) {
         var reader = new HistoryFileReader(file, model);
         for (String text : text(file)) {
             reader.line++;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.TreeSet;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
-import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
+import onsite.linearizability.SequentialModel;
 
 /// Draws a text timeline: one row per operation, with a bar from invocation to response.
 final class OperationTimeline {
@@ -17,7 +17,7 @@ final class OperationTimeline {
     /// All columns except the name and the bar.
     private static final int OTHER_WIDTH = 18;
 
-    private final Model<?> model;
+    private final SequentialModel<?> model;
 
     /// The line in the file for each position in the history.
     private final List<Integer> lines;
@@ -30,7 +30,7 @@ final class OperationTimeline {
     private final int nameWidth;
     private final int step;
 
-    private OperationTimeline(Model<?> model, List<Integer> lines, List<Operation> shown) {
+    private OperationTimeline(SequentialModel<?> model, List<Integer> lines, List<Operation> shown) {
         this.model = model;
         this.lines = lines;
         this.shown = shown;
@@ -48,7 +48,7 @@ final class OperationTimeline {
     }
 
     /// Shows the last operations if there are too many.
-    static List<String> of(Model<?> model, List<Integer> lines, List<Operation> operations) {
+    static List<String> of(SequentialModel<?> model, List<Integer> lines, List<Operation> operations) {
         int hidden = Math.max(0, operations.size() - ROWS_MAX);
         var chart = new OperationTimeline(model, lines, operations.subList(hidden, operations.size()));
         List<String> rows = new ArrayList<>();

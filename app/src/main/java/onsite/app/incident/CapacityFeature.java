@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseCollection;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
-import onsite.exercise.Teaser;
 import onsite.incident.capacity.CapacityExercise;
 import onsite.incident.drill.DrillCatalog;
 
@@ -29,10 +29,10 @@ public final class CapacityFeature implements Feature {
             Stream.of(CapacityExercise.values()).map(CapacityFeature::exercise).toList();
 
     @Override
-    public ExerciseCollection shelf(Content content, Journal journal) {
+    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
         List<Exercise> exercises = Files.isDirectory(content.root().resolve(DrillCatalog.FOLDER)) ? ALL : List.of();
         return new ExerciseCollection(
-                KIND, "Capacity", () -> exercises, PracticeListing.INCIDENTS.inChapter("Capacity"));
+                KIND, "Capacity", () -> exercises, PracticeMenuPlacement.INCIDENTS.inChapter("Capacity"));
     }
 
     /// Has no round type, because no real interview involves a running shop.
@@ -48,6 +48,6 @@ public final class CapacityFeature implements Feature {
                         EXPECTED,
                         Optional.empty(),
                         study.task())
-                .with(new Teaser(study.question(), ""));
+                .with(new ExerciseTeaser(study.question(), ""));
     }
 }

@@ -16,7 +16,7 @@ import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.incident.capacity.CapacityAssessment;
 import onsite.incident.capacity.CapacityExercise;
 import onsite.incident.capacity.LoadTestResult;
@@ -62,7 +62,7 @@ public final class CapacityPages implements Routes {
     }
 
     private interface Step {
-        void take(CapacityView view, RunningShop running, Context context);
+        void take(CapacityView view, RunningShopSession running, Context context);
     }
 
     private void during(RoutesConfig routes, String name, Step step) {
@@ -84,7 +84,7 @@ public final class CapacityPages implements Routes {
 
     private static CapacityExercise study(UserContext user, Context context) {
         Exercise exercise = user.practice().exercises().named(CapacityFeature.KIND, context.pathParam("slug"));
-        return Identified.of(CapacityExercise.class, exercise.id().slug().text())
+        return KebabCaseEnum.of(CapacityExercise.class, exercise.id().slug().text())
                 .orElseThrow();
     }
 
@@ -113,7 +113,7 @@ public final class CapacityPages implements Routes {
         CapacityExercise study = study(user, context);
         ExerciseId id = CapacityFeature.exercise(study).id();
         IncidentAttemptLog logbook = logbook(user);
-        RunningShop running = shops.of(user.person())
+        RunningShopSession running = shops.of(user.person())
                 .filter(shop -> shop.attempt().exercise().equals(id.text()))
                 .orElseGet(() -> shops.start(
                         user.person(),
@@ -129,7 +129,7 @@ public final class CapacityPages implements Routes {
         CapacityExercise study = study(user, context);
         ExerciseId id = CapacityFeature.exercise(study).id();
         IncidentAttemptLog.Attempt attempt = attempt(user, context);
-        shops.of(user.person(), attempt).ifPresent(running -> running.keepAlive(RunningShop.PAGE_IDLE_TIMEOUT));
+        shops.of(user.person(), attempt).ifPresent(running -> running.keepAlive(RunningShopSession.PAGE_IDLE_TIMEOUT));
         var view = new CapacityView(study, attempt.address(), attempt.entries());
         if (!attempt.has(ShiftEvent.Type.END)) {
             app.show(context, "incident/capacity", study.title(), PageLayout.Section.PRACTICE, view);
@@ -166,7 +166,7 @@ public final class CapacityPages implements Routes {
         return Integer.parseInt(text);
     }
 
-    private void answer(CapacityView view, RunningShop running, Context context) {
+    private void answer(CapacityView view, RunningShopSession running, Context context) {
         CapacityExercise study = view.study();
         List<Integer> answer =
                 study.answers().stream().map(field -> number(context, field)).toList();
@@ -190,7 +190,7 @@ public final class CapacityPages implements Routes {
     }
 
     /// Runs the load tests on a background thread, and returns immediately.
-    private static void measure(RunningShop running, List<CapacityExercise.Setup> setups, Runnable then) {
+    private static void measure(RunningShopSession running, List<CapacityExercise.Setup> setups, Runnable then) {
         LiveShop shop = running.shop();
         running.add(ShiftEvent.Type.ACTION, Map.of());
         Thread.ofPlatform().daemon().name("measuring").start(() -> {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.web.PlotArea;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.capacity.CapacityAssessment;
@@ -22,7 +22,7 @@ import onsite.simulation.run.SimulationResult;
 public record CapacityView(CapacityExercise study, String address, List<ShiftEvent> entries) {
 
     /// The view model of `measured.jte`.
-    public record Result(CapacityView runs, String start, Optional<NextStep> next) {}
+    public record Result(CapacityView runs, String start, Optional<Recommendation> next) {}
 
     /// A run in the simulator.
     ///

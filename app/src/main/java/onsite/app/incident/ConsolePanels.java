@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import onsite.incident.live.ChangeLogRow;
 import onsite.incident.live.Gauge;
-import onsite.incident.live.ListedChange;
-import onsite.incident.live.LogGroup;
+import onsite.incident.live.LogLinePatternGroup;
 import onsite.incident.live.RouteMetrics;
 import onsite.incident.live.ServerStatus;
 import onsite.incident.live.ShopTelemetry;
 import onsite.incident.shift.DebriefPhrases;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 
 /// Builds the rows of the console's tabs. [SignalDetailBuilder] opens a row by its key.
 public final class ConsolePanels {
@@ -29,13 +29,13 @@ public final class ConsolePanels {
     /// @param empty the placeholder text when there are no rows
     public record Panel(String id, String label, String empty, List<Row> rows) {}
 
-    public record Row(String key, String title, String note, Optional<StripChart> chart) {}
+    public record Row(String key, String title, String note, Optional<TimeSeriesChart> chart) {}
 
     private final ShopTelemetry telemetry;
     private final int now;
-    private final List<StripChart.Moment> actions;
+    private final List<TimeSeriesChart.Moment> actions;
 
-    ConsolePanels(Shift shift, ShopTelemetry telemetry) {
+    ConsolePanels(OnCallShift shift, ShopTelemetry telemetry) {
         this.telemetry = telemetry;
         now = shift.now();
         actions = IncidentCharts.actions(shift, false);
@@ -78,20 +78,20 @@ public final class ConsolePanels {
                                 .toList()));
     }
 
-    private Row row(String key, String title, String note, StripChart chart) {
+    private Row row(String key, String title, String note, TimeSeriesChart chart) {
         return new Row(key, title, note, Optional.of(chart.marked(now, actions)));
     }
 
-    private Row log(LogGroup group) {
+    private Row log(LogLinePatternGroup group) {
         String note = DebriefPhrases.count(group.count(), "time", "times")
                 + ", "
                 + group.level().toLowerCase(Locale.ROOT).replace("warn", "warning")
                 + " in "
                 + group.service()
                 + (group.code().isEmpty() ? "" : ", " + group.code());
-        var series = new StripChart.Series(
+        var series = new TimeSeriesChart.Series(
                 group.level().equals("ERROR") ? "lost" : "mild", IncidentCharts.values(group.perSecond(), 0));
-        return row(group.evidence().key(), group.message(), note, StripChart.areas(now, 3, series));
+        return row(group.evidence().key(), group.message(), note, TimeSeriesChart.areas(now, 3, series));
     }
 
     private Row route(RouteMetrics route) {
@@ -110,11 +110,11 @@ public final class ConsolePanels {
                 route.evidence().key(),
                 route.service() + ": " + route.name(),
                 note,
-                StripChart.areas(
+                TimeSeriesChart.areas(
                         now,
                         1,
-                        new StripChart.Series("ok", IncidentCharts.values(route.requests(), 0)),
-                        new StripChart.Series("lost", IncidentCharts.values(route.failures(), 0))));
+                        new TimeSeriesChart.Series("ok", IncidentCharts.values(route.requests(), 0)),
+                        new TimeSeriesChart.Series("lost", IncidentCharts.values(route.failures(), 0))));
     }
 
     private static IntStream recent(List<Integer> values) {
@@ -145,7 +145,7 @@ public final class ConsolePanels {
                 .orElse(new Row(SERVER + name, name + state, "no metrics yet", Optional.empty()));
     }
 
-    private static Row change(ListedChange change) {
+    private static Row change(ChangeLogRow change) {
         return new Row(
                 change.evidence().key(),
                 change.evidence().title(),

@@ -9,7 +9,7 @@ import onsite.incident.drill.UserJourney;
 import onsite.incident.live.LiveShop;
 import onsite.incident.shift.DebriefPhrases;
 import onsite.incident.shift.IncidentTimeline;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvent;
 
 /// The view model of `console.jte` during a shift.
@@ -17,7 +17,11 @@ import onsite.incident.shift.ShiftEvent;
 /// @param panels empty while the shop starts
 /// @param folder with the log files
 public record ConsoleView(
-        Shift shift, String address, List<ConsolePanels.Panel> panels, List<ActionMenu> menus, String folder) {
+        OnCallShift shift,
+        String address,
+        List<ConsolePanels.Panel> panels,
+        List<OperatorActionMenu> menus,
+        String folder) {
 
     public static final List<String> STEPS = List.of("Acknowledge", "Help customers", "Remove the cause", "Postmortem");
 
@@ -25,7 +29,7 @@ public record ConsoleView(
     public record Message(String who, String time, String text, boolean own) {}
 
     static ConsoleView of(OnCallActions call) {
-        Shift shift = call.shift();
+        OnCallShift shift = call.shift();
         String address = call.running().attempt().address();
         if (!shift.isReady()) {
             return new ConsoleView(shift, address, List.of(), List.of(), "");
@@ -35,7 +39,7 @@ public record ConsoleView(
                 shift,
                 address,
                 new ConsolePanels(shift, shop.telemetry()).all(),
-                ActionMenu.all(shop.telemetry().servers().stream()
+                OperatorActionMenu.all(shop.telemetry().servers().stream()
                         .map(server -> server.name())
                         .toList()),
                 shop.folder().toString());
@@ -68,7 +72,7 @@ public record ConsoleView(
                 .orElse(UserJourney.BUY));
     }
 
-    public StripChart chart() {
+    public TimeSeriesChart chart() {
         return IncidentCharts.customers(shift, Optional.empty())
                 .marked(shift.now(), IncidentCharts.actions(shift, true));
     }

@@ -26,7 +26,7 @@ import onsite.incident.drill.UserJourney;
 import onsite.incident.live.RequestTrace;
 import onsite.incident.live.ShopTelemetry;
 import onsite.incident.shift.GradedDiagnosis;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
@@ -71,7 +71,7 @@ final class DrillApi implements Routes {
 
     private OnCallActions onCall(Context context) {
         OnCallActions call = desks.apply(context).onCall().orElseThrow(DrillApi::none);
-        call.running().keepAlive(RunningShop.TERMINAL_IDLE_TIMEOUT);
+        call.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
         return call;
     }
 
@@ -91,7 +91,7 @@ final class DrillApi implements Routes {
             return;
         }
         OnCallActions call = desk.start(drill);
-        call.running().keepAlive(RunningShop.TERMINAL_IDLE_TIMEOUT);
+        call.running().keepAlive(RunningShopSession.TERMINAL_IDLE_TIMEOUT);
         call.running().awaitStart();
         if (!call.shift().isReady()) {
             String why =
@@ -107,7 +107,7 @@ final class DrillApi implements Routes {
     }
 
     private static ObjectNode status(OnCallActions call) {
-        Shift shift = call.shift();
+        OnCallShift shift = call.shift();
         ObjectNode json = JsonResponses.object()
                 .put("drill", call.drill().slug().text())
                 .put("address", call.running().attempt().address())
@@ -210,7 +210,7 @@ final class DrillApi implements Routes {
         if (questions.stream().anyMatch(question -> body.hasNonNull(question.field()))) {
             attempt = desk.conclude(drill, attempt, field -> body.path(field).asText("unknown"));
         }
-        var shift = new Shift(drill, attempt.entries());
+        var shift = new OnCallShift(drill, attempt.entries());
         ObjectNode json =
                 JsonResponses.object().put("drill", drill.slug().text()).put("address", attempt.address());
         if (ShiftRoutes.awaitsCause(shift)) {

@@ -10,7 +10,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.util.Optional;
 import onsite.app.command.CommandContext;
-import onsite.app.command.RunningServer;
+import onsite.app.command.RunningServerInfo;
 import onsite.app.store.DataFolder;
 import onsite.app.terminal.BadInputException;
 import onsite.app.web.AccessToken;
@@ -24,7 +24,7 @@ record DrillClient(int port, Optional<AccessToken> token) {
 
     static DrillClient find(CommandContext context) {
         DataFolder home = context.home();
-        return RunningServer.find(home, context.environment())
+        return RunningServerInfo.find(home, context.environment())
                 .map(server -> new DrillClient(server.port(), AccessToken.read(home)))
                 .orElseThrow(() -> new BadInputException(
                         "Drills run in Onsite's server. Start ./onsite in another terminal, and try again."));

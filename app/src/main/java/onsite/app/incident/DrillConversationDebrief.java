@@ -2,7 +2,7 @@ package onsite.app.incident;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
 import onsite.coach.memory.Rating;
 import onsite.exercise.text.HumanFormat;
@@ -15,7 +15,7 @@ import onsite.incident.shift.DrillConversationScore;
 /// @param start the drill's URL
 /// @param onward the URL at which the mock interview continues
 public record DrillConversationDebrief(
-        DrillConversation talk, String start, Optional<String> onward, Optional<NextStep> next) {
+        DrillConversation talk, String start, Optional<String> onward, Optional<Recommendation> next) {
 
     static String subject(Drill drill) {
         return drill.name() + ", incident interview";

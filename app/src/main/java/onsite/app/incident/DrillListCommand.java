@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
 import onsite.app.command.CommandContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.web.JsonResponses;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,9 +29,9 @@ final class DrillListCommand implements Runnable {
     public void run() {
         ObjectNode all = JsonResponses.object();
         ArrayNode drills = all.putArray("drills");
-        Content content = context.loadContent();
+        LoadedContent content = context.loadContent();
         try (Store store = Store.open(context.home().database())) {
-            var practice = context.practice(content, store.journal(Person.LOCAL));
+            var practice = context.practice(content, store.journal(PersonId.LOCAL));
             practice.exercises()
                     .all(ExerciseRegistry.DRILL)
                     .forEach(drill -> drills.addObject()

@@ -17,12 +17,12 @@ import onsite.app.web.FormattedTime;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.exercise.Exercise;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.incident.capacity.CapacityExercise;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.DrillCatalog;
 import onsite.incident.shift.DrillConversation;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvent;
 
 /// Registers all drill routes: the start page, shifts, conversations, and the API.
@@ -39,7 +39,7 @@ public final class DrillPages implements Routes {
 
         /// Whether it's a capacity exercise in which the candidate runs their own load tests.
         public boolean measures() {
-            return Identified.of(CapacityExercise.class, exercise.id().slug().text())
+            return KebabCaseEnum.of(CapacityExercise.class, exercise.id().slug().text())
                     .flatMap(CapacityExercise::knob)
                     .isPresent();
         }
@@ -56,7 +56,7 @@ public final class DrillPages implements Routes {
     public DrillPages(AppContext app, RunningShopRegistry shops) {
         this.app = app;
         this.shops = shops;
-        var conversations = new DrillConversations(
+        var conversations = new DrillConversationType(
                 app,
                 slug -> Objects.requireNonNull(drills.of(app.content()).drills().get(slug)));
         talks = new SessionRunner<>(app, ExerciseRegistry.DRILL, conversations);
@@ -97,7 +97,7 @@ public final class DrillPages implements Routes {
             RunningShopRegistry shops,
             Exercise exercise,
             Function<IncidentAttemptLog.Attempt, String> name) {
-        Optional<IncidentAttemptLog.Attempt> running = shops.of(user.person()).map(RunningShop::attempt);
+        Optional<IncidentAttemptLog.Attempt> running = shops.of(user.person()).map(RunningShopSession::attempt);
         List<Past> past = new IncidentAttemptLog(user.journal(), app.clock())
                 .latest().stream()
                         .filter(attempt ->
@@ -121,7 +121,7 @@ public final class DrillPages implements Routes {
         if (attempt.isTalk()) {
             return attempt.has(ShiftEvent.Type.END) ? "A conversation" : "Continue the conversation";
         }
-        return ShiftRoutes.awaitsCause(new Shift(drill, attempt.entries())) ? "Name the cause" : "The debrief";
+        return ShiftRoutes.awaitsCause(new OnCallShift(drill, attempt.entries())) ? "Name the cause" : "The debrief";
     }
 
     /// Starts a drill. A mock round passes its id in the `round` query parameter, and gets the conversation

@@ -19,7 +19,7 @@ import onsite.incident.drill.Drill;
 import onsite.incident.drill.RootCause;
 import onsite.incident.shift.DrillRating;
 import onsite.incident.shift.GradedDiagnosis;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
@@ -96,7 +96,7 @@ record DrillService(AppContext app, UserContext user, RunningShopRegistry shops,
                     ShiftEvent.Type.CAUSE, attempt.entries().getLast().second(), cause(drill, chosen));
             user.journal().inTransaction(() -> {
                 logbook().add(attempt, entry);
-                var findings = new ShiftEvaluation(new Shift(
+                var findings = new ShiftEvaluation(new OnCallShift(
                         drill,
                         logbook().find(DrillType.id(drill), attempt.id().text()).entries()));
                 if (findings.counts()) {

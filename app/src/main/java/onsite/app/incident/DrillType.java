@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
@@ -29,8 +29,8 @@ public final class DrillType implements ExerciseType<Drill> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.INCIDENTS.inChapter("On call");
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.INCIDENTS.inChapter("On call");
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class DrillType implements ExerciseType<Drill> {
     }
 
     @Override
-    public Exercise describe(Drill drill, Content content) {
+    public Exercise describe(Drill drill, LoadedContent content) {
         return new Exercise(
                 id(drill),
                 drill.name(),

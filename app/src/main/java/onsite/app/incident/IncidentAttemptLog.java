@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import onsite.app.session.EventCodec;
-import onsite.app.store.ConversationLog;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PracticeEntry;
+import onsite.app.store.SessionEventLog;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
 import onsite.coach.memory.Rating;
@@ -46,12 +46,12 @@ final class IncidentAttemptLog {
     }
 
     private final Journal journal;
-    private final ConversationLog log;
+    private final SessionEventLog log;
     private final Clock clock;
 
     IncidentAttemptLog(Journal journal, Clock clock) {
         this.journal = journal;
-        this.log = journal.conversations(EntryKind.SHIFT);
+        this.log = journal.sessionEvents(JournalEntryKind.SHIFT);
         this.clock = clock;
     }
 
@@ -59,22 +59,22 @@ final class IncidentAttemptLog {
         var fields = new HashMap<>(more);
         fields.put("exercise", exercise.text());
         var entry = new ShiftEvent(ShiftEvent.Type.BEGIN, 0, fields);
-        ConversationLog.SessionEvent said = said(entry);
-        log.begin(new ConversationLog.StoredConversation(id, List.of(said)));
+        SessionEventLog.StoredEvent said = said(entry);
+        log.begin(new SessionEventLog.StoredSession(id, List.of(said)));
         return new Attempt(id, said.at(), List.of(entry));
     }
 
     /// Appends an entry, unless another was appended since the attempt was read, as after a double click.
     Attempt add(Attempt attempt, ShiftEvent entry) {
-        log.say(attempt.id(), attempt.entries().size(), said(entry));
+        log.appendAt(attempt.id(), attempt.entries().size(), said(entry));
         return new Attempt(
                 attempt.id(),
                 attempt.at(),
                 Stream.concat(attempt.entries().stream(), Stream.of(entry)).toList());
     }
 
-    private ConversationLog.SessionEvent said(ShiftEvent entry) {
-        return new ConversationLog.SessionEvent(CODEC.write(entry), clock.instant());
+    private SessionEventLog.StoredEvent said(ShiftEvent entry) {
+        return new SessionEventLog.StoredEvent(CODEC.write(entry), clock.instant());
     }
 
     /// @throws HttpErrorException if the exercise has no attempt with this id
@@ -91,15 +91,15 @@ final class IncidentAttemptLog {
         return log.latest(PAST).stream().map(IncidentAttemptLog::attempt).toList();
     }
 
-    private static Attempt attempt(ConversationLog.StoredConversation talk) {
+    private static Attempt attempt(SessionEventLog.StoredSession talk) {
         return new Attempt(
                 talk.id(),
                 talk.at(),
-                talk.said().stream().map(IncidentAttemptLog::entry).toList());
+                talk.events().stream().map(IncidentAttemptLog::entry).toList());
     }
 
     /// A corrupt entry becomes another `BEGIN`, which has no effect.
-    private static ShiftEvent entry(ConversationLog.SessionEvent said) {
+    private static ShiftEvent entry(SessionEventLog.StoredEvent said) {
         return CODEC.read(said.fields()).orElse(new ShiftEvent(ShiftEvent.Type.BEGIN, 0, said.fields()));
     }
 

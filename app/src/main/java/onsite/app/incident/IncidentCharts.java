@@ -9,7 +9,7 @@ import onsite.incident.drill.UserJourney;
 import onsite.incident.live.Gauge;
 import onsite.incident.shift.CustomerImpact;
 import onsite.incident.shift.DebriefPhrases;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 
 /// The charts that the console and the debrief share.
 final class IncidentCharts {
@@ -19,7 +19,7 @@ final class IncidentCharts {
     /// Charts page views and checkouts per second, overlaid with the affected customers.
     ///
     /// @param knew the second from which failures are highlighted
-    static StripChart customers(Shift shift, Optional<Integer> knew) {
+    static TimeSeriesChart customers(OnCallShift shift, Optional<Integer> knew) {
         CustomerImpact impact = shift.impact();
         IntToDoubleFunction bad = at -> impact.suffered(at, at + 1);
         IntToDoubleFunction all = at -> bad.applyAsDouble(at)
@@ -28,19 +28,19 @@ final class IncidentCharts {
                         .mapToInt(it -> it.all() - it.bad())
                         .sum();
         int from = knew.orElse(Integer.MAX_VALUE);
-        return StripChart.areas(
+        return TimeSeriesChart.areas(
                 shift.now(),
                 1,
-                new StripChart.Series("ok", all),
-                new StripChart.Series("lost", bad),
-                new StripChart.Series("later", at -> at >= from ? bad.applyAsDouble(at) : 0));
+                new TimeSeriesChart.Series("ok", all),
+                new TimeSeriesChart.Series("lost", bad),
+                new TimeSeriesChart.Series("later", at -> at >= from ? bad.applyAsDouble(at) : 0));
     }
 
     /// @param labeled whether to label the last action
-    static List<StripChart.Moment> actions(Shift shift, boolean labeled) {
-        List<Shift.CompletedAction> deeds = shift.completedActions();
+    static List<TimeSeriesChart.Moment> actions(OnCallShift shift, boolean labeled) {
+        List<OnCallShift.CompletedAction> deeds = shift.completedActions();
         return IntStream.range(0, deeds.size())
-                .mapToObj(at -> new StripChart.Moment(
+                .mapToObj(at -> new TimeSeriesChart.Moment(
                         deeds.get(at).began(),
                         labeled && at == deeds.size() - 1
                                 ? "You " + DebriefPhrases.brief(deeds.get(at).action())
@@ -54,8 +54,9 @@ final class IncidentCharts {
         return at -> at < values.size() ? values.get(at).doubleValue() : absent;
     }
 
-    static StripChart gauge(Gauge gauge, int seconds) {
-        return StripChart.line(seconds, Math.max(1, gauge.limit().orElse(10.0)), values(gauge.values(), Double.NaN));
+    static TimeSeriesChart gauge(Gauge gauge, int seconds) {
+        return TimeSeriesChart.line(
+                seconds, Math.max(1, gauge.limit().orElse(10.0)), values(gauge.values(), Double.NaN));
     }
 
     /// The gauge's latest value, or 0 if it has none.

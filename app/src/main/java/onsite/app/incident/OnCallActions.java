@@ -12,25 +12,25 @@ import onsite.catalog.text.ErrorText;
 import onsite.incident.drill.AlertRule;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
+import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
-import onsite.incident.drill.Signal;
 import onsite.incident.drill.UserJourney;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.QueryResult;
 import onsite.incident.live.ShopException;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvent;
 
 /// The candidate's actions during a shift. Each method throws [HttpErrorException] if the action is invalid in the
 /// current state.
-record OnCallActions(Drill drill, RunningShop running) {
+record OnCallActions(Drill drill, RunningShopSession running) {
 
     static final int CHARACTERS_MAX = 500;
 
     private static final int NEXT_MINUTES_MAX = 120;
 
-    Shift shift() {
-        return new Shift(drill, running.entries());
+    OnCallShift shift() {
+        return new OnCallShift(drill, running.entries());
     }
 
     /// Called every second: records new pages, and monitors the last minute after the candidate declares the
@@ -42,7 +42,7 @@ record OnCallActions(Drill drill, RunningShop running) {
                     pages.subList(shift().all(ShiftEvent.Type.PAGE).size(), pages.size())) {
                 running.add(ShiftEvent.Type.PAGE, Map.of("text", page.sentence()));
             }
-            Shift shift = shift();
+            OnCallShift shift = shift();
             Optional<String> objection = shift.objection();
             if (objection.isPresent()) {
                 running.add(ShiftEvent.Type.NOT_OVER, Map.of("text", objection.get()));
@@ -67,7 +67,7 @@ record OnCallActions(Drill drill, RunningShop running) {
     }
 
     void acknowledge() {
-        Shift shift = shift();
+        OnCallShift shift = shift();
         if (shift.paged().isPresent() && shift.acknowledged().isEmpty()) {
             running.add(ShiftEvent.Type.ACKNOWLEDGE, Map.of());
         }
@@ -134,11 +134,11 @@ record OnCallActions(Drill drill, RunningShop running) {
         if (seen.isEmpty()) {
             throw refusal("That evidence is no longer available. Open it again.");
         }
-        List<Signal> signals = drill.signals().stream()
+        List<IncidentSignal> signals = drill.signals().stream()
                 .filter(signal -> seen.stream().anyMatch(signal::isShownBy))
                 .toList();
         String visible = signals.stream()
-                .filter(Signal::decides)
+                .filter(IncidentSignal::decides)
                 .flatMap(signal -> signal.when().stream())
                 .filter(clue ->
                         seen.stream().anyMatch(each -> clue.foundIn(each).isPresent()))
@@ -153,10 +153,10 @@ record OnCallActions(Drill drill, RunningShop running) {
             if (pins.stream().anyMatch(pin -> pin.get("key").equals(key))) {
                 return;
             }
-            if (pins.size() >= Shift.PINS_MAX) {
-                throw refusal("You can keep " + Shift.PINS_MAX + " pins. Remove a weaker one first.");
+            if (pins.size() >= OnCallShift.PINS_MAX) {
+                throw refusal("You can keep " + OnCallShift.PINS_MAX + " pins. Remove a weaker one first.");
             }
-            String ids = signals.stream().map(Signal::id).collect(Collectors.joining(" "));
+            String ids = signals.stream().map(IncidentSignal::id).collect(Collectors.joining(" "));
             running.add(
                     ShiftEvent.Type.PIN,
                     Map.of(
@@ -222,7 +222,7 @@ record OnCallActions(Drill drill, RunningShop running) {
     /// Declares the incident over, which starts the last minute of observation.
     void callOver() {
         synchronized (running) {
-            Shift shift = shift();
+            OnCallShift shift = shift();
             if (shift.paged().isEmpty()) {
                 throw refusal("The pager hasn't rung yet.");
             }

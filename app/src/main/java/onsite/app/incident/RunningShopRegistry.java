@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.HttpErrorException;
 import onsite.incident.live.LiveShop;
@@ -30,7 +30,7 @@ public final class RunningShopRegistry implements AutoCloseable {
 
     private final SharedProgramRunner shared;
     private final Path folder;
-    private final Map<Person, RunningShop> latest = new ConcurrentHashMap<>();
+    private final Map<PersonId, RunningShopSession> latest = new ConcurrentHashMap<>();
     private final Optional<Sharing> sharing;
     private @Nullable ShopLauncher shops;
 
@@ -58,11 +58,11 @@ public final class RunningShopRegistry implements AutoCloseable {
         return new RunningShopRegistry(shared, folder, Optional.of(new Sharing(shopsMax, clock)));
     }
 
-    Optional<RunningShop> of(Person person) {
+    Optional<RunningShopSession> of(PersonId person) {
         return Optional.ofNullable(latest.get(person)).filter(shop -> !shop.hasEnded());
     }
 
-    Optional<RunningShop> of(Person person, IncidentAttemptLog.Attempt attempt) {
+    Optional<RunningShopSession> of(PersonId person, IncidentAttemptLog.Attempt attempt) {
         return of(person).filter(shop -> shop.attempt().id().equals(attempt.id()));
     }
 
@@ -70,12 +70,12 @@ public final class RunningShopRegistry implements AutoCloseable {
     ///
     /// @param everySecond called while the shop runs
     /// @throws HttpErrorException if this user already has one
-    RunningShop start(
-            Person person,
+    RunningShopSession start(
+            PersonId person,
             IncidentAttemptLog logbook,
             Supplier<IncidentAttemptLog.Attempt> begin,
             Opening opening,
-            Consumer<RunningShop> everySecond) {
+            Consumer<RunningShopSession> everySecond) {
         if (!shared.mayRun()) {
             throw SharedProgramRunner.refusal();
         }
@@ -100,7 +100,7 @@ public final class RunningShopRegistry implements AutoCloseable {
             }
             discardOldLogs();
             IncidentAttemptLog.Attempt attempt = begin.get();
-            var shop = new RunningShop(logbook, attempt);
+            var shop = new RunningShopSession(logbook, attempt);
             latest.put(person, shop);
             shop.run(() -> opening.open(shops(), folder.resolve(attempt.id().text())), everySecond);
             return shop;
@@ -130,7 +130,7 @@ public final class RunningShopRegistry implements AutoCloseable {
     /// Loads an attempt, and ends it if it has neither a shop nor an `END` entry, which means that Onsite was
     /// killed.
     IncidentAttemptLog.Attempt settled(
-            Person person, IncidentAttemptLog logbook, Supplier<IncidentAttemptLog.Attempt> read) {
+            PersonId person, IncidentAttemptLog logbook, Supplier<IncidentAttemptLog.Attempt> read) {
         synchronized (latest) {
             IncidentAttemptLog.Attempt attempt = read.get();
             if (attempt.isTalk()

@@ -11,10 +11,10 @@ import onsite.incident.live.Gauge;
 import onsite.incident.live.HeapHistogram;
 import onsite.incident.live.ShopTelemetry;
 import onsite.incident.live.ThreadDump;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 
 /// Builds the detail view of a server or the database: gauges, settings, thread dumps and heap histograms.
-record ServerDetailBuilder(Shift shift, ShopTelemetry sights) {
+record ServerDetailBuilder(OnCallShift shift, ShopTelemetry sights) {
     static final String THREADS = "threads:";
     static final String HEAP = "heap:";
 
@@ -39,7 +39,7 @@ record ServerDetailBuilder(Shift shift, ShopTelemetry sights) {
             }
         }
         if (!parts.isEmpty()) {
-            parts.add(parts.removeLast().with(ObservabilityRecipe.gauges(name)));
+            parts.add(parts.removeLast().with(EquivalentToolCommands.gauges(name)));
         }
         if (name.equals(ConsolePanels.DATABASE)) {
             SignalDetailBuilder.table(sights::jobs).forEach(parts::add);
@@ -74,7 +74,7 @@ record ServerDetailBuilder(Shift shift, ShopTelemetry sights) {
                         "What the threads of " + dump.server() + " are doing",
                         dump.evidence(),
                         new SignalDetail.Rows(List.of("Threads", "State", "Where"), rows))
-                .with(ObservabilityRecipe.jcmd("Thread.print"));
+                .with(EquivalentToolCommands.jcmd("Thread.print"));
         return dump.deadlock().isEmpty()
                 ? List.of(groups)
                 : List.of(groups, new SignalDetail("The JVM adds", new SignalDetail.Text(dump.deadlock())));
@@ -94,6 +94,6 @@ record ServerDetailBuilder(Shift shift, ShopTelemetry sights) {
                         "The heap of " + heap.server() + ". Take another histogram later to see what grows.",
                         heap.evidence(),
                         new SignalDetail.Rows(List.of("Class", "Objects", "Size", "Since last time"), rows))
-                .with(ObservabilityRecipe.jcmd("GC.class_histogram"));
+                .with(EquivalentToolCommands.jcmd("GC.class_histogram"));
     }
 }

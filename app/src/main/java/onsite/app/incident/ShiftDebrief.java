@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.exercise.text.HumanFormat;
@@ -17,13 +17,13 @@ import onsite.incident.shift.DebriefPhrases;
 import onsite.incident.shift.DrillRating;
 import onsite.incident.shift.EvaluatedAction;
 import onsite.incident.shift.IncidentTimeline;
+import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.PostmortemFactCheck;
-import onsite.incident.shift.Shift;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
 /// The view model of `debrief.jte`, shown after a shift.
-public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<NextStep> next) {
+public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Recommendation> next) {
 
     private static final int LABELS_MAX = 4;
 
@@ -35,7 +35,7 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Ne
     /// A key metric, shown beside the timeline.
     public record Figure(String value, String label) {}
 
-    public Shift shift() {
+    public OnCallShift shift() {
         return findings.shift();
     }
 
@@ -48,7 +48,7 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Ne
     }
 
     /// Why a shift ended; empty if the candidate ended it.
-    static String ending(Shift shift) {
+    static String ending(OnCallShift shift) {
         return switch (shift.ending().orElse(ShiftEvent.Ending.INTERRUPTED)) {
             case HELD -> "Nothing went wrong in the last minute.";
             case STOPPED -> "";
@@ -74,18 +74,18 @@ public record ShiftDebrief(ShiftEvaluation findings, String address, Optional<Ne
                 : (ending(shift()) + " This attempt doesn't count.").strip();
     }
 
-    public StripChart chart() {
-        List<StripChart.Moment> moments = new ArrayList<>();
-        shift().paged().ifPresent(at -> moments.add(new StripChart.Moment(at, "Page", false)));
-        findings.knew().ifPresent(at -> moments.add(new StripChart.Moment(at, "You knew", false)));
+    public TimeSeriesChart chart() {
+        List<TimeSeriesChart.Moment> moments = new ArrayList<>();
+        shift().paged().ifPresent(at -> moments.add(new TimeSeriesChart.Moment(at, "Page", false)));
+        findings.knew().ifPresent(at -> moments.add(new TimeSeriesChart.Moment(at, "You knew", false)));
         for (EvaluatedAction move : findings.moves()) {
             boolean fix = move.outcome() == EvaluatedAction.Outcome.FIXED;
             String label = fix || findings.moves().size() <= LABELS_MAX
                     ? HumanFormat.capitalize(DebriefPhrases.brief(move.deed().action()))
                     : "";
-            moments.add(new StripChart.Moment(move.deed().began(), label, !fix));
+            moments.add(new TimeSeriesChart.Moment(move.deed().began(), label, !fix));
         }
-        moments.sort(Comparator.comparingInt(StripChart.Moment::second));
+        moments.sort(Comparator.comparingInt(TimeSeriesChart.Moment::second));
         return IncidentCharts.customers(shift(), findings.knew()).marked(shift().now(), moments);
     }
 

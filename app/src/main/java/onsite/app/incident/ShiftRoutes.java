@@ -18,7 +18,7 @@ import onsite.app.web.Routes;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.OperatorAction;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 import onsite.incident.shift.ShiftEvaluation;
 import onsite.incident.shift.ShiftEvent;
 
@@ -131,18 +131,18 @@ final class ShiftRoutes implements Routes {
     }
 
     void console(Context context, DrillService desk, OnCallActions call) {
-        call.running().keepAlive(RunningShop.PAGE_IDLE_TIMEOUT);
+        call.running().keepAlive(RunningShopSession.PAGE_IDLE_TIMEOUT);
         ConsoleView view = ConsoleView.of(call);
         String title = (view.isRinging() ? "Pager! " : "") + call.drill().name();
         desk.app().show(context, "incident/console", title, PageLayout.Section.PRACTICE, view);
     }
 
-    static boolean awaitsCause(Shift shift) {
+    static boolean awaitsCause(OnCallShift shift) {
         return shift.paged().isPresent() && shift.last(ShiftEvent.Type.CAUSE).isEmpty();
     }
 
     void afterward(Context context, DrillService desk, Drill drill, IncidentAttemptLog.Attempt attempt) {
-        var shift = new Shift(drill, attempt.entries());
+        var shift = new OnCallShift(drill, attempt.entries());
         AppContext app = desk.app();
         if (!shift.isReady()) {
             app.show(

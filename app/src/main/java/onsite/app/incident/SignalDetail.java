@@ -9,7 +9,8 @@ import onsite.incident.drill.Evidence;
 /// One section of a signal's detail view, rendered by `opened.jte`.
 ///
 /// @param evidence pinned by the section's button
-public record SignalDetail(String title, Optional<Evidence> evidence, Body body, Optional<ObservabilityRecipe> recipe) {
+public record SignalDetail(
+        String title, Optional<Evidence> evidence, Body body, Optional<EquivalentToolCommands> recipe) {
 
     /// @param folder with the log files
     public record View(String address, String folder, List<SignalDetail> parts) {}
@@ -22,7 +23,7 @@ public record SignalDetail(String title, Optional<Evidence> evidence, Body body,
 
     public record Text(String text) implements Body {}
 
-    public record Curve(String reading, StripChart chart) implements Body {}
+    public record Curve(String reading, TimeSeriesChart chart) implements Body {}
 
     public record Diff(List<DiffLine> lines) implements Body {}
 
@@ -47,7 +48,7 @@ public record SignalDetail(String title, Optional<Evidence> evidence, Body body,
         this(title, Optional.of(evidence), body, Optional.empty());
     }
 
-    SignalDetail with(ObservabilityRecipe how) {
+    SignalDetail with(EquivalentToolCommands how) {
         return new SignalDetail(title, evidence, body, Optional.of(how));
     }
 }

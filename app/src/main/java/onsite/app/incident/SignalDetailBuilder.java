@@ -14,16 +14,16 @@ import onsite.app.web.PlotArea;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.FeatureFlag;
 import onsite.incident.drill.OperatorAction;
-import onsite.incident.live.ListedChange;
+import onsite.incident.live.ChangeLogRow;
 import onsite.incident.live.LiveShop;
-import onsite.incident.live.LogGroup;
+import onsite.incident.live.LogLinePatternGroup;
 import onsite.incident.live.QueryResult;
 import onsite.incident.live.RequestTrace;
 import onsite.incident.live.RouteMetrics;
 import onsite.incident.live.ShopException;
 import onsite.incident.live.ShopTelemetry;
 import onsite.incident.shift.DebriefPhrases;
-import onsite.incident.shift.Shift;
+import onsite.incident.shift.OnCallShift;
 
 /// Builds the detail views for opening a row of [ConsolePanels], searching the logs, or running SQL.
 final class SignalDetailBuilder {
@@ -34,7 +34,7 @@ final class SignalDetailBuilder {
     private final OnCallActions call;
     private final LiveShop shop;
     private final ShopTelemetry telemetry;
-    private final Shift shift;
+    private final OnCallShift shift;
 
     SignalDetailBuilder(OnCallActions call) {
         this.call = call;
@@ -71,11 +71,11 @@ final class SignalDetailBuilder {
                 .orElseThrow(() -> new HttpErrorException(404, "No such signal", "The shop has no such signal."));
     }
 
-    static SignalDetail.Curve curve(Shift shift, String reading, StripChart chart) {
+    static SignalDetail.Curve curve(OnCallShift shift, String reading, TimeSeriesChart chart) {
         return new SignalDetail.Curve(reading, chart.marked(shift.now(), IncidentCharts.actions(shift, false)));
     }
 
-    private List<SignalDetail> log(LogGroup group) {
+    private List<SignalDetail> log(LogLinePatternGroup group) {
         String servers = group.servers().entrySet().stream()
                 .map(each -> each.getValue() + " on " + each.getKey())
                 .collect(Collectors.joining(", "));
@@ -84,7 +84,7 @@ final class SignalDetailBuilder {
                         "This message, since " + shift.clock(first) + ": " + servers,
                         group.evidence(),
                         new SignalDetail.Nothing())
-                .with(ObservabilityRecipe.log(group));
+                .with(EquivalentToolCommands.log(group));
         return Stream.concat(Stream.of(message), trace("One of these requests", group.traceId()))
                 .toList();
     }
@@ -92,7 +92,7 @@ final class SignalDetailBuilder {
     private List<SignalDetail> route(RouteMetrics route) {
         int highest = route.millis().stream().max(Integer::compare).orElse(0);
         IntToDoubleFunction millis = IncidentCharts.values(route.millis(), 0);
-        StripChart chart = StripChart.line(
+        TimeSeriesChart chart = TimeSeriesChart.line(
                 shift.now(), 100, at -> millis.applyAsDouble(at) > 0 ? millis.applyAsDouble(at) : Double.NaN);
         List<List<String>> shares = route.servers().stream()
                 .map(it -> List.of(it.server(), String.valueOf(it.requests()), String.valueOf(it.failures())))
@@ -106,7 +106,7 @@ final class SignalDetailBuilder {
                                 new SignalDetail(
                                                 "In the last 30 seconds",
                                                 new SignalDetail.Rows(List.of("Server", "Requests", "Failed"), shares))
-                                        .with(ObservabilityRecipe.route(route))),
+                                        .with(EquivalentToolCommands.route(route))),
                         trace("The slowest request", route.slowestTraceId()))
                 .toList();
     }
@@ -116,7 +116,7 @@ final class SignalDetailBuilder {
         return (id.isEmpty() ? Stream.<RequestTrace>empty() : telemetry.trace(id).stream())
                 .flatMap(trace -> Stream.concat(
                         Stream.of(new SignalDetail(title, trace.evidence(), waterfall(trace))
-                                .with(ObservabilityRecipe.trace(trace))),
+                                .with(EquivalentToolCommands.trace(trace))),
                         trace.spans().stream()
                                 .filter(span -> span.isQuery() && span.name().regionMatches(true, 0, "select", 0, 6))
                                 .collect(Collectors.groupingBy(
@@ -166,7 +166,7 @@ final class SignalDetailBuilder {
                 .forEach(client -> parts.add(
                         new SignalDetail(client.evidence().title(), client.evidence(), new SignalDetail.Nothing())));
         parts.add(new SignalDetail("These are the busiest clients of the last 30 seconds.", new SignalDetail.Nothing())
-                .with(ObservabilityRecipe.clients()));
+                .with(EquivalentToolCommands.clients()));
         return parts;
     }
 
@@ -178,7 +178,7 @@ final class SignalDetailBuilder {
                 "For the whole shop", new SignalDetail.Rows(List.of("Switch", "State", "When it's on"), rows));
     }
 
-    private static List<SignalDetail> change(ListedChange change) {
+    private static List<SignalDetail> change(ChangeLogRow change) {
         var main = change.diff().isEmpty()
                 ? new SignalDetail(
                         change.sql().isEmpty() ? HumanFormat.capitalize(change.id()) : change.what(),
@@ -216,7 +216,7 @@ final class SignalDetailBuilder {
     }
 
     /// The second in which the log message first appeared.
-    static int first(LogGroup group) {
+    static int first(LogLinePatternGroup group) {
         return (int) group.perSecond().stream().takeWhile(count -> count == 0).count();
     }
 }

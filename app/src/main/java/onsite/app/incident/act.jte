@@ -1,4 +1,4 @@
-@param java.util.List<onsite.app.incident.ActionMenu> menus
+@param java.util.List<onsite.app.incident.OperatorActionMenu> menus
 @param String action
 @param boolean primary = true
 <form class="act" method="post" action="${action}" data-stays>

@@ -1,4 +1,4 @@
-@param onsite.app.incident.StripChart chart
+@param onsite.app.incident.TimeSeriesChart chart
 @param int height = 28
 @param String label = null
 !{int top = chart.headroom();}

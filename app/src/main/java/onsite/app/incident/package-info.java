@@ -1,9 +1,9 @@
 /// Incident drills and capacity exercises: their pages, their API and `onsite drill`.
 ///
-/// [RunningShopRegistry] holds each user's [RunningShop], which records events in a [IncidentAttemptLog] and stops the
-/// shop once no client is watching. [OnCallActions] has the candidate's actions during a shift, from a page
+/// [RunningShopRegistry] holds each user's [RunningShopSession], which records events in an [IncidentAttemptLog] and
+/// stops the shop once no client is watching. [OnCallActions] has the candidate's actions during a shift, from a page
 /// ([ShiftRoutes]) or a terminal ([DrillApi]). [ConsolePanels] lists the telemetry signals, and [SignalDetailBuilder]
-/// shows one in detail. [DrillConversationRoutes] runs a drill as a conversation, which is a mock round.
+/// shows one in detail. [DrillConversationType] runs a drill as a conversation, which is a mock round.
 ///
 /// `onsite.incident.live` runs the shop, and `onsite.incident.shift` does all grading.
 @NullMarked

@@ -11,7 +11,7 @@ import onsite.app.lab.NarrativeBuilder.Due;
 import onsite.app.lab.NarrativeBuilder.Span;
 import onsite.app.lab.NarrativeLine.Mark;
 import onsite.app.lab.NarrativeLine.Weight;
-import onsite.app.lab.StyledSentence.Tone;
+import onsite.app.lab.StyledText.Tone;
 import onsite.app.text.TextLayout;
 import onsite.labs.world.CompletedRequest.Outcome;
 import onsite.labs.world.Replay;
@@ -38,7 +38,7 @@ final class ClientNarrator {
     /// The methods that return a value.
     private final Set<String> returning = new HashSet<>();
 
-    ClientNarrator(Replay replay, List<ServerTurn> turns, NarrativeBuilder storyline) {
+    ClientNarrator(Replay replay, List<ServerHandlerStep> turns, NarrativeBuilder storyline) {
         this.replay = replay;
         this.storyline = storyline;
         for (Asked asked : replay.requests()) {
@@ -51,13 +51,13 @@ final class ClientNarrator {
     }
 
     /// The request that causes a turn.
-    Optional<Asked> of(ServerTurn turn) {
-        return turn.cause() == ServerTurn.Cause.DOWN
+    Optional<Asked> of(ServerHandlerStep turn) {
+        return turn.cause() == ServerHandlerStep.Cause.DOWN
                 ? Optional.ofNullable(all.get(turn.events().getFirst().target()))
                 : turn.step().map(step -> all.get(step.request()));
     }
 
-    /// Schedules the client events that no [ServerTurn] covers: a request waits, a client times out, or the
+    /// Schedules the client events that no [ServerHandlerStep] covers: a request waits, a client times out, or the
     /// recording has ended.
     List<Due> due() {
         var due = new ArrayList<Due>();
@@ -82,12 +82,12 @@ final class ClientNarrator {
                         : it.kind() == Event.Kind.REFUSE && asked.outcome() == Outcome.REFUSED);
     }
 
-    private static StyledSentence call(Asked asked) {
-        return StyledSentence.call(asked.method(), asked.arguments());
+    private static StyledText call(Asked asked) {
+        return StyledText.call(asked.method(), asked.arguments());
     }
 
-    private static StyledSentence whose(Asked asked) {
-        return StyledSentence.of("client {}'s {}", asked.client(), call(asked));
+    private static StyledText whose(Asked asked) {
+        return StyledText.of("client {}'s {}", asked.client(), call(asked));
     }
 
     private static Weight weight(Asked asked) {
@@ -95,7 +95,7 @@ final class ClientNarrator {
     }
 
     private void begin(Asked asked, NarrativeLine line, String ending) {
-        line.say(StyledSentence.of("Client {} sends {} to {}{}", asked.client(), call(asked), asked.server(), ending));
+        line.say(StyledText.of("Client {} sends {} to {}{}", asked.client(), call(asked), asked.server(), ending));
         line.weigh(weight(asked)).requests++;
         await(asked, asked.server(), line);
     }
@@ -111,15 +111,15 @@ final class ClientNarrator {
     }
 
     /// A request reaches a server, which may be down.
-    void arrive(Asked asked, ServerTurn turn, NarrativeLine line) {
-        boolean down = turn.cause() == ServerTurn.Cause.DOWN;
+    void arrive(Asked asked, ServerHandlerStep turn, NarrativeLine line) {
+        boolean down = turn.cause() == ServerHandlerStep.Cause.DOWN;
         if (!servers.containsKey(asked.address())) {
             begin(asked, line, down ? ", which is down." : ".");
         } else {
             line.say(
                     down
-                            ? StyledSentence.of("Client {} tries {}, which is down.", asked.client(), turn.server())
-                            : StyledSentence.of("{} gets {}.", turn.server(), whose(asked)));
+                            ? StyledText.of("Client {} tries {}, which is down.", asked.client(), turn.server())
+                            : StyledText.of("{} gets {}.", turn.server(), whose(asked)));
             await(asked, turn.server(), line);
         }
         if (down) {
@@ -149,7 +149,7 @@ final class ClientNarrator {
         storyline.end(Span.Kind.ASKED, asked.address(), line);
         if (response.kind() == Event.Kind.REFUSE) {
             String why = response.text().isBlank() ? "." : ": “" + TextLayout.cut(response.text(), RESULT_MAX) + "”";
-            StyledSentence words = StyledSentence.of("{} refuses {}{}", server, atOnce ? "it" : whose(asked), why);
+            StyledText words = StyledText.of("{} refuses {}{}", server, atOnce ? "it" : whose(asked), why);
             boolean isLast = asked.outcome() == Outcome.REFUSED;
             line.say(isLast ? marked(asked, words) : words);
             if (isLast) {
@@ -157,28 +157,25 @@ final class ClientNarrator {
             }
             return;
         }
-        StyledSentence words = hasValue(asked)
-                ? StyledSentence.of(
-                        "{} returns {}{}.",
-                        server,
-                        result(asked),
-                        atOnce ? "" : StyledSentence.of(" for {}", whose(asked)))
-                : StyledSentence.of("{} replies{}.", server, atOnce ? "" : StyledSentence.of(" to {}", whose(asked)));
+        StyledText words = hasValue(asked)
+                ? StyledText.of(
+                        "{} returns {}{}.", server, result(asked), atOnce ? "" : StyledText.of(" for {}", whose(asked)))
+                : StyledText.of("{} replies{}.", server, atOnce ? "" : StyledText.of(" to {}", whose(asked)));
         line.say(marked(asked, words));
         servers.put(asked.address(), server);
-        conclude(asked, line, hasValue(asked) ? StyledSentence.value(asked.result()) : "✓");
+        conclude(asked, line, hasValue(asked) ? StyledText.value(asked.result()) : "✓");
     }
 
     private boolean hasValue(Asked asked) {
         return returning.contains(asked.method()) || asked.offending();
     }
 
-    private static StyledSentence result(Asked asked) {
-        return StyledSentence.code(
-                TextLayout.cut(StyledSentence.value(asked.result()), asked.wrong() ? Integer.MAX_VALUE : RESULT_MAX));
+    private static StyledText result(Asked asked) {
+        return StyledText.code(
+                TextLayout.cut(StyledText.value(asked.result()), asked.wrong() ? Integer.MAX_VALUE : RESULT_MAX));
     }
 
-    private static StyledSentence marked(Asked asked, StyledSentence words) {
+    private static StyledText marked(Asked asked, StyledText words) {
         return asked.wrong() ? words.in(Tone.WRONG) : words;
     }
 
@@ -203,18 +200,18 @@ final class ClientNarrator {
         NarrativeLine line = storyline.add(asked.end(), "hear");
         storyline.end(Span.Kind.ASKED, asked.address(), line);
         int client = asked.client();
-        StyledSentence words = switch (asked.outcome()) {
+        StyledText words = switch (asked.outcome()) {
             case UNKNOWN ->
-                StyledSentence.of(
+                StyledText.of(
                         "Client {} gives up on {} after {}.",
                         client,
                         call(asked),
-                        StyledSentence.millis(asked.end() - asked.start()));
-            case REFUSED -> StyledSentence.of("Client {} hears that {} is refused.", client, call(asked));
+                        StyledText.millis(asked.end() - asked.start()));
+            case REFUSED -> StyledText.of("Client {} hears that {} is refused.", client, call(asked));
             case OK ->
                 hasValue(asked)
-                        ? StyledSentence.of("Client {} gets {} for {}.", client, result(asked), call(asked))
-                        : StyledSentence.of("Client {} gets a reply to {}.", client, call(asked));
+                        ? StyledText.of("Client {} gets {} for {}.", client, result(asked), call(asked))
+                        : StyledText.of("Client {} gets a reply to {}.", client, call(asked));
         };
         conclude(asked, line.say(marked(asked, words)), "?");
         if (asked.end() > replay.recordedUntil()) {
@@ -224,10 +221,10 @@ final class ClientNarrator {
 
     /// Merges the clients' final requests into one line.
     void summarize(Asked asked, NarrativeLine line) {
-        List<StyledSentence> responses = line.sentences.stream()
+        List<StyledText> responses = line.sentences.stream()
                 .filter(it -> !it.text().startsWith("Client"))
                 .toList();
-        line.sayInstead(StyledSentence.of("Clients send {} to {}.", call(asked), storyline.names(line.servers)));
+        line.sayInstead(StyledText.of("Clients send {} to {}.", call(asked), storyline.names(line.servers)));
         line.sentences.addAll(responses);
     }
 }

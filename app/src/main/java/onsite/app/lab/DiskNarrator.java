@@ -22,7 +22,7 @@ final class DiskNarrator {
     }
 
     static String bytes(long count) {
-        return StyledSentence.count(count, "byte", "bytes");
+        return StyledText.count(count, "byte", "bytes");
     }
 
     static String read(Event read) {
@@ -40,31 +40,31 @@ final class DiskNarrator {
                 .formatted(
                         TextLayout.cut(text, NarrativeLine.NOTE_MAX),
                         write.target(),
-                        StyledSentence.number(number(write.text())));
+                        StyledText.number(number(write.text())));
     }
 
     /// Describes the writes that a crash lost or tore.
-    static List<StyledSentence> losses(List<Event> events) {
-        var sentences = new ArrayList<StyledSentence>();
+    static List<StyledText> losses(List<Event> events) {
+        var sentences = new ArrayList<StyledText>();
         var lost = new LinkedHashMap<String, Integer>();
         for (Event event : events) {
             if (event.kind() == Event.Kind.LOSS && number(event.text()) == 0) {
                 lost.merge(event.target(), 1, Integer::sum);
             } else if (event.kind() == Event.Kind.LOSS) {
-                sentences.add(StyledSentence.of(
+                sentences.add(StyledText.of(
                         "A write to {} is torn: the disk has saved only the first {} of its {}.",
-                        StyledSentence.code(event.target()),
-                        StyledSentence.number(number(event.text())),
+                        StyledText.code(event.target()),
+                        StyledText.number(number(event.text())),
                         bytes(number(afterSpace(event.text())))));
             }
         }
         lost.forEach((file, count) -> sentences.add(
                 count == 1
-                        ? StyledSentence.of("A write to {} wasn't synced yet, and is lost.", StyledSentence.code(file))
-                        : StyledSentence.of(
+                        ? StyledText.of("A write to {} wasn't synced yet, and is lost.", StyledText.code(file))
+                        : StyledText.of(
                                 "{} writes to {} weren't synced yet, and are lost.",
-                                StyledSentence.number(count),
-                                StyledSentence.code(file))));
+                                StyledText.number(count),
+                                StyledText.code(file))));
         return sentences;
     }
 

@@ -7,7 +7,7 @@ import onsite.app.lab.NarrativeBuilder.Due;
 import onsite.app.lab.NarrativeBuilder.Span;
 import onsite.app.lab.NarrativeLine.Change;
 import onsite.app.lab.NarrativeLine.Weight;
-import onsite.app.lab.StyledSentence.Tone;
+import onsite.app.lab.StyledText.Tone;
 import onsite.app.text.TextLayout;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
@@ -17,7 +17,7 @@ import onsite.labs.world.SimulatedNetwork;
 record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
     private static final int DISK_MAX = 100;
 
-    /// Schedules the fault events that no [ServerTurn] covers. At equal times, ends come before beginnings.
+    /// Schedules the fault events that no [ServerHandlerStep] covers. At equal times, ends come before beginnings.
     List<Due> due() {
         var ends = new ArrayList<Due>();
         var beginnings = new ArrayList<Due>();
@@ -28,21 +28,21 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
         ends.addAll(beginnings);
         if (!replay.faults().isEmpty()) {
             int at = replay.calmSince();
-            ends.add(new Due(at, () -> tell(at, StyledSentence.of("From here on, there are no new faults."))));
+            ends.add(new Due(at, () -> tell(at, StyledText.of("From here on, there are no new faults."))));
         }
         return ends;
     }
 
-    private NarrativeLine tell(int at, StyledSentence sentence) {
+    private NarrativeLine tell(int at, StyledText sentence) {
         return storyline.add(at, "fault").weigh(Weight.ESSENTIAL).say(sentence);
     }
 
     private NarrativeLine strike(Fault fault, String pattern, Object... parts) {
-        return tell(fault.at(), StyledSentence.of(pattern, parts).in(Tone.FAULT));
+        return tell(fault.at(), StyledText.of(pattern, parts).in(Tone.FAULT));
     }
 
     private void begin(Fault fault) {
-        String amount = StyledSentence.millis(fault.amount());
+        String amount = StyledText.millis(fault.amount());
         switch (fault.kind()) {
             case CRASH -> {
                 if (fault.at() > replay.recordedUntil() && !storyline.is(Span.Kind.DOWN, fault.server())) {
@@ -63,7 +63,7 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
                         storyline.names(fault.servers()),
                         fault.until() == Fault.FOREVER ? ", for good" : "");
                 if (replay.messages().stream().anyMatch(message -> isCaught(message, fault))) {
-                    line.say(StyledSentence.of("That also drops messages in flight."));
+                    line.say(StyledText.of("That also drops messages in flight."));
                 }
                 fault.servers().forEach(server -> storyline.begin(Span.Kind.CUT, server, fault, line));
             }
@@ -111,7 +111,7 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
     }
 
     private String during(Fault fault) {
-        return fault.until() > replay.end() ? "From now on" : "Until " + StyledSentence.millis(fault.until());
+        return fault.until() > replay.end() ? "From now on" : "Until " + StyledText.millis(fault.until());
     }
 
     private void end(Fault fault) {
@@ -119,31 +119,29 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
         switch (fault.kind()) {
             case CRASH -> {
                 if (at > replay.recordedUntil() && storyline.is(Span.Kind.DOWN, fault.server())) {
-                    restart(at, fault.server()).changes.add(new Change(fault.server(), "", StoryNarrator.UNRECORDED));
+                    restart(at, fault.server()).changes.add(new Change(fault.server(), "", ReplayNarrator.UNRECORDED));
                 }
             }
             case PAUSE -> {
                 if (storyline.is(Span.Kind.PAUSED, fault.server())
                         && lasting(fault).stream().noneMatch(it -> it.server().equals(fault.server()))) {
-                    NarrativeLine line = tell(at, StyledSentence.of("{} resumes.", fault.server()));
+                    NarrativeLine line = tell(at, StyledText.of("{} resumes.", fault.server()));
                     storyline.involve(fault.server(), line);
                     storyline.end(Span.Kind.PAUSED, fault.server(), line);
                 }
             }
             case CUT -> {
-                StyledSentence words = lasting(fault).isEmpty()
-                        ? StyledSentence.of("The network works again.")
-                        : StyledSentence.of("The cut around {} ends.", storyline.names(fault.servers()));
+                StyledText words = lasting(fault).isEmpty()
+                        ? StyledText.of("The network works again.")
+                        : StyledText.of("The cut around {} ends.", storyline.names(fault.servers()));
                 storyline.end(Span.Kind.CUT, fault, tell(at, words));
             }
             case CLOCK ->
                 tell(
                         at,
-                        StyledSentence.of(
-                                "{}'s clock jumps ahead by {}.",
-                                fault.server(),
-                                StyledSentence.millis(fault.amount())));
-            case FULL_DISK -> tell(at, StyledSentence.of("{}'s disk has room again.", fault.server()));
+                        StyledText.of(
+                                "{}'s clock jumps ahead by {}.", fault.server(), StyledText.millis(fault.amount())));
+            case FULL_DISK -> tell(at, StyledText.of("{}'s disk has room again.", fault.server()));
             case LOST, LATE, TWICE, SLOW_DISK, SAME_LUCK, TORN, REORDERED -> {}
         }
     }
@@ -166,8 +164,7 @@ record FaultNarrator(Replay replay, NarrativeBuilder storyline) {
         line.changes.add(new Change(server, "", "is down"));
         DiskNarrator.losses(events).forEach(loss -> line.say(loss.in(Tone.FAULT)));
         files.filter(_ -> !service)
-                .map(json ->
-                        json.equals("{}") ? "is empty" : "has " + TextLayout.cut(StyledSentence.value(json), DISK_MAX))
+                .map(json -> json.equals("{}") ? "is empty" : "has " + TextLayout.cut(StyledText.value(json), DISK_MAX))
                 .ifPresent(disk -> line.notes.add(server + "'s disk " + disk));
         storyline.end(Span.Kind.PAUSED, server, line);
         storyline.end(Span.Kind.ASKED, server, line);

@@ -30,7 +30,7 @@ import onsite.labs.rules.shiponce.ShipOnceDemo;
 import onsite.labs.rules.shiponce.ShipOnceDemo.Scene;
 import onsite.labs.rules.shiponce.SimulatedOrderQueue;
 import onsite.systems.run.BackingService;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -110,12 +110,12 @@ public final class LabPlayCommand implements Callable<Integer> {
     private List<Scene> played(LabSource source) throws IOException, InterruptedException, CodeRejectedException {
         boolean real = broker == Broker.real;
         Supplier<OrderQueue> queues =
-                real ? () -> new RabbitOrderQueue(BackingService.RABBITMQ.address()) : SimulatedOrderQueue::new;
+                real ? () -> new RabbitMqOrderQueue(BackingService.RABBITMQ.address()) : SimulatedOrderQueue::new;
         try (SharedProgramRunner shared = context.runnerForOneSubmission(source.language());
                 var progress = new ProgressLine(context.terminal())) {
             LanguageLookup.require(
                     shared.runner().toolchain(source.language()), source.language(), BadInputException::new);
-            try (Slot slot = shared.runner().acquire(progress);
+            try (ExecutionSlot slot = shared.runner().acquire(progress);
                     LabProcess program = LabProcess.of(slot, source)) {
                 return new ShipOnceDemo(program, real ? "RabbitMQ" : "The broker", queues).play();
             }
@@ -125,8 +125,8 @@ public final class LabPlayCommand implements Callable<Integer> {
     private static void print(Scene scene, PrintStream out, TerminalColors paint) {
         out.println(paint.strong(scene.title()));
         for (var line : scene.lines().stream().limit(LINES_MAX).toList()) {
-            out.println(TextLayout.right(StyledSentence.millis(line.at()), TIME) + "   "
-                    + DisplaySanitizer.of(line.text()));
+            out.println(
+                    TextLayout.right(StyledText.millis(line.at()), TIME) + "   " + DisplaySanitizer.of(line.text()));
         }
         if (scene.lines().size() > LINES_MAX) {
             out.println(paint.faint(" ".repeat(TIME) + "   and so on"));

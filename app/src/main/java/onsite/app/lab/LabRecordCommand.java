@@ -13,7 +13,7 @@ import onsite.exercise.Slug;
 import onsite.labs.Lab;
 import onsite.labs.LabCatalog;
 import onsite.labs.LabCheck;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -36,7 +36,7 @@ public final class LabRecordCommand implements Callable<Integer> {
         Path folder = LabType.folder(context.content(), lab.slug());
         var out = context.terminal().out();
         try (SharedProgramRunner shared = context.programRunner();
-                Slot slot = shared.runner().acquire(JudgingListener.NONE)) {
+                ExecutionSlot slot = shared.runner().acquire(JudgingListener.NONE)) {
             new LabCheck(slot, lab).record(folder).forEach(out::println);
         } catch (IOException e) {
             throw new BadInputException(folder + " can't be recorded: " + e.getMessage() + ".", e);

@@ -17,8 +17,8 @@ import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.LanguageLookup;
+import onsite.app.submissions.PauseRetryingGrader;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.app.submissions.StallRetryingGrader;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.ProgressLine;
@@ -88,12 +88,12 @@ public final class LabReplayCommand implements Callable<Integer> {
                         () -> new BadInputException(id + " has no code. Name the file with your solution after it."));
         Judgement judgement = played(lab, stage, code, story);
         var graded = new GradedSubmission(code, story, judgement, Optional.empty());
-        Report report = new LabTask().report(lab, graded);
+        Report report = new LabEditorAdapter().report(lab, graded);
         var terminal = context.terminal();
         if (json) {
             terminal.out().println(JudgementJson.write(judgement));
         } else {
-            String title = new TerminalLab(lab, context.content()).title(stage);
+            String title = new LabCliAdapter(lab, context.content()).title(stage);
             TerminalReport.lines(report, title, graded, terminal.paint()).forEach(terminal.out()::println);
         }
         return ExitCode.of(report.verdict());
@@ -104,7 +104,7 @@ public final class LabReplayCommand implements Callable<Integer> {
                 var progress = new ProgressLine(context.terminal())) {
             LanguageLookup.require(shared.runner().toolchain(code.language()), code.language(), BadInputException::new);
             var grader = new LabGrader(lab, lab.stages().get(stage - 1), shared::runner);
-            return new StallRetryingGrader(grader, context.clock()).grade(code, story, progress);
+            return new PauseRetryingGrader(grader, context.clock()).grade(code, story, progress);
         }
     }
 

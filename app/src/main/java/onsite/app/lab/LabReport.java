@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import onsite.app.report.Block;
 import onsite.app.report.Report;
+import onsite.app.report.ReportBlock;
 import onsite.app.submissions.VerdictBadge;
 import onsite.app.text.DisplaySanitizer;
 import onsite.exercise.Judgement;
@@ -14,11 +14,11 @@ import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.labs.LabGrader;
 import onsite.labs.LabResult;
-import onsite.labs.Stage;
-import onsite.labs.world.Benchmark;
+import onsite.labs.LabStage;
+import onsite.labs.world.BaselineResult;
 
 /// Describes a lab's judgement: the verdict, then the story that explains it, or what the code costs.
-record LabReport(Stage stage, Judgement judgement, TestScope scope) {
+record LabReport(LabStage stage, Judgement judgement, TestScope scope) {
     private static final String VARIES =
             "This story doesn't end the same way each time. Your code probably depends on the order of a hash map or set."
                     + " Sort before you loop over one, and the story will repeat.";
@@ -33,7 +33,7 @@ record LabReport(Stage stage, Judgement judgement, TestScope scope) {
             case LabResult.Failed failed -> failed(failed);
             case LabResult.Refused _ -> report(Verdict.COMPILE_ERROR, "Can't run", "", List.of());
             case LabResult.Undecided(String why) ->
-                report(Verdict.JUDGE_ERROR, "Undecided", "", List.of(new Block.Paragraph(why)));
+                report(Verdict.JUDGE_ERROR, "Undecided", "", List.of(new ReportBlock.Paragraph(why)));
         };
     }
 
@@ -57,7 +57,7 @@ record LabReport(Stage stage, Judgement judgement, TestScope scope) {
     }
 
     /// Passing a single story isn't shown in green, because even code that does nothing passes some.
-    private Report report(Verdict verdict, String label, String summary, List<Block> blocks) {
+    private Report report(Verdict verdict, String label, String summary, List<ReportBlock> blocks) {
         VerdictBadge badge = verdict == Verdict.ACCEPTED && scope instanceof TestScope.Custom
                 ? new VerdictBadge(label, "circle-dot", VerdictBadge.WAITING.tone())
                 : VerdictBadge.of(verdict, label);
@@ -65,13 +65,13 @@ record LabReport(Stage stage, Judgement judgement, TestScope scope) {
     }
 
     private Report failed(LabResult.Failed failed) {
-        List<Block> story = List.of(new StoryFigure(
+        List<ReportBlock> story = List.of(new StoryFigure(
                 failed.shown().replay(),
                 true,
                 DisplaySanitizer.of(failed.sentence()),
                 failed.line(),
                 failed.repeats() ? "" : VARIES));
-        String tried = "Onsite tried " + StyledSentence.count(failed.passed() + 1L, "story", "stories") + ".";
+        String tried = "Onsite tried " + StyledText.count(failed.passed() + 1L, "story", "stories") + ".";
         return scope instanceof TestScope.Custom
                 ? report(Verdict.WRONG_ANSWER, "This story goes wrong", "", story)
                 : report(Verdict.WRONG_ANSWER, "Bug found", tried, story);
@@ -79,11 +79,11 @@ record LabReport(Stage stage, Judgement judgement, TestScope scope) {
 
     private Report replayed(LabResult.Passed passed) {
         boolean undecided = passed.undecided() > 0;
-        var blocks = new ArrayList<Block>();
+        var blocks = new ArrayList<ReportBlock>();
         if (undecided) {
-            blocks.add(new Block.Paragraph("Onsite can't tell whether the responses in this story are right."));
+            blocks.add(new ReportBlock.Paragraph("Onsite can't tell whether the responses in this story are right."));
         }
-        blocks.add(new Block.Paragraph(ONE_STORY));
+        blocks.add(new ReportBlock.Paragraph(ONE_STORY));
         passed.shown().ifPresent(it -> blocks.add(new StoryFigure(it.replay(), false, "What your servers did", 0, "")));
         return undecided
                 ? report(Verdict.JUDGE_ERROR, "Undecided", "", blocks)
@@ -92,24 +92,24 @@ record LabReport(Stage stage, Judgement judgement, TestScope scope) {
 
     private Report passed(LabResult.Passed passed) {
         String summary = "Onsite found no bug in "
-                + StyledSentence.count(passed.stories(), "story", "stories")
+                + StyledText.count(passed.stories(), "story", "stories")
                 + (passed.undecided() == 0
                         ? "."
-                        : ", and couldn't decide " + StyledSentence.number(passed.undecided()) + " of them.");
+                        : ", and couldn't decide " + StyledText.number(passed.undecided()) + " of them.");
         return scope instanceof TestScope.All
                 ? report(Verdict.ACCEPTED, "Accepted", summary, List.of(costs(passed.grades())))
-                : report(Verdict.ACCEPTED, "Samples pass", summary, List.of(new Block.Paragraph(SAMPLES)));
+                : report(Verdict.ACCEPTED, "Samples pass", summary, List.of(new ReportBlock.Paragraph(SAMPLES)));
     }
 
     /// Compares the measurements with those of the reference solution, other designs and real systems.
-    private Block costs(List<LabResult.Grade> grades) {
+    private ReportBlock costs(List<LabResult.Grade> grades) {
         var header = new ArrayList<>(List.of("Lower is better", "Yours", "Ours"));
         stage.benchmarks().forEach(other -> header.add(other.name()));
         String note = "All of them ran under the same load. "
                 + (stage.alternatives().isEmpty()
                         ? "The explanation after the last stage says why they differ."
                         : "The Solution tab has their code.");
-        return new Block.Table(
+        return new ReportBlock.Table(
                 "What it costs",
                 header,
                 grades.stream().map(this::row).toList(),
@@ -119,7 +119,7 @@ record LabReport(Stage stage, Judgement judgement, TestScope scope) {
     private List<String> row(LabResult.Grade grade) {
         var row = new ArrayList<>(
                 List.of(grade.label(), amount(Optional.of(grade.value()), grade), amount(grade.ours(), grade)));
-        for (Benchmark other : stage.benchmarks()) {
+        for (BaselineResult other : stage.benchmarks()) {
             row.add(amount(Optional.ofNullable(other.measured().get(grade.label())), grade));
         }
         return row;

@@ -26,7 +26,7 @@ public record LabStoryView(
             int line,
             Html picture,
             String time,
-            StyledSentence words,
+            StyledText words,
             List<String> notes,
             String unfold,
             String changes,
@@ -38,7 +38,7 @@ public record LabStoryView(
     public record Field(String name, String value) {}
 
     /// @param address of the page with the story
-    static LabStoryView of(StoryNarrative story, String address) {
+    static LabStoryView of(ReplayNarrative story, String address) {
         var diagram = new SpaceTimeDiagram(story);
         List<Change> known = story.finalState();
         return new LabStoryView(
@@ -52,13 +52,13 @@ public record LabStoryView(
                 story.lanes().stream().map(name -> server(name, known)).toList());
     }
 
-    private static Row row(StoryNarrative.Row row, Html picture, String address) {
+    private static Row row(ReplayNarrative.Row row, Html picture, String address) {
         ArrayNode details = JsonNodeFactory.instance.arrayNode();
         row.details().forEach(details::add);
         return new Row(
                 row.line(),
                 picture,
-                StyledSentence.millis(row.at()),
+                StyledText.millis(row.at()),
                 row.words(),
                 row.notes(),
                 row.folded() ? address + "?unfold=" + row.line() + "#step-" + row.line() : "",
@@ -76,7 +76,7 @@ public record LabStoryView(
     }
 
     private static String value(Change change) {
-        return change.field().isEmpty() ? change.value() : DisplaySanitizer.of(StyledSentence.value(change.value()));
+        return change.field().isEmpty() ? change.value() : DisplaySanitizer.of(StyledText.value(change.value()));
     }
 
     private static Server server(String name, List<Change> known) {

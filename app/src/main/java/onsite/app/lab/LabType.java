@@ -9,15 +9,15 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
-import onsite.app.context.TerminalExercise;
-import onsite.app.editor.CodeTask;
+import onsite.app.context.CliAdapter;
+import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -29,8 +29,8 @@ import onsite.labs.LabCatalog;
 import onsite.labs.LabChapter;
 import onsite.labs.LabCheck;
 import onsite.labs.LabGrader;
-import onsite.labs.Stage;
-import onsite.workshop.Slot;
+import onsite.labs.LabStage;
+import onsite.workshop.ExecutionSlot;
 
 /// Labs: a class that runs as several servers in a simulator.
 public final class LabType implements ExerciseType<Lab> {
@@ -40,8 +40,8 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.of(
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.of(
                         "Distributed systems",
                         40,
                         ExerciseRegistry.list(ExerciseRegistry.LAB),
@@ -65,8 +65,8 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
-    public Exercise describe(Lab lab, Content content) {
-        Stage first = lab.stages().getFirst();
+    public Exercise describe(Lab lab, LoadedContent content) {
+        LabStage first = lab.stages().getFirst();
         LabChapter chapter = lab.chapter();
         return new Exercise(
                         id(lab),
@@ -87,7 +87,7 @@ public final class LabType implements ExerciseType<Lab> {
     @Override
     public Verifier<Lab> verifier(Path content, SharedProgramRunner shared) {
         return (lab, depth) -> {
-            try (Slot slot = shared.runner().acquire(JudgingListener.NONE)) {
+            try (ExecutionSlot slot = shared.runner().acquire(JudgingListener.NONE)) {
                 var check = new LabCheck(slot, lab);
                 return new Found(check.mistakes(depth), List.of(check.contents()));
             }
@@ -95,8 +95,8 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
-    public Optional<CodeTask<Lab>> code() {
-        return Optional.of(new LabTask());
+    public Optional<EditorAdapter<Lab>> code() {
+        return Optional.of(new LabEditorAdapter());
     }
 
     @Override
@@ -105,10 +105,10 @@ public final class LabType implements ExerciseType<Lab> {
     }
 
     @Override
-    public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
+    public Optional<CliAdapter> inTerminal(Slug slug, Path content) {
         return Files.isDirectory(folder(content, slug))
                 ? Optional.ofNullable(LabCatalog.read(content).labs().get(slug))
-                        .map(lab -> new TerminalLab(lab, content))
+                        .map(lab -> new LabCliAdapter(lab, content))
                 : Optional.empty();
     }
 

@@ -8,13 +8,13 @@ import onsite.app.editor.EditorRequest;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.labs.Lab;
-import onsite.labs.Stage;
+import onsite.labs.LabStage;
 
 /// The view model of one lab stage in the editor, in one language.
 public record LabView(EditorRequest<Lab> request) {
     private static final Pattern SOLUTIONS = Pattern.compile("```solutions\nstage-(\\d)/[^`]*```");
 
-    public Stage stage() {
+    public LabStage stage() {
         return request.exercise().stages().get(request.stage() - 1);
     }
 
@@ -25,7 +25,7 @@ public record LabView(EditorRequest<Lab> request) {
 
     /// @param number of a stage, 1-based
     public String solution(int number) {
-        Stage stage = request.exercise().stages().get(number - 1);
+        LabStage stage = request.exercise().stages().get(number - 1);
         return Objects.requireNonNull(stage.solutions().get(request.language())).text();
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import onsite.app.lab.StyledSentence.Tone;
+import onsite.app.lab.StyledText.Tone;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
 import onsite.labs.world.Replay.Message;
@@ -116,21 +116,20 @@ final class MessageNarrator {
         return each(messages, it -> it.from() + " " + it.to()).size() < messages.size();
     }
 
-    private StyledSentence what(List<Integer> messages) {
+    private StyledText what(List<Integer> messages) {
         Message first = get(messages.getFirst());
         if (repeat(messages)) {
-            return StyledSentence.of(
-                    "{} {} messages", StyledSentence.number(messages.size()), StyledSentence.code(first.method()));
+            return StyledText.of("{} {} messages", StyledText.number(messages.size()), StyledText.code(first.method()));
         }
         return each(messages, Message::arguments).size() == 1
-                ? StyledSentence.call(first.method(), first.arguments())
-                : StyledSentence.code(first.method());
+                ? StyledText.call(first.method(), first.arguments())
+                : StyledText.code(first.method());
     }
 
     /// @param messages with the same method, which [#fit]
-    StyledSentence sending(List<Integer> messages) {
-        var sentences = new ArrayList<StyledSentence>();
-        sentences.add(StyledSentence.of(
+    StyledText sending(List<Integer> messages) {
+        var sentences = new ArrayList<StyledText>();
+        sentences.add(StyledText.of(
                 each(messages, Message::from).size() == 1 ? "{} sends {} to {}." : "{} send {} to {}.",
                 names(messages, Message::from),
                 what(messages),
@@ -143,10 +142,10 @@ final class MessageNarrator {
                                 .toList(),
                         "delayed")
                 .ifPresent(sentences::add);
-        return StyledSentence.joined(sentences);
+        return StyledText.joined(sentences);
     }
 
-    private Optional<StyledSentence> fate(List<Integer> all, List<Integer> some, String fate) {
+    private Optional<StyledText> fate(List<Integer> all, List<Integer> some, String fate) {
         if (some.isEmpty()) {
             return Optional.empty();
         }
@@ -154,14 +153,14 @@ final class MessageNarrator {
         if (some.size() == all.size()) {
             which = all.size() == 1 ? "It" : "They";
         } else if (repeat(all)) {
-            which = StyledSentence.number(some.size()) + " of them";
+            which = StyledText.number(some.size()) + " of them";
         } else {
             which = (some.size() == 1 ? "The one " : "The ones ")
                     + (each(all, Message::from).size() > 1
                             ? "from " + names(some, Message::from)
                             : "to " + names(some, Message::to));
         }
-        StyledSentence words = StyledSentence.of(some.size() == 1 ? "{} gets {}." : "{} get {}.", which, fate);
+        StyledText words = StyledText.of(some.size() == 1 ? "{} gets {}." : "{} get {}.", which, fate);
         return Optional.of(some.stream().anyMatch(this::isStruck) ? words.in(Tone.FAULT) : words);
     }
 
@@ -171,25 +170,25 @@ final class MessageNarrator {
         if (message.again()) {
             return isHandled(index - 1) ? "again" : "copy";
         }
-        return isOnTime(index) ? "" : "sent at " + StyledSentence.millis(message.sent());
+        return isOnTime(index) ? "" : "sent at " + StyledText.millis(message.sent());
     }
 
     /// @param messages with the same method and [#manner], which [#fit]
-    StyledSentence arriving(List<Integer> messages) {
+    StyledText arriving(List<Integer> messages) {
         String manner = manner(messages.getFirst());
-        StyledSentence gets = StyledSentence.of(
+        StyledText gets = StyledText.of(
                 each(messages, Message::to).size() == 1 ? "{} gets {} from {}" : "{} get {} from {}",
                 names(messages, Message::to),
                 what(messages),
                 names(messages, Message::from));
         return switch (manner) {
-            case "" -> StyledSentence.of("{}.", gets);
-            case "again" -> StyledSentence.of("{} a second time.", gets).in(Tone.FAULT);
-            case "copy" -> StyledSentence.of("{}, as a duplicate.", gets).in(Tone.FAULT);
+            case "" -> StyledText.of("{}.", gets);
+            case "again" -> StyledText.of("{} a second time.", gets).in(Tone.FAULT);
+            case "copy" -> StyledText.of("{}, as a duplicate.", gets).in(Tone.FAULT);
             default ->
                 messages.stream().anyMatch(this::isDelayed)
-                        ? StyledSentence.of("Only now, {}, {}.", gets, manner).in(Tone.FAULT)
-                        : StyledSentence.of("{}, {}.", gets, manner);
+                        ? StyledText.of("Only now, {}, {}.", gets, manner).in(Tone.FAULT)
+                        : StyledText.of("{}, {}.", gets, manner);
         };
     }
 
@@ -205,16 +204,16 @@ final class MessageNarrator {
         } else {
             int called = handled.getOrDefault(index, arrived);
             end = "arrived at "
-                    + StyledSentence.millis(arrived)
-                    + (called == arrived ? "" : ", handled at " + StyledSentence.millis(called));
+                    + StyledText.millis(arrived)
+                    + (called == arrived ? "" : ", handled at " + StyledText.millis(called));
         }
         return "%s to %s: %s, %s at %s, %s"
                 .formatted(
                         message.from(),
                         message.to(),
-                        StyledSentence.call(message.method(), message.arguments(), Integer.MAX_VALUE),
+                        StyledText.call(message.method(), message.arguments(), Integer.MAX_VALUE),
                         message.again() ? "a duplicate of the one sent" : "sent",
-                        StyledSentence.millis(message.sent()),
+                        StyledText.millis(message.sent()),
                         end);
     }
 }

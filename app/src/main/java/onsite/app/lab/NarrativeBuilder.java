@@ -61,7 +61,7 @@ final class NarrativeBuilder {
     NarrativeLine together(int at, String topic, String server, String one, String many) {
         NarrativeLine line = same(at, topic).orElseGet(() -> add(at, topic));
         involve(server, line);
-        return line.sayInstead(StyledSentence.of(line.servers.size() == 1 ? one : many, names(line.servers)));
+        return line.sayInstead(StyledText.of(line.servers.size() == 1 ? one : many, names(line.servers)));
     }
 
     void involve(String server, NarrativeLine line) {

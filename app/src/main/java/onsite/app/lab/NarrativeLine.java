@@ -22,7 +22,7 @@ final class NarrativeLine {
     record Change(String server, String field, String value) {
         /// Such as `n1.likes = 2`. Elides the middle of a long value, because values grow at the end.
         Optional<String> note() {
-            String text = StyledSentence.value(value);
+            String text = StyledText.value(value);
             int half = NOTE_MAX / 2;
             String brief = text.length() <= NOTE_MAX
                     ? text
@@ -43,7 +43,7 @@ final class NarrativeLine {
 
     final int number;
     final int at;
-    final List<StyledSentence> sentences = new ArrayList<>();
+    final List<StyledText> sentences = new ArrayList<>();
 
     /// The servers' output, logs and disk writes.
     final List<String> notes = new ArrayList<>();
@@ -81,18 +81,18 @@ final class NarrativeLine {
         return this;
     }
 
-    NarrativeLine say(StyledSentence sentence) {
+    NarrativeLine say(StyledText sentence) {
         sentences.add(sentence);
         return this;
     }
 
     /// Replaces the text, for example after another server has joined the line.
-    NarrativeLine sayInstead(StyledSentence sentence) {
+    NarrativeLine sayInstead(StyledText sentence) {
         sentences.clear();
         return say(sentence);
     }
 
-    StyledSentence words() {
-        return StyledSentence.joined(sentences);
+    StyledText words() {
+        return StyledText.joined(sentences);
     }
 }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
 import onsite.app.practice.PracticeState;
+import onsite.app.practice.Recommendation;
 import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -16,7 +16,7 @@ final class NextLabRecommender {
     private NextLabRecommender() {}
 
     /// The next unfinished lab. Once all are done, falls back to the general recommendation.
-    static Optional<NextStep> after(ExerciseId done, UserContext user) {
+    static Optional<Recommendation> after(ExerciseId done, UserContext user) {
         List<ExerciseId> all = user.practice()
                 .exercises()
                 .all(ExerciseRegistry.LAB)
@@ -27,7 +27,7 @@ final class NextLabRecommender {
                 .filter(id -> !remembered.isDone(id))
                 .findFirst()
                 .flatMap(user.practice().exercises()::find)
-                .map(next -> new NextStep(
+                .map(next -> new Recommendation(
                         Optional.of(next.id()),
                         next.name(),
                         next.question(),

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import onsite.app.lab.NarrativeBuilder.Span;
 import onsite.app.lab.NarrativeLine.Mark;
-import onsite.app.lab.StoryNarrative.Arrow;
+import onsite.app.lab.ReplayNarrative.Arrow;
 import onsite.app.text.DisplaySanitizer;
 import onsite.app.web.Html;
 
@@ -17,7 +17,7 @@ import onsite.app.web.Html;
 ///
 /// Each row has its own SVG in percent coordinates, so that it fits beside text of any height without a script. A
 /// message that arrives in a later row runs alongside its receiver's lane.
-record SpaceTimeDiagram(StoryNarrative story) {
+record SpaceTimeDiagram(ReplayNarrative story) {
     private static final int TOP = 0;
     private static final int SENT = 30;
     private static final int MIDDLE = 50;

@@ -2,7 +2,7 @@ package onsite.app.lab;
 
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
-import onsite.app.report.Block;
+import onsite.app.report.ReportBlock;
 import onsite.app.report.TerminalWriter;
 import onsite.app.terminal.TerminalColors;
 import onsite.app.text.TextLayout;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param line of the candidate's code, or 0
 /// @param caveat why it may not repeat; may be empty
 public record StoryFigure(Replay replay, boolean failed, String title, int line, String caveat)
-        implements Block.Figure {
+        implements ReportBlock.Figure {
     private static final int TIME = 11;
 
     @Override
@@ -29,25 +29,25 @@ public record StoryFigure(Replay replay, boolean failed, String title, int line,
         OptionalInt unfolded = unfold != null && unfold.matches("\\d{1,9}")
                 ? OptionalInt.of(Integer.parseInt(unfold))
                 : OptionalInt.empty();
-        return LabStoryView.of(StoryNarrative.of(replay, unfolded), address);
+        return LabStoryView.of(ReplayNarrative.of(replay, unfolded), address);
     }
 
     @Override
     public void print(TerminalWriter out) {
         TerminalColors paint = out.paint();
-        StoryNarrative story = StoryNarrative.of(replay, OptionalInt.empty());
+        ReplayNarrative story = ReplayNarrative.of(replay, OptionalInt.empty());
         out.paragraph(title, paint::strong);
         if (failed && !story.needs().isEmpty()) {
             out.wrap("  ", story.needs(), it -> it);
         }
         out.gap();
-        for (StoryNarrative.Row row : story.rows()) {
-            boolean wrong = row.words().has(StyledSentence.Tone.WRONG);
+        for (ReplayNarrative.Row row : story.rows()) {
+            boolean wrong = row.words().has(StyledText.Tone.WRONG);
             UnaryOperator<String> color = row.folded() ? paint::faint : it -> it;
-            if (wrong || row.words().has(StyledSentence.Tone.FAULT)) {
+            if (wrong || row.words().has(StyledText.Tone.FAULT)) {
                 color = wrong ? paint::bad : paint::warning;
             }
-            String margin = TextLayout.right(StyledSentence.millis(row.at()), TIME) + (wrong ? " ✗ " : "   ");
+            String margin = TextLayout.right(StyledText.millis(row.at()), TIME) + (wrong ? " ✗ " : "   ");
             out.wrap(margin, row.words().text(), color);
             row.notes().forEach(note -> out.wrap(" ".repeat(margin.length() + 2), note, paint::faint));
         }

@@ -1,4 +1,4 @@
-@import onsite.app.lab.StyledSentence
+@import onsite.app.lab.StyledText
 @import onsite.app.lab.LabStoryView
 @param LabStoryView view
 <div class="${view.crowded() ? "replay crowded" : "replay"}" data-changes="${view.initial()}">
@@ -10,7 +10,7 @@
         ${row.picture()}
         <div class="step">
           <span class="when">${row.time()}</span>
-          <p>@for(var piece : row.words().pieces())@if(piece.code())<code class="${piece.tone().id()}">${piece.text()}</code>@elseif(piece.tone() == StyledSentence.Tone.WRONG)<strong class="wrong">${piece.text()}</strong>@elseif(piece.tone() == StyledSentence.Tone.FAULT)<b class="fault">${piece.text()}</b>@else${piece.text()}@endif@endfor@if(!row.unfold().isEmpty()) <a href="${row.unfold()}">Show<span class="unseen"> the steps from ${row.time()}</span></a>@endif</p>
+          <p>@for(var piece : row.words().pieces())@if(piece.code())<code class="${piece.tone().id()}">${piece.text()}</code>@elseif(piece.tone() == StyledText.Tone.WRONG)<strong class="wrong">${piece.text()}</strong>@elseif(piece.tone() == StyledText.Tone.FAULT)<b class="fault">${piece.text()}</b>@else${piece.text()}@endif@endfor@if(!row.unfold().isEmpty()) <a href="${row.unfold()}">Show<span class="unseen"> the steps from ${row.time()}</span></a>@endif</p>
           @if(!row.notes().isEmpty())<ul>@for(var note : row.notes())<li>${note}</li>@endfor</ul>@endif
         </div>
       </li>

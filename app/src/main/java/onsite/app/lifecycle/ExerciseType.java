@@ -9,21 +9,21 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
-import onsite.app.context.TerminalExercise;
-import onsite.app.editor.CodeTask;
+import onsite.app.context.CliAdapter;
+import onsite.app.editor.EditorAdapter;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionType;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.catalog.Diagnostic;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.Exercise;
 import onsite.exercise.Grader;
 import onsite.exercise.Slug;
 
-/// Describes an exercise type that has one content folder per exercise. [TypeFeature] turns it into a feature.
+/// Describes an exercise type that has one content folder per exercise. [ExerciseTypeFeature] turns it into a feature.
 ///
 /// @param <E> the engine's model of one exercise
 public interface ExerciseType<E> {
@@ -52,21 +52,21 @@ public interface ExerciseType<E> {
 
     Names names();
 
-    PracticeListing listing();
+    PracticeMenuPlacement listing();
 
     /// @param content the root of the content folder
     Loaded<E> read(Path content);
 
     Slug slug(E exercise);
 
-    /// The metadata that lists, search, the plan and mock interviews need. [TypeFeature] adds the teaser question
-    /// and picture.
-    Exercise describe(E exercise, Content content);
+    /// The metadata that lists, search, the plan and mock interviews need. [ExerciseTypeFeature] adds the teaser
+    /// question and picture.
+    Exercise describe(E exercise, LoadedContent content);
 
     Verifier<E> verifier(Path content, SharedProgramRunner shared);
 
     /// The editor adapter; empty unless the type is solved in the shared editor.
-    default Optional<CodeTask<E>> code() {
+    default Optional<EditorAdapter<E>> code() {
         return Optional.empty();
     }
 
@@ -86,7 +86,7 @@ public interface ExerciseType<E> {
     }
 
     /// Empty unless the exercise exists and can be started in a terminal. Should read as few files as possible.
-    default Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
+    default Optional<CliAdapter> inTerminal(Slug slug, Path content) {
         return Optional.empty();
     }
 

@@ -1,14 +1,14 @@
 /// The lifecycle that exercise types share: load, list, start, hints, submit, score, debrief, plan.
 ///
 /// In: an [ExerciseType], which only describes its exercises. Out: a [onsite.app.context.Feature] that loads, lists,
-/// checks and serves them ([TypeFeature]).
+/// checks and serves them ([ExerciseTypeFeature]).
 ///
 /// To add an exercise type:
 ///
 /// - Put its exercises in `content/FOLDER/SLUG/`, each with a teaser question and a picture
-///   ([onsite.catalog.TeaserFiles]).
+///   ([onsite.catalog.TeaserReader]).
 /// - Write one package with a class that implements [ExerciseType]. If it's solved in the editor, return a
-///   [onsite.app.editor.CodeTask] from [ExerciseType#code]. If it's a timed session, return a
+///   [onsite.app.editor.EditorAdapter] from [ExerciseType#code]. If it's a timed session, return a
 ///   [onsite.app.session.SessionType] from [ExerciseType#session].
 /// - Describe its results as an [onsite.app.report.Report], which both the page and the terminal show.
 /// - Add a line to `Features.java`.

@@ -2,8 +2,8 @@ package onsite.app.lists;
 
 import java.util.Optional;
 import onsite.app.practice.ExerciseSearch;
-import onsite.app.practice.NextStep;
 import onsite.app.practice.ProblemQuery.State;
+import onsite.app.practice.Recommendation;
 import onsite.app.practice.SearchExcerpt;
 import onsite.exercise.Exercise;
 
@@ -22,7 +22,7 @@ public record ExerciseListItem(
         Optional<Exercise> exercise,
         State state,
         String standing,
-        Optional<NextStep> next) {
+        Optional<Recommendation> next) {
 
     public boolean done() {
         return state == State.SOLVED;
@@ -39,7 +39,7 @@ public record ExerciseListItem(
 
     /// The expected time. For the next step, uses the plan's estimate, which is lower for a review.
     public int minutes() {
-        return next.map(NextStep::minutes)
+        return next.map(Recommendation::minutes)
                 .orElseGet(() -> exercise.orElseThrow().minutes());
     }
 

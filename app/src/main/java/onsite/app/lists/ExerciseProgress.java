@@ -7,9 +7,9 @@ import java.util.Optional;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
-import onsite.app.practice.NextStep;
 import onsite.app.practice.PracticeState;
 import onsite.app.practice.ProblemQuery.State;
+import onsite.app.practice.Recommendation;
 import onsite.app.practice.RunnableSystemListing;
 import onsite.app.practice.SearchExcerpt;
 import onsite.app.practice.SelfRating;
@@ -76,7 +76,7 @@ record ExerciseProgress(
         return (cards ? "card" : "exercise") + (exercises.size() == 1 ? "" : "s");
     }
 
-    ExerciseListItem item(Exercise exercise, Optional<NextStep> next) {
+    ExerciseListItem item(Exercise exercise, Optional<Recommendation> next) {
         ExerciseId id = exercise.id();
         State state = state(id);
         String standing = switch (state) {

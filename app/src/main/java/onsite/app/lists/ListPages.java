@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.practice.CardQueue;
+import onsite.app.practice.CuratedProblemList;
+import onsite.app.practice.CustomCardDeck;
+import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextSteps;
-import onsite.app.practice.OwnDeck;
 import onsite.app.practice.PracticeArea;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.practice.ProblemList;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.RandomProblem;
+import onsite.app.practice.RankedRecommendations;
 import onsite.app.practice.RunnableSystemListing;
-import onsite.app.practice.WellKnownList;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -31,13 +31,13 @@ public final class ListPages implements Routes {
     private static final int YEAR_SECONDS = 365 * 24 * 60 * 60;
 
     private final AppContext app;
-    private final List<WellKnownList> lists;
+    private final List<CuratedProblemList> lists;
     private final Supplier<Optional<String>> running;
 
     /// @param running the slug of the system that is running
     public ListPages(AppContext app, Supplier<Optional<String>> running) {
         this.app = app;
-        this.lists = WellKnownList.of(app.content());
+        this.lists = CuratedProblemList.of(app.content());
         this.running = running;
     }
 
@@ -45,23 +45,23 @@ public final class ListPages implements Routes {
     public void addTo(RoutesConfig routes) {
         routes.get(PracticeArea.HOME, this::home);
         routes.get(PracticeArea.HOME + "/{kind}", context -> list(context, context.pathParam("kind")));
-        routes.get(PracticeListing.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
-        routes.get(PracticeListing.SYSTEMS.address(), context -> list(context, RunnableSystemListing.KIND));
-        routes.get(PracticeListing.INCIDENTS.address(), context -> list(context, ExerciseRegistry.DRILL));
-        routes.get(PracticeListing.QUESTIONS.address(), context -> list(context, ExerciseId.QUESTION));
+        routes.get(PracticeMenuPlacement.CODING.address(), context -> list(context, ExerciseId.PROBLEM));
+        routes.get(PracticeMenuPlacement.SYSTEMS.address(), context -> list(context, RunnableSystemListing.KIND));
+        routes.get(PracticeMenuPlacement.INCIDENTS.address(), context -> list(context, ExerciseRegistry.DRILL));
+        routes.get(PracticeMenuPlacement.QUESTIONS.address(), context -> list(context, ExerciseId.QUESTION));
         routes.get(ProblemQuery.RANDOM, this::random);
     }
 
     private void home(Context context) {
         UserContext user = app.user(context);
-        NextSteps steps = user.next();
+        RankedRecommendations steps = user.next();
         Optional<Integer> chosen = minutes(context.queryParam("minutes"));
         chosen.ifPresent(minutes -> context.cookie(MINUTES_COOKIE, minutes.toString(), YEAR_SECONDS));
         int minutes = chosen.or(() -> minutes(context.cookie(MINUTES_COOKIE))).orElseGet(steps::usualMinutes);
         var standings = ExerciseProgress.of(user, Optional.empty(), running.get(), app.now());
-        CardQueue cards = CardQueue.of(
+        DueCardQueue cards = DueCardQueue.of(
                 standings.remembered(),
-                OwnDeck.with(app.decks(), user.journal()),
+                CustomCardDeck.with(app.decks(), user.journal()),
                 user.practice().exercises(),
                 app.now(),
                 user.practice().zone());
@@ -73,7 +73,7 @@ public final class ListPages implements Routes {
     }
 
     private static Optional<Integer> minutes(@Nullable String text) {
-        return NextSteps.MINUTES.stream()
+        return RankedRecommendations.MINUTES.stream()
                 .filter(each -> each.toString().equals(text))
                 .findFirst();
     }

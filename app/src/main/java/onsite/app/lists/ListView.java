@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import onsite.app.practice.NextStep;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.ProblemList;
+import onsite.app.practice.Recommendation;
 import onsite.catalog.guide.Roadmap;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -23,7 +23,7 @@ import onsite.exercise.ExerciseId;
 /// @param mistakes the number of authoring errors that keep problems out of the list
 public record ListView(
         PracticeArea area,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         boolean fresh,
         boolean pictures,
         String count,
@@ -42,7 +42,7 @@ public record ListView(
     static ListView of(
             PracticeArea area,
             ExerciseProgress standings,
-            Optional<NextStep> next,
+            Optional<Recommendation> next,
             Optional<ProblemList> problems,
             int mistakes) {
         List<Exercise> all = area.exercises();
@@ -52,7 +52,7 @@ public record ListView(
         Predicate<Exercise> fits = each -> only.map(slugs -> each.id().is(ExerciseId.PROBLEM)
                         && slugs.contains(each.id().slug().text()))
                 .orElse(true);
-        Optional<NextStep> panel = next.filter(_ -> only.isEmpty());
+        Optional<Recommendation> panel = next.filter(_ -> only.isEmpty());
         Predicate<Exercise> isNext = each ->
                 !each.isBrief() && panel.filter(step -> step.is(each.id())).isPresent();
         List<Chapter> chapters = new ArrayList<>();

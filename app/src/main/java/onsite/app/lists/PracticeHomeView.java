@@ -2,9 +2,9 @@ package onsite.app.lists;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.practice.CardQueue;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.PracticeArea;
+import onsite.app.practice.Recommendation;
 import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -13,13 +13,13 @@ import onsite.exercise.ExerciseId;
 ///
 /// @param minutes the user's available time
 /// @param next a recommendation that fits in that time
-public record PracticeHomeView(int minutes, Optional<NextStep> next, List<Tile> tiles) {
+public record PracticeHomeView(int minutes, Optional<Recommendation> next, List<Tile> tiles) {
 
     /// @param tally such as `23 of 200`, or `5 due, 10 new` for cards
     /// @param unit of the tally, for screen readers
     public record Tile(
             String name, String address, ExerciseThumbnail sketch, String tally, String unit, String summary) {
-        static Tile of(PracticeArea area, ExerciseProgress standings, CardQueue cards) {
+        static Tile of(PracticeArea area, ExerciseProgress standings, DueCardQueue cards) {
             List<Exercise> exercises = area.exercises();
             boolean due = exercises.getFirst().id().is(ExerciseId.CARD)
                     && !cards.due().isEmpty();

@@ -16,25 +16,25 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.lists.SemanticSearch.Similar;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Rank;
-import onsite.app.practice.Handout;
 import onsite.app.practice.LazyContent;
 import onsite.app.practice.PracticeArea;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.ProblemQuery.State;
+import onsite.app.practice.ReferencePage;
 import onsite.app.practice.SearchExcerpt;
-import onsite.app.practice.WellKnownList;
-import onsite.app.store.Memo;
+import onsite.app.store.SingleEntryCache;
 import onsite.app.web.FormParams;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
-import onsite.exercise.Teaser;
 import onsite.exercise.interview.Company;
 
 /// Routes for searching all exercises, companies, and the lists themselves.
@@ -48,7 +48,7 @@ public final class SearchPages implements Routes {
 
     private final AppContext app;
     private final SemanticSearch semanticSearch;
-    private final Memo<SpellingCorrector> spelling = new Memo<>();
+    private final SingleEntryCache<SpellingCorrector> spelling = new SingleEntryCache<>();
     private final LazyContent<List<Exercise>> pages = new LazyContent<>(this::pages);
 
     public SearchPages(AppContext app) {
@@ -56,11 +56,11 @@ public final class SearchPages implements Routes {
         semanticSearch = new SemanticSearch(app.models());
     }
 
-    private List<Exercise> pages(Content content) {
+    private List<Exercise> pages(LoadedContent content) {
         return Stream.of(
-                        Handout.read(content.root()).stream().map(SearchPages::page),
+                        ReferencePage.read(content.root()).stream().map(SearchPages::page),
                         app.interview().companies().values().stream().map(SearchPages::page),
-                        WellKnownList.of(content).stream().map(SearchPages::page))
+                        CuratedProblemList.of(content).stream().map(SearchPages::page))
                 .flatMap(each -> each)
                 .toList();
     }
@@ -181,12 +181,12 @@ public final class SearchPages implements Routes {
                         .collect(Collectors.joining(" ")));
     }
 
-    private static Exercise page(Handout handout) {
+    private static Exercise page(ReferencePage handout) {
         String text = handout.text().replaceAll("\\[(.*?)]\\(.*?\\)", "$1").replaceAll("[|#]|---", "");
         return page(handout.title(), "Handouts", handout.address(), handout.about(), text);
     }
 
-    private static Exercise page(WellKnownList list) {
+    private static Exercise page(CuratedProblemList list) {
         String address = FormParams.address(ProblemQuery.PATH, Map.of("list", list.id()));
         return page(list.name(), "Lists", address, "The coding problems on this list", "");
     }
@@ -210,6 +210,6 @@ public final class SearchPages implements Routes {
                         Duration.ofMinutes(1),
                         Optional.of(address),
                         text)
-                .with(new Teaser(about, ""));
+                .with(new ExerciseTeaser(about, ""));
     }
 }

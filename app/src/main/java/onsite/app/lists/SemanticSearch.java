@@ -13,8 +13,8 @@ import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Rank;
 import onsite.exercise.Exercise;
 import onsite.listening.models.Embedder;
-import onsite.listening.models.Model;
 import onsite.listening.models.ModelStore;
+import onsite.listening.models.PretrainedModel;
 
 /// Semantic search: finds exercises by embedding similarity.
 ///
@@ -63,7 +63,7 @@ final class SemanticSearch {
     /// Finds similar exercises to add to the keyword results. Empty without the model, or if the keyword results
     /// are good enough.
     Similar beside(List<Found> byWords, List<Exercise> all, String typed) {
-        if (models.find(Model.MEANING).isEmpty() || models.loadError().isPresent()) {
+        if (models.find(PretrainedModel.MEANING).isEmpty() || models.loadError().isPresent()) {
             return Similar.NONE;
         }
         CountDownLatch embedded = prepare(all);

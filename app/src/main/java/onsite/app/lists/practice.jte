@@ -1,4 +1,4 @@
-@import onsite.app.practice.NextSteps
+@import onsite.app.practice.RankedRecommendations
 @param onsite.app.web.PageLayout chrome
 @param onsite.app.lists.PracticeHomeView view
 @template.web.layout(chrome = chrome, script = "list.js", content = @`
@@ -9,7 +9,7 @@
       <fieldset class="row">
         <legend class="unseen">Minutes you have</legend>
         <span aria-hidden="true">I have</span>
-        <span class="languages">@for(int minutes : NextSteps.MINUTES)<label><input type="radio" name="minutes" value="${minutes}" checked="${minutes == view.minutes()}"><span>${minutes}</span></label>@endfor</span>
+        <span class="languages">@for(int minutes : RankedRecommendations.MINUTES)<label><input type="radio" name="minutes" value="${minutes}" checked="${minutes == view.minutes()}"><span>${minutes}</span></label>@endfor</span>
         <span aria-hidden="true">min</span>
         <noscript><button>Show</button></noscript>
       </fieldset>

@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.rounds.MockEvent;
-import onsite.app.rounds.RoundItem;
-import onsite.app.rounds.RoundItem.Costs;
-import onsite.app.rounds.RoundItem.Intent;
+import onsite.app.rounds.RoundExerciseState;
+import onsite.app.rounds.RoundExerciseState.Costs;
+import onsite.app.rounds.RoundExerciseState.Intent;
 import onsite.app.rounds.RoundState;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.Routes;
-import onsite.coach.mock.ApproachAnalysis;
-import onsite.exercise.Growth;
+import onsite.coach.mock.ApproachKeywordAnalysis;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.listening.questions.KeywordMatcher;
 
@@ -37,47 +37,47 @@ final class CandidateMessageRoutes implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.post(SessionActions.PATH + "ask", ItemRequest.form(mocks, this::ask));
-        routes.post(SessionActions.PATH + "hint", ItemRequest.form(mocks, CandidateMessageRoutes::hint));
-        routes.post(SessionActions.PATH + "approach", ItemRequest.form(mocks, this::approach));
-        routes.post(SessionActions.PATH + "remark", this::remark);
+        routes.post(RoundActionRoutes.PATH + "ask", RoundExerciseRequest.form(mocks, this::ask));
+        routes.post(RoundActionRoutes.PATH + "hint", RoundExerciseRequest.form(mocks, CandidateMessageRoutes::hint));
+        routes.post(RoundActionRoutes.PATH + "approach", RoundExerciseRequest.form(mocks, this::approach));
+        routes.post(RoundActionRoutes.PATH + "remark", this::remark);
     }
 
     private void remark(Context context) {
         MockUserContext mock = mocks.user(context);
         RoundState round = mock.round(context);
-        round.current().ifPresent(item -> new ModelInterviewer(mock, round, item).reply());
+        round.current().ifPresent(item -> new LlmInterviewer(mock, round, item).reply());
         context.redirect(round.address(), HttpStatus.SEE_OTHER);
     }
 
-    private void ask(ItemRequest request) {
-        Map<Integer, Question> questions = Clarifications.of(request.problem());
+    private void ask(RoundExerciseRequest request) {
+        Map<Integer, Question> questions = ClarifyingQuestions.of(request.problem());
         if (request.item().asked().size() >= QUESTIONS_MAX) {
             throw new HttpErrorException(
                     409, "Too many questions", "You can ask up to " + QUESTIONS_MAX + " questions.");
         }
         if (request.context().formParam("question") == null) {
-            say(request, SessionForms.required(request.context(), "text", "a question"), questions);
+            say(request, MockFormFields.required(request.context(), "text", "a question"), questions);
             return;
         }
-        int number = SessionForms.number(request.context(), "question");
+        int number = MockFormFields.number(request.context(), "question");
         if (!questions.containsKey(number)) {
             throw new HttpErrorException(404, "Not found", "There is no question " + number + ".");
         }
         request.add(MockEvent.Asked.question(request.index(), "", number));
     }
 
-    private void say(ItemRequest request, String text, Map<Integer, Question> questions) {
-        RoundItem item = request.item();
+    private void say(RoundExerciseRequest request, String text, Map<Integer, Question> questions) {
+        RoundExerciseState item = request.item();
         boolean accepted = request.mock().sessions().accepted(item).isPresent();
-        Intent intent = Clarifications.quoted(text, questions).isPresent()
+        Intent intent = ClarifyingQuestions.quoted(text, questions).isPresent()
                 ? Intent.QUESTION
                 : MessageIntentClassifier.of(text, item, accepted);
         var replies = new InterviewerReplies(request.problem(), item);
         if (MessageIntentClassifier.takesHint(text, item) && replies.hasHint(Integer.MAX_VALUE)) {
             hint(request);
         } else if (intent == Intent.QUESTION) {
-            KeywordMatcher.Match meant = Clarifications.meant(mocks.app().understanding(), text, questions);
+            KeywordMatcher.Match meant = ClarifyingQuestions.meant(mocks.app().understanding(), text, questions);
             request.add(
                     meant.sure()
                             ? MockEvent.Asked.question(
@@ -91,8 +91,10 @@ final class CandidateMessageRoutes implements Routes {
         } else if (accepted ? !item.isExplained() : intent == Intent.REMARK && replies.doubts()) {
             // The message answers the interviewer's question about the approach.
             Costs before = item.stated().orElse(new Costs("", ""));
-            String time =
-                    new ApproachAnalysis(text).time().map(Growth::notation).orElse(before.time());
+            String time = new ApproachKeywordAnalysis(text)
+                    .time()
+                    .map(ComplexityClass::notation)
+                    .orElse(before.time());
             approach(request, replies, text, new Costs(time, before.space()));
         } else {
             request.add(new MockEvent.Asked(
@@ -100,7 +102,7 @@ final class CandidateMessageRoutes implements Routes {
         }
     }
 
-    private static void hint(ItemRequest request) {
+    private static void hint(RoundExerciseRequest request) {
         int hints = request.problem().interview().hints().size();
         int next = IntStream.range(0, hints)
                 .filter(hint -> !request.item().hasHint(hint))
@@ -110,22 +112,22 @@ final class CandidateMessageRoutes implements Routes {
         request.add(new MockEvent.Hint(request.index(), OptionalInt.of(next), false));
     }
 
-    private void approach(ItemRequest request) {
+    private void approach(RoundExerciseRequest request) {
         var replies = new InterviewerReplies(request.problem(), request.item());
         Context context = request.context();
         approach(
                 request,
                 replies,
-                SessionForms.text(context, "text"),
+                MockFormFields.text(context, "text"),
                 new Costs(stated(context, "time"), stated(context, "space")));
     }
 
     /// Records an approach. Any approach unlocks running code, but only one that the interviewer doesn't challenge
     /// advances to the coding stage.
-    private void approach(ItemRequest request, InterviewerReplies replies, String text, Costs costs) {
-        boolean offTopic = new ApproachAnalysis(text).isOffTopic(vocabulary());
+    private void approach(RoundExerciseRequest request, InterviewerReplies replies, String text, Costs costs) {
+        boolean offTopic = new ApproachKeywordAnalysis(text).isOffTopic(vocabulary());
         request.add(new MockEvent.Approach(request.index(), text, costs.time(), costs.space(), offTopic));
-        var approach = new RoundItem.Approach(Integer.MAX_VALUE, text, costs, offTopic);
+        var approach = new RoundExerciseState.Approach(Integer.MAX_VALUE, text, costs, offTopic);
         int stage = replies.doubt(approach).isEmpty() ? InterviewConversation.CODE : 1;
         if (request.item().stage() < stage
                 && stage < mocks.stages(request.item()).size()) {
@@ -135,7 +137,7 @@ final class CandidateMessageRoutes implements Routes {
 
     /// Empty if the candidate didn't choose one.
     private static String stated(Context context, String name) {
-        return SessionForms.text(context, name).isEmpty() ? "" : SessionForms.growth(context, name);
+        return MockFormFields.text(context, name).isEmpty() ? "" : MockFormFields.growth(context, name);
     }
 
     private Set<String> vocabulary() {
@@ -143,7 +145,7 @@ final class CandidateMessageRoutes implements Routes {
             vocabulary = mocks.app().catalog().problems().values().stream()
                     .flatMap(each -> Stream.concat(
                             Stream.of(each.statement(), each.editorial()), each.interview().hints().stream()))
-                    .flatMap(text -> new ApproachAnalysis(text).stems().stream())
+                    .flatMap(text -> new ApproachKeywordAnalysis(text).stems().stream())
                     .collect(Collectors.toUnmodifiableSet());
         }
         return vocabulary;

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.coding.ProblemView;
-import onsite.app.rounds.RoundItem;
-import onsite.app.submissions.EditorCode;
+import onsite.app.rounds.RoundExerciseState;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.app.submissions.VerdictBadge;
@@ -29,16 +29,16 @@ public record CodingView(
         String name,
         ProblemStatement statement,
         int hintsLeft,
-        Optional<RoundItem.Approach> approach,
+        Optional<RoundExerciseState.Approach> approach,
         boolean doubted,
         boolean askedForCosts,
-        Optional<RoundItem.Costs> complexity,
+        Optional<RoundExerciseState.Costs> complexity,
         List<OwnTest> tests,
         String inputHelp,
         String sampleInput,
         String sizeMeans,
         boolean perCall,
-        List<EditorCode> codes,
+        List<InitialEditorCode> codes,
         String language,
         List<Run> runs,
         Optional<SubmissionResultView> result) {
@@ -66,6 +66,6 @@ public record CodingView(
                 .put("live", live)
                 .put("slug", slug)
                 .put("language", language);
-        return EditorCode.script(json, codes);
+        return InitialEditorCode.script(json, codes);
     }
 }

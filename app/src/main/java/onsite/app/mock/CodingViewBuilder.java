@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.EditorCode;
-import onsite.app.submissions.InputHelp;
+import onsite.app.submissions.InitialEditorCode;
+import onsite.app.submissions.InputFormatHelp;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.submissions.VerdictBadge;
 import onsite.catalog.InputNotation;
-import onsite.coach.mock.ComplexityGoal;
+import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -29,19 +29,19 @@ import onsite.workshop.language.StarterCode;
 /// Builds the [CodingView] of a problem in a round.
 record CodingViewBuilder(MockUserContext mock) {
     /// @return empty if the item isn't a coding problem, or is no longer in the catalog
-    Optional<CodingView> view(RoundState round, RoundItem item) {
+    Optional<CodingView> view(RoundState round, RoundExerciseState item) {
         return mock.problem(item).map(problem -> view(round, item, problem));
     }
 
-    private CodingView view(RoundState round, RoundItem item, Problem problem) {
+    private CodingView view(RoundState round, RoundExerciseState item, Problem problem) {
         boolean debugging = item.plan().type() == RoundType.DEBUGGING;
         List<Draft> drafts = mock.sessions().codes(round, item);
-        List<EditorCode> codes = codes(problem, drafts, debugging);
+        List<InitialEditorCode> codes = codes(problem, drafts, debugging);
         List<StoredSubmission> runs = runs(item);
         return new CodingView(
                 problem.slug().text(),
                 problem.name(),
-                ProblemStatement.of(problem, Clarifications.statement(problem)),
+                ProblemStatement.of(problem, ClarifyingQuestions.statement(problem)),
                 problem.interview().hints().size() - item.hints().size(),
                 item.approach(),
                 runs.isEmpty() && new InterviewerReplies(problem, item).doubts(),
@@ -51,10 +51,10 @@ record CodingViewBuilder(MockUserContext mock) {
                         .map(test -> new CodingView.OwnTest(
                                 InputNotation.showInput(problem.signature(), test.input()), test.expected()))
                         .toList(),
-                InputHelp.of(problem.signature()),
+                InputFormatHelp.of(problem.signature()),
                 sampleInput(problem),
                 problem.complexity().sizeMeans(),
-                ComplexityGoal.of(problem).perCall(),
+                TargetComplexity.of(problem).perCall(),
                 codes,
                 language(drafts, codes),
                 runs.stream().map(this::run).toList(),
@@ -69,7 +69,7 @@ record CodingViewBuilder(MockUserContext mock) {
                         problem.signature(), problem.examples().getFirst().input());
     }
 
-    private List<StoredSubmission> runs(RoundItem item) {
+    private List<StoredSubmission> runs(RoundExerciseState item) {
         return item.sent()
                 .flatMap(sent -> mock.user().journal().history().find(sent.id()).stream())
                 .sorted(Comparator.comparing(StoredSubmission::at).reversed())
@@ -83,11 +83,11 @@ record CodingViewBuilder(MockUserContext mock) {
                 stored.judgement().map(Judgement::verdict).map(VerdictBadge::of).orElse(VerdictBadge.WAITING));
     }
 
-    private List<EditorCode> codes(Problem problem, List<Draft> drafts, boolean debugging) {
-        List<EditorCode> codes = new ArrayList<>();
+    private List<InitialEditorCode> codes(Problem problem, List<Draft> drafts, boolean debugging) {
+        List<InitialEditorCode> codes = new ArrayList<>();
         for (Language language : Language.values()) {
             Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
-            codes.add(EditorCode.of(
+            codes.add(InitialEditorCode.of(
                     language,
                     mock.mocks().available().test(language),
                     broken.orElseGet(() -> StarterCode.of(problem.signature(), language)),
@@ -121,7 +121,7 @@ record CodingViewBuilder(MockUserContext mock) {
     }
 
     /// The language of the latest draft; otherwise the candidate's usual one; otherwise any that's installed.
-    private String language(List<Draft> drafts, List<EditorCode> codes) {
+    private String language(List<Draft> drafts, List<InitialEditorCode> codes) {
         return drafts.stream()
                 .findFirst()
                 .map(draft -> draft.editor().language().id())
@@ -130,8 +130,8 @@ record CodingViewBuilder(MockUserContext mock) {
                         .filter(mock.mocks().available())
                         .map(Language::id))
                 .or(() -> codes.stream()
-                        .filter(EditorCode::available)
-                        .map(EditorCode::language)
+                        .filter(InitialEditorCode::available)
+                        .map(InitialEditorCode::language)
                         .findFirst())
                 .orElse(Language.JAVA.id());
     }

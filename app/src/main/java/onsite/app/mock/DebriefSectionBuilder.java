@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
-import onsite.coach.mock.ComplexityGoal;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.Scorecard;
+import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Problem;
 import onsite.exercise.interview.RoundOutline;
@@ -20,7 +20,7 @@ import onsite.exercise.text.HumanFormat;
 /// and the conversation.
 record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
 
-    RoundDebrief.Part of(RoundItem item, RoundResult result) {
+    RoundDebrief.Part of(RoundExerciseState item, RoundResult result) {
         Optional<Scorecard> score = Optional.ofNullable(result.scores().get(item.index()));
         InterviewerNotes notes = mock.notes(item);
         return new RoundDebrief.Part(
@@ -32,17 +32,17 @@ record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
                 mock.problem(item).map(DebriefSectionBuilder::strong).orElse(notes.signals()),
                 mock.stories().of(item),
                 notes.followUps(),
-                new ModelInterviewer(mock, round, item).conversation().lines(),
+                new LlmInterviewer(mock, round, item).conversation().lines(),
                 stages(item),
                 score.isEmpty() && (item.index() == 0 || !item.notes().isBlank()));
     }
 
     /// Joins all of the candidate's approaches, because a later one may only add to an earlier one.
-    private static String yours(RoundItem item) {
+    private static String yours(RoundExerciseState item) {
         return item.approach().isEmpty()
                 ? item.notes()
                 : item.approaches().stream()
-                        .map(RoundItem.Approach::text)
+                        .map(RoundExerciseState.Approach::text)
                         .filter(text -> !text.isBlank())
                         .distinct()
                         .collect(Collectors.joining("\n\n"));
@@ -50,7 +50,7 @@ record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
 
     /// Describes a strong answer: the last hint, which gives away the whole approach, and the expected complexity.
     static List<String> strong(Problem problem) {
-        ComplexityGoal goal = ComplexityGoal.of(problem);
+        TargetComplexity goal = TargetComplexity.of(problem);
         String size = problem.complexity().sizeMeans();
         List<String> strong = new ArrayList<>();
         problem.interview().hints().reversed().stream()
@@ -64,7 +64,7 @@ record DebriefSectionBuilder(MockUserContext mock, RoundState round) {
         return strong;
     }
 
-    private String stages(RoundItem item) {
+    private String stages(RoundExerciseState item) {
         List<RoundOutline.Stage> stages = mock.mocks().stages(item);
         var times = new StringJoiner(", ");
         for (int i = 0; i < stages.size(); i++) {

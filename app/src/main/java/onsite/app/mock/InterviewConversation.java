@@ -5,21 +5,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.models.InterviewerRemarks;
+import onsite.app.models.LlmInterviewerRemarks;
 import onsite.app.rounds.CandidateTestChecker;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.CodingEvidence.Tested;
-import onsite.coach.mock.ComplexityGoal;
+import onsite.coach.mock.TargetComplexity;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
-import onsite.listening.questions.StatementQuotes;
+import onsite.listening.questions.StatementSentenceAnswers;
 
 /// The dialogue between the candidate and the interviewer about one exercise.
 ///
@@ -28,7 +28,7 @@ import onsite.listening.questions.StatementQuotes;
 /// @param browsing whether the candidate picked the latest question from that list
 /// @param awaited a pending remark from the candidate's language model
 public record InterviewConversation(
-        List<Line> lines, List<Choice> open, boolean browsing, Optional<InterviewerRemarks.PendingRemark> awaited) {
+        List<Line> lines, List<Choice> open, boolean browsing, Optional<LlmInterviewerRemarks.PendingRemark> awaited) {
     /// The interviewer's opening question for each stage of a coding interview.
     private static final List<String> STAGES = List.of(
             "Take a minute to read the problem. What would you like to know first?",
@@ -108,7 +108,7 @@ public record InterviewConversation(
 
     /// The dialogue for an exercise without an editor. The interviewer asks the question, and follows up once the
     /// notes contain an answer.
-    static InterviewConversation of(MockUserContext mock, RoundState round, RoundItem item) {
+    static InterviewConversation of(MockUserContext mock, RoundState round, RoundExerciseState item) {
         QuestionView question = QuestionView.of(mock, item);
         List<String> followUps =
                 mock.notes(item).followUps().stream().map(Question::question).toList();
@@ -126,12 +126,13 @@ public record InterviewConversation(
     }
 
     /// Whether the notes are long enough for a follow-up.
-    static boolean isAnswered(RoundItem item) {
+    static boolean isAnswered(RoundExerciseState item) {
         return item.wordsOfNotes() >= ANSWER_WORDS;
     }
 
-    static InterviewConversation of(Problem problem, RoundState round, RoundItem item, MockSessionService sessions) {
-        Map<Integer, Question> questions = Clarifications.of(problem);
+    static InterviewConversation of(
+            Problem problem, RoundState round, RoundExerciseState item, MockSessionService sessions) {
+        Map<Integer, Question> questions = ClarifyingQuestions.of(problem);
         var reactions = new InterviewerReplies(problem, item);
         Optional<Attempt> accepted = sessions.accepted(item);
         boolean coding = item.plan().type() == RoundType.CODING;
@@ -143,7 +144,7 @@ public record InterviewConversation(
         item.approaches().forEach(each -> lines.addAll(approach(reactions, each, solved)));
         item.asked().forEach(each -> lines.addAll(typed(reactions, round, each, questions)));
         lines.addAll(tests(new CandidateTestChecker(problem, item, sessions.scores()::judgement)));
-        for (RoundItem.Sent sent : item.submissions()) {
+        for (RoundExerciseState.Sent sent : item.submissions()) {
             sessions.scores()
                     .judgement(sent.id())
                     .flatMap(judgement -> judgement.verdict() == Verdict.ACCEPTED
@@ -155,27 +156,28 @@ public record InterviewConversation(
         item.complexity().ifPresent(costs -> lines.addAll(complexity(reactions, round, costs, accepted)));
         lines.sort(Comparator.comparingInt(Line::seq));
         List<Integer> open = questions.keySet().stream()
-                .filter(n -> !StatementQuotes.isQuote(n) && !item.hasAsked(n))
+                .filter(n -> !StatementSentenceAnswers.isQuote(n) && !item.hasAsked(n))
                 .toList();
         return new InterviewConversation(
                 lines,
-                ClarificationLines.choices(questions, open),
+                ClarificationTranscript.choices(questions, open),
                 !item.asked().isEmpty() && item.asked().getLast().text().isEmpty());
     }
 
     /// The sequence number of the first accepted submission; `Integer.MAX_VALUE` if there's none.
-    private static int solved(RoundItem item, MockSessionService sessions) {
+    private static int solved(RoundExerciseState item, MockSessionService sessions) {
         return item.submissions().stream()
                 .filter(sent -> sessions.scores()
                         .judgement(sent.id())
                         .filter(each -> each.verdict() == Verdict.ACCEPTED)
                         .isPresent())
-                .mapToInt(RoundItem.Sent::seq)
+                .mapToInt(RoundExerciseState.Sent::seq)
                 .findFirst()
                 .orElse(Integer.MAX_VALUE);
     }
 
-    private static String passes(RoundState round, RoundItem item, RoundItem.Sent sent, Judgement judgement) {
+    private static String passes(
+            RoundState round, RoundExerciseState item, RoundExerciseState.Sent sent, Judgement judgement) {
         Optional<String> followUp = judgement.followUp().map(Judgement.FollowUp::question);
         if (item.approaches().stream().noneMatch(each -> each.seq() < sent.seq() && item.isClear(each))) {
             return (followUp.isPresent() ? WORKS : PASSES)
@@ -188,18 +190,21 @@ public record InterviewConversation(
     }
 
     private static List<Line> typed(
-            InterviewerReplies reactions, RoundState round, RoundItem.Asked typed, Map<Integer, Question> questions) {
+            InterviewerReplies reactions,
+            RoundState round,
+            RoundExerciseState.Asked typed,
+            Map<Integer, Question> questions) {
         int seq = typed.seq();
         return reactions
                 .reply(typed, onward(round, reactions.item()))
                 .map(reply -> List.of(Line.mine(seq, typed.text()), Line.theirs(seq, "reply-" + seq, reply)))
-                .orElseGet(() ->
-                        ClarificationLines.of(typed, questions, reactions.item().asked()));
+                .orElseGet(() -> ClarificationTranscript.of(
+                        typed, questions, reactions.item().asked()));
     }
 
     /// Announces the number of questions and each one's time budget, so that the candidate doesn't spend the whole
     /// round on the first.
-    private static List<Line> announcement(RoundState round, RoundItem item) {
+    private static List<Line> announcement(RoundState round, RoundExerciseState item) {
         int all = round.items().size();
         String text = item.index() == 0
                 ? "I have " + all + " questions for you today. Here's the first one."
@@ -208,7 +213,7 @@ public record InterviewConversation(
         return all == 1 ? List.of() : List.of(Line.theirs(0, "announcement", text + share));
     }
 
-    private static String onward(RoundState round, RoundItem item) {
+    private static String onward(RoundState round, RoundExerciseState item) {
         return item.index() + 1 < round.items().size()
                 ? "When you're ready, let's move on to my next question."
                 : "That's all from me, so you can end the round.";
@@ -216,7 +221,7 @@ public record InterviewConversation(
 
     /// The current stage's opening question, unless it's redundant: the reply to an approach already says whether
     /// to start coding, and the last stage begins just after the verdict, so its question may already be answered.
-    private static Optional<Line> stage(RoundItem item, ComplexityGoal goal) {
+    private static Optional<Line> stage(RoundExerciseState item, TargetComplexity goal) {
         boolean answered = item.stage() <= CODE
                 ? !item.approaches().isEmpty()
                 : item.complexitySeq() > 0 && item.complexitySeq() + 1 == item.stageSeq();
@@ -228,7 +233,7 @@ public record InterviewConversation(
         return Optional.of(Line.theirs(item.stageSeq(), "stage", perCall ? PER_CALL : asks));
     }
 
-    private static List<Line> approach(InterviewerReplies reactions, RoundItem.Approach approach, int solved) {
+    private static List<Line> approach(InterviewerReplies reactions, RoundExerciseState.Approach approach, int solved) {
         int seq = approach.seq();
         String reply = seq < solved
                 ? reactions.doubt(approach).orElse(STAGES.get(CODE))
@@ -244,9 +249,9 @@ public record InterviewConversation(
 
     private static List<Line> tests(CandidateTestChecker tests) {
         List<Line> lines = new ArrayList<>();
-        for (RoundItem.OwnTest test : tests.item().tests()) {
+        for (RoundExerciseState.OwnTest test : tests.item().tests()) {
             int run = tests.item().runs().stream()
-                    .map(RoundItem.Sent::seq)
+                    .map(RoundExerciseState.Sent::seq)
                     .filter(seq -> seq > test.seq())
                     .filter(seq -> tests.of(test, seq) != Tested.NOT_RUN)
                     .findFirst()
@@ -266,8 +271,11 @@ public record InterviewConversation(
 
     /// Once the code works and the candidate has stated its complexity, the interviewer asks a follow-up.
     private static List<Line> complexity(
-            InterviewerReplies reactions, RoundState round, RoundItem.Costs costs, Optional<Attempt> accepted) {
-        RoundItem item = reactions.item();
+            InterviewerReplies reactions,
+            RoundState round,
+            RoundExerciseState.Costs costs,
+            Optional<Attempt> accepted) {
+        RoundExerciseState item = reactions.item();
         int seq = item.complexitySeq();
         String followUp = reactions.problem().interview().followUps().stream()
                 .findFirst()
@@ -281,13 +289,13 @@ public record InterviewConversation(
                 new Line(seq, "restated", true, Html.escaped(stated), List.of()), Line.theirs(seq, "follow-up", reply));
     }
 
-    private static List<Line> said(RoundItem item) {
+    private static List<Line> said(RoundExerciseState item) {
         return item.said().stream()
                 .map(said -> new Line(said.seq(), "said-" + said.seq(), false, Html.escaped(said.text()), List.of()))
                 .toList();
     }
 
-    private static List<Line> hint(Problem problem, RoundItem.Hint hint) {
+    private static List<Line> hint(Problem problem, RoundExerciseState.Hint hint) {
         List<String> texts = problem.interview().hints();
         if (hint.index() < 0 || hint.index() >= texts.size()) {
             return List.of();

@@ -6,10 +6,10 @@ import io.javalin.http.HttpStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.RoundLinkStore;
+import onsite.app.store.RoundInviteLinkStore;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
@@ -32,7 +32,11 @@ public record InterviewPages(MockContext mocks) implements Routes {
     /// @param minutes the total duration, such as `34–45`
     /// @param earlier sessions on the same problem, newest first
     public record StartView(
-            String slug, String name, String minutes, List<RoundOutline.Stage> stages, List<MocksView.Past> earlier) {}
+            String slug,
+            String name,
+            String minutes,
+            List<RoundOutline.Stage> stages,
+            List<MockHomeView.Past> earlier) {}
 
     @Override
     public void addTo(RoutesConfig routes) {
@@ -82,12 +86,14 @@ public record InterviewPages(MockContext mocks) implements Routes {
         MockUserContext mock = mocks.user(context);
         RoundState round = mock.round(context);
         Optional<String> room = round.plan().shared()
-                ? new RoundLinkStore(mocks.app().store()).find(round.id()).map(link -> SharedRound.HOST + link.id())
+                ? new RoundInviteLinkStore(mocks.app().store())
+                        .find(round.id())
+                        .map(link -> SharedRound.HOST + link.id())
                 : room(round);
         if (room.isPresent()) {
             context.redirect(room.get(), HttpStatus.SEE_OTHER);
         } else if (!round.ended()) {
-            SessionView view = SessionView.of(mock, round);
+            RoundInProgressView view = RoundInProgressView.of(mock, round);
             RequestGuard.allowRecording(context);
             show(context, "session", view.title(), view);
         } else if (!round.isRevealed()) {
@@ -115,7 +121,7 @@ public record InterviewPages(MockContext mocks) implements Routes {
                 .filter(item -> round.ended()
                         ? round.items().size() == 1 && item.result().isPresent()
                         : item.result().isEmpty())
-                .map(RoundItem::room)
+                .map(RoundExerciseState::room)
                 .filter(address -> !address.isEmpty());
     }
 }

@@ -59,11 +59,11 @@ final class InterviewerBriefs {
     private static Brief of(Problem problem) {
         InterviewerNotes interview = problem.interview();
         List<Question> answers = new ArrayList<>(interview.clarifications());
-        Optional.ofNullable(Clarifications.of(problem).get(KeywordMatcher.CONSTRAINTS))
+        Optional.ofNullable(ClarifyingQuestions.of(problem).get(KeywordMatcher.CONSTRAINTS))
                 .ifPresent(answers::addFirst);
         return new Brief(
                 problem.name(),
-                Clarifications.statement(problem),
+                ClarifyingQuestions.statement(problem),
                 Optional.of(problem),
                 new InterviewerNotes(
                         answers,

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import onsite.app.mock.InterviewerView.Script;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.LazyContent;
-import onsite.app.rounds.LoopState;
+import onsite.app.rounds.InterviewLoopState;
 import onsite.app.rounds.MockEvent;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
@@ -46,12 +46,12 @@ public final class InterviewerPages implements Routes {
         routes.post(PATH + "/hint", form(InterviewerPages::hint));
         routes.post(PATH + "/say", form(InterviewerPages::say));
         routes.post(
-                PATH + "/grade", form((context, _, round) -> SessionForms.interviewerGrades(context, mocks, round)));
+                PATH + "/grade", form((context, _, round) -> MockFormFields.interviewerGrades(context, mocks, round)));
     }
 
     private void page(Context context) {
         MockUserContext mock = mocks.interviewer(context);
-        LoopState loop = mock.behind(context);
+        InterviewLoopState loop = mock.behind(context);
         List<RoundState> begun = mock.sessions().rounds(loop);
         Optional<RoundState> newest = mock.sessions().latest(loop);
         Optional<RoundState> shown = begun.stream()
@@ -60,7 +60,7 @@ public final class InterviewerPages implements Routes {
                 .or(() -> newest);
         var view = new InterviewerView(
                 loop,
-                mocks.live().has(loop.id(), LiveRooms.Side.CANDIDATE),
+                mocks.live().has(loop.id(), RoomPresenceRegistry.Side.CANDIDATE),
                 mocks.app()
                         .interview()
                         .company(loop.loop().company())
@@ -74,7 +74,7 @@ public final class InterviewerPages implements Routes {
     }
 
     private static InterviewerView.Tab tab(
-            LoopState loop, RoundState round, Optional<RoundState> shown, boolean newest) {
+            InterviewLoopState loop, RoundState round, Optional<RoundState> shown, boolean newest) {
         int number = round.plan().number();
         String ungraded = round.ended() && round.interviewer().isEmpty() ? ", not graded" : "";
         return new InterviewerView.Tab(
@@ -83,7 +83,7 @@ public final class InterviewerPages implements Routes {
                 shown.filter(s -> s.id().equals(round.id())).isPresent());
     }
 
-    private InterviewerView.Round round(MockUserContext mock, LoopState loop, RoundState round) {
+    private InterviewerView.Round round(MockUserContext mock, InterviewLoopState loop, RoundState round) {
         var debrief = RoundDebriefBuilder.of(mock, round);
         return new InterviewerView.Round(
                 RoundTimer.of(mocks, round),
@@ -95,7 +95,7 @@ public final class InterviewerPages implements Routes {
                 debrief.effect());
     }
 
-    private Script script(MockUserContext mock, RoundState round, RoundItem item) {
+    private Script script(MockUserContext mock, RoundState round, RoundExerciseState item) {
         QuestionView question = QuestionView.of(mock, item);
         return Optional.of(item.exercise())
                 .filter(id -> id.is(ExerciseRegistry.DRILL))
@@ -111,7 +111,7 @@ public final class InterviewerPages implements Routes {
                         new CodingViewBuilder(mock).view(round, item)));
     }
 
-    private static Script script(RoundItem item, Drill drill) {
+    private static Script script(RoundExerciseState item, Drill drill) {
         Stream<Question> signals =
                 drill.signals().stream().map(it -> answer(it.asks().getFirst(), it.says()));
         Stream<Question> remedies =
@@ -135,8 +135,8 @@ public final class InterviewerPages implements Routes {
     private Handler form(Action action) {
         return context -> {
             MockUserContext mock = mocks.interviewer(context);
-            LoopState loop = mock.behind(context);
-            int number = SessionForms.number(context, "round");
+            InterviewLoopState loop = mock.behind(context);
+            int number = MockFormFields.number(context, "round");
             RoundState round = mock.sessions()
                     .round(loop, number)
                     .orElseThrow(() ->
@@ -148,8 +148,8 @@ public final class InterviewerPages implements Routes {
     }
 
     private static MockEvent hint(Context context, MockUserContext mock, RoundState round) {
-        var request = ItemRequest.of(context, mock, round, SessionForms.number(context, "item"));
-        int hint = SessionForms.number(context, "hint");
+        var request = RoundExerciseRequest.of(context, mock, round, MockFormFields.number(context, "item"));
+        int hint = MockFormFields.number(context, "hint");
         int hints = mock.notes(request.item()).hints().size();
         if (hint >= hints) {
             throw new HttpErrorException(404, "Not found", "This exercise has " + hints + " hints.");
@@ -158,7 +158,7 @@ public final class InterviewerPages implements Routes {
     }
 
     private static MockEvent say(Context context, MockUserContext mock, RoundState round) {
-        var request = ItemRequest.of(context, mock, round, SessionForms.number(context, "item"));
-        return new MockEvent.Said(request.index(), SessionForms.required(context, "text", "an answer"));
+        var request = RoundExerciseRequest.of(context, mock, round, MockFormFields.number(context, "item"));
+        return new MockEvent.Said(request.index(), MockFormFields.required(context, "text", "an answer"));
     }
 }

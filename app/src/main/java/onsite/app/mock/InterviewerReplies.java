@@ -2,15 +2,15 @@ package onsite.app.mock;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.rounds.RoundItem;
-import onsite.app.rounds.RoundItem.Approach;
+import onsite.app.rounds.RoundExerciseState;
+import onsite.app.rounds.RoundExerciseState.Approach;
 import onsite.app.rounds.RoundScorer;
 import onsite.catalog.InputNotation;
-import onsite.coach.mock.ApproachAnalysis;
+import onsite.coach.mock.ApproachKeywordAnalysis;
 import onsite.coach.mock.BigO;
 import onsite.coach.mock.CodingEvidence.Attempt;
-import onsite.coach.mock.ComplexityGoal;
-import onsite.exercise.Growth;
+import onsite.coach.mock.TargetComplexity;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Signature;
@@ -19,7 +19,7 @@ import onsite.exercise.text.HumanFormat;
 
 /// The scripted interviewer's replies to an approach, a failed submission or a stated complexity, in Markdown. It never
 /// calls an approach correct, because only the judge can tell.
-record InterviewerReplies(Problem problem, RoundItem item) {
+record InterviewerReplies(Problem problem, RoundExerciseState item) {
     private static final int INPUT_MAX = 80;
     private static final List<String> UNCLEAR = List.of(
             "I don't follow. Which technique or data structure would you use, and how?",
@@ -41,7 +41,7 @@ record InterviewerReplies(Problem problem, RoundItem item) {
     /// The reply to a message that isn't a question; empty for a question.
     ///
     /// @param onward the sentence that leads on from this problem
-    Optional<String> reply(RoundItem.Asked said, String onward) {
+    Optional<String> reply(RoundExerciseState.Asked said, String onward) {
         boolean hint = hasHint(said.seq());
         return Optional.ofNullable(
                 switch (said.intent()) {
@@ -65,7 +65,7 @@ record InterviewerReplies(Problem problem, RoundItem item) {
 
     /// The interviewer's challenge to an approach; empty if the candidate can start coding.
     Optional<String> doubt(Approach approach) {
-        var words = new ApproachAnalysis(approach.text());
+        var words = new ApproachKeywordAnalysis(approach.text());
         if (approach.text().isBlank()) {
             return Optional.of("I didn't hear a plan. How would you solve it by brute force?");
         }
@@ -84,17 +84,17 @@ record InterviewerReplies(Problem problem, RoundItem item) {
                             ? "I don't follow. What goes wrong, and for which input?"
                             : UNCLEAR.get((int) Math.min(before, UNCLEAR.size() - 1)));
         }
-        return Growth.of(approach.costs().time())
+        return ComplexityClass.of(approach.costs().time())
                 .map(stated -> doubt(words, stated))
                 .orElse(Optional.of("Okay. What's the time complexity of that?" + size()));
     }
 
-    private Optional<String> doubt(ApproachAnalysis words, Growth stated) {
-        Growth expected = problem.complexity().time();
+    private Optional<String> doubt(ApproachKeywordAnalysis words, ComplexityClass stated) {
+        ComplexityClass expected = problem.complexity().time();
         // If n has a special meaning, the description says little about the complexity.
         boolean tooLow = problem.complexity().sizeMeans().isEmpty()
                 && words.atLeast().filter(least -> least.compareTo(stated) > 0).isPresent();
-        Growth total = goal().read(stated);
+        ComplexityClass total = goal().read(stated);
         if (tooLow || total.compareTo(expected) < 0) {
             return Optional.of("Are you sure that's " + BigO.of(stated) + "? Count the steps again." + size());
         }
@@ -139,9 +139,9 @@ record InterviewerReplies(Problem problem, RoundItem item) {
     }
 
     /// The interviewer's challenge to the stated complexity of accepted code; empty if there's none.
-    Optional<String> doubt(RoundItem.Costs costs, Attempt accepted) {
-        Growth expected = problem.complexity().time();
-        return Growth.of(costs.time())
+    Optional<String> doubt(RoundExerciseState.Costs costs, Attempt accepted) {
+        ComplexityClass expected = problem.complexity().time();
+        return ComplexityClass.of(costs.time())
                 .filter(stated -> !goal().isRight(stated, accepted))
                 .map(stated -> "Are you sure it's " + BigO.of(stated) + "? Go through your loops again." + size())
                 .or(() -> Optional.of("Right. Can you do better?")
@@ -149,8 +149,8 @@ record InterviewerReplies(Problem problem, RoundItem item) {
                                 accepted.isSlow() || accepted.growth(expected).compareTo(expected) > 0));
     }
 
-    ComplexityGoal goal() {
-        return ComplexityGoal.of(problem);
+    TargetComplexity goal() {
+        return TargetComplexity.of(problem);
     }
 
     private String size() {
@@ -163,7 +163,7 @@ record InterviewerReplies(Problem problem, RoundItem item) {
     }
 
     /// Such as `O(n) time and O(1) space.`
-    static String costs(RoundItem.Costs costs) {
+    static String costs(RoundExerciseState.Costs costs) {
         String time = costs.time().isEmpty() ? "" : "O(" + HumanFormat.growth(costs.time()) + ") time";
         String space = costs.space().isEmpty() ? "" : "O(" + HumanFormat.growth(costs.space()) + ") space";
         String both = time + (time.isEmpty() || space.isEmpty() ? "" : " and ") + space;

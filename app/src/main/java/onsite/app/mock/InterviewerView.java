@@ -2,8 +2,8 @@ package onsite.app.mock;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.rounds.LoopState;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.InterviewLoopState;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.store.Draft;
 import onsite.coach.session.ScoreRow;
 import onsite.exercise.InterviewerNotes;
@@ -13,7 +13,7 @@ import onsite.exercise.interview.Rubric;
 ///
 /// @param round the round shown: the latest one started, unless another was chosen; empty before the first
 public record InterviewerView(
-        LoopState loop, boolean candidateThere, List<String> style, List<Tab> rounds, Optional<Round> round) {
+        InterviewLoopState loop, boolean candidateThere, List<String> style, List<Tab> rounds, Optional<Round> round) {
 
     /// The tab of a round that has started.
     ///
@@ -35,7 +35,7 @@ public record InterviewerView(
     /// @param asks Markdown
     /// @param code for the candidate to read; may be empty
     public record Script(
-            RoundItem item,
+            RoundExerciseState item,
             String type,
             String name,
             String asks,
@@ -46,7 +46,7 @@ public record InterviewerView(
         public List<String> typed() {
             return item.asked().stream()
                     .filter(it -> it.index().isEmpty())
-                    .map(RoundItem.Asked::text)
+                    .map(RoundExerciseState.Asked::text)
                     .toList();
         }
     }

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.store.Member;
-import onsite.app.store.RoundLink;
+import onsite.app.store.RoundInviteLink;
 import onsite.app.store.SessionId;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
@@ -35,18 +35,18 @@ record InvitePages(SharedRoundAccess rounds) implements Routes {
     }
 
     private void form(Context context) {
-        List<RoundLink> links = rounds.links().of(rounds.app().people().apply(context), LISTED);
+        List<RoundInviteLink> links = rounds.links().of(rounds.app().people().apply(context), LISTED);
         Optional<Problem> problem = problem(context.queryParam("problem"));
         var view = new SharedRoundView.New(
-                links.stream().map(RoundLink::hostName).findFirst().orElseGet(() -> memberName(context)),
+                links.stream().map(RoundInviteLink::hostName).findFirst().orElseGet(() -> memberName(context)),
                 problem.map(it -> it.slug().text()).orElse(""),
                 problem.map(Problem::name).orElse(""),
                 links.stream().map(link -> past(rounds.read(link, true))).toList());
         rounds.app().show(context, "mock/shared-new", "Practice with a friend", PageLayout.Section.MOCK, view);
     }
 
-    private MocksView.Past past(SharedRound shared) {
-        return new MocksView.Past(
+    private MockHomeView.Past past(SharedRound shared) {
+        return new MockHomeView.Past(
                 shared.address(),
                 shared.other().isEmpty() ? "Nobody has joined" : shared.title(),
                 shared.round().plan().name(),

@@ -11,7 +11,7 @@ import io.javalin.websocket.WsMessageContext;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.mock.LiveRooms.Side;
+import onsite.app.mock.RoomPresenceRegistry.Side;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.DraftKey;
 import onsite.app.store.SessionId;
@@ -90,7 +90,7 @@ public record LiveSocketRoutes(MockContext mocks) implements Routes {
                 .flatMap(sessions::latest)
                 .flatMap(round -> sessions.codes(round.id()).stream()
                         .findFirst()
-                        .map(draft -> LiveRooms.code(
+                        .map(draft -> RoomPresenceRegistry.code(
                                 round.plan().number(),
                                 ((DraftKey.OfRound) draft.editor()).item(),
                                 draft.editor().language().id(),
@@ -121,7 +121,8 @@ public record LiveSocketRoutes(MockContext mocks) implements Routes {
             mocks.live()
                     .typed(
                             seat.loop(),
-                            LiveRooms.code(seat.round(), item, language.get().id(), text));
+                            RoomPresenceRegistry.code(
+                                    seat.round(), item, language.get().id(), text));
         }
     }
 }

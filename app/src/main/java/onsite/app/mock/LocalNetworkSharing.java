@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import onsite.app.store.SessionId;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.RequestGuard;
-import onsite.app.web.Site;
+import onsite.app.web.RouteTable;
 import onsite.app.web.WebServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +71,7 @@ public final class LocalNetworkSharing implements AutoCloseable {
     ///
     /// @param port the first to try. It's the same after a restart, so that the friend's page can reconnect
     /// @param due whether it's time to close
-    synchronized void open(SessionId round, String address, int port, Site site, BooleanSupplier due) {
+    synchronized void open(SessionId round, String address, int port, RouteTable site, BooleanSupplier due) {
         if (choices().stream().noneMatch(choice -> choice.address().equals(address))) {
             throw new HttpErrorException(
                     422,
@@ -85,7 +85,7 @@ public final class LocalNetworkSharing implements AutoCloseable {
         }
     }
 
-    private static WebServer listen(String address, int first, Site site) {
+    private static WebServer listen(String address, int first, RouteTable site) {
         for (int port = first; port < Math.min(first + PORTS_TRIED, 1 << 16); port++) {
             var guard = new RequestGuard(new SecureRandom(), Optional.of(URI.create("http://" + address + ":" + port)));
             try {

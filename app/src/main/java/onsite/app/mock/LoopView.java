@@ -2,8 +2,8 @@ package onsite.app.mock;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.practice.NextStep;
-import onsite.app.rounds.LoopState;
+import onsite.app.practice.Recommendation;
+import onsite.app.rounds.InterviewLoopState;
 import onsite.exercise.interview.Question;
 
 /// The view model of a mock interview loop: its rounds and its result.
@@ -15,7 +15,7 @@ import onsite.exercise.interview.Question;
 /// @param step the recommendation once it's over
 /// @param withoutStory questions that none of the candidate's stories fits
 public record LoopView(
-        LoopState loop,
+        InterviewLoopState loop,
         String length,
         String link,
         boolean interviewerThere,
@@ -23,7 +23,7 @@ public record LoopView(
         List<Round> rounds,
         List<String> reasons,
         String friend,
-        Optional<NextStep> step,
+        Optional<Recommendation> step,
         List<Question> withoutStory,
         List<String> tips) {
 

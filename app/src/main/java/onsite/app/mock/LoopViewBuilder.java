@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.rounds.LoopState;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.InterviewLoopState;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.coach.mock.HiringDecision;
@@ -20,8 +20,8 @@ import onsite.exercise.interview.Round;
 import onsite.exercise.text.HumanFormat;
 
 /// Builds the [LoopView] of a loop. A round's result stays hidden until the candidate has guessed it.
-record LoopViewBuilder(MockUserContext mock, LoopState loop, List<RoundState> begun) {
-    static LoopViewBuilder of(MockUserContext mock, LoopState loop) {
+record LoopViewBuilder(MockUserContext mock, InterviewLoopState loop, List<RoundState> begun) {
+    static LoopViewBuilder of(MockUserContext mock, InterviewLoopState loop) {
         return new LoopViewBuilder(mock, loop, mock.sessions().rounds(loop));
     }
 
@@ -45,7 +45,7 @@ record LoopViewBuilder(MockUserContext mock, LoopState loop, List<RoundState> be
                 loop,
                 HumanFormat.minutes(loop.loop().duration().toMinutes()),
                 site + "/interviewer/" + loop.link(),
-                mock.mocks().live().has(loop.id(), LiveRooms.Side.INTERVIEWER),
+                mock.mocks().live().has(loop.id(), RoomPresenceRegistry.Side.INTERVIEWER),
                 state(),
                 rounds,
                 decision().map(HiringDecision::reasons).orElse(List.of()),
@@ -179,7 +179,7 @@ record LoopViewBuilder(MockUserContext mock, LoopState loop, List<RoundState> be
                 result.vote().filter(Grade::isForHiring).isPresent());
     }
 
-    private Optional<String> verdict(RoundItem item) {
+    private Optional<String> verdict(RoundExerciseState item) {
         return item.submissions().reversed().stream()
                 .flatMap(sent -> mock.sessions().scores().judgement(sent.id()).stream())
                 .findFirst()

@@ -2,9 +2,9 @@ package onsite.app.mock;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
-import onsite.app.rounds.RoundItem;
-import onsite.app.rounds.RoundItem.Intent;
-import onsite.coach.mock.ApproachAnalysis;
+import onsite.app.rounds.RoundExerciseState;
+import onsite.app.rounds.RoundExerciseState.Intent;
+import onsite.coach.mock.ApproachKeywordAnalysis;
 
 /// Classifies the candidate's message, such as a question or an answer, by its wording and the state of the interview.
 final class MessageIntentClassifier {
@@ -22,7 +22,7 @@ final class MessageIntentClassifier {
     private MessageIntentClassifier() {}
 
     /// @param accepted whether the candidate's code has been accepted
-    static Intent of(String typed, RoundItem item, boolean accepted) {
+    static Intent of(String typed, RoundExerciseState item, boolean accepted) {
         String text = plain(typed);
         boolean asks = ASKS.matcher(text).find();
         if (accepted) {
@@ -44,13 +44,13 @@ final class MessageIntentClassifier {
             return Intent.DIAGNOSIS;
         }
         // A few words, such as "max size", are a question without its question mark.
-        var words = new ApproachAnalysis(text);
+        var words = new ApproachKeywordAnalysis(text);
         boolean says = words.isSentence() || words.time().isPresent();
         return says && !item.approaches().isEmpty() ? Intent.REMARK : Intent.QUESTION;
     }
 
     /// Whether the candidate says yes to the hint that the interviewer just offered.
-    static boolean takesHint(String typed, RoundItem item) {
+    static boolean takesHint(String typed, RoundExerciseState item) {
         return YES.matcher(plain(typed)).matches()
                 && item.asked().reversed().stream()
                         .limit(1)

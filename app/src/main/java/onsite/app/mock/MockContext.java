@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
 import onsite.app.store.SubmissionId;
@@ -21,7 +21,10 @@ import onsite.exercise.interview.Rubric;
 ///
 /// @param available whether code in a language can run here
 public record MockContext(
-        AppContext app, PerPersonCache<MockSessionService> sessions, LiveRooms live, Predicate<Language> available) {
+        AppContext app,
+        PerPersonCache<MockSessionService> sessions,
+        RoomPresenceRegistry live,
+        Predicate<Language> available) {
 
     MockUserContext user(Context context) {
         return user(app.user(context));
@@ -44,7 +47,7 @@ public record MockContext(
         return Optional.ofNullable(app.interview().frames().get(type));
     }
 
-    List<RoundOutline.Stage> stages(RoundItem item) {
+    List<RoundOutline.Stage> stages(RoundExerciseState item) {
         return outline(item.plan().type()).map(RoundOutline::stages).orElse(List.of());
     }
 

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import onsite.app.rounds.LoopState;
+import onsite.app.rounds.InterviewLoopState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.SessionId;
@@ -44,11 +44,11 @@ public record MockPages(MockContext mocks) implements Routes {
 
     private void list(Context context) {
         MockUserContext mock = mocks.user(context);
-        List<MocksView.Past> past = new ArrayList<>();
-        Optional<MocksView.Past> open = Optional.empty();
-        for (LoopState loop : mock.sessions().loops(LOOPS)) {
+        List<MockHomeView.Past> past = new ArrayList<>();
+        Optional<MockHomeView.Past> open = Optional.empty();
+        for (InterviewLoopState loop : mock.sessions().loops(LOOPS)) {
             var builder = LoopViewBuilder.of(mock, loop);
-            past.add(new MocksView.Past(
+            past.add(new MockHomeView.Past(
                     "/mocks/" + loop.id(),
                     loop.company(),
                     loop.loop().level().label(),
@@ -60,9 +60,9 @@ public record MockPages(MockContext mocks) implements Routes {
         }
         mock.sessions().singles(SINGLES).forEach(each -> past.add(past(mock, each)));
         past.sort(Comparator.comparing(
-                        (MocksView.Past each) -> Instant.parse(each.at().iso()))
+                        (MockHomeView.Past each) -> Instant.parse(each.at().iso()))
                 .reversed());
-        var view = new MocksView(
+        var view = new MockHomeView(
                 open,
                 mock.draws().company().map(this::company),
                 mock.draws().level().id(),
@@ -75,8 +75,8 @@ public record MockPages(MockContext mocks) implements Routes {
         mocks.app().show(context, "mock/mocks", "Mock interviews", PageLayout.Section.MOCK, view);
     }
 
-    static MocksView.Past past(MockUserContext mock, RoundState round) {
-        return new MocksView.Past(
+    static MockHomeView.Past past(MockUserContext mock, RoundState round) {
+        return new MockHomeView.Past(
                 round.address(),
                 round.current().map(mock::name).orElse(round.plan().name()),
                 round.plan().name(),
@@ -89,7 +89,7 @@ public record MockPages(MockContext mocks) implements Routes {
     /// Starts a timed round with one exercise.
     private void single(Context context) {
         MockUserContext mock = mocks.user(context);
-        RoundPlan plan = mock.draws().single(SessionForms.text(context, "type"));
+        RoundPlan plan = mock.draws().single(MockFormFields.text(context, "type"));
         enter(mock, context, mock.sessions().begin(plan));
     }
 
@@ -104,19 +104,19 @@ public record MockPages(MockContext mocks) implements Routes {
                         () -> context.redirect("/interview/session/" + id, HttpStatus.SEE_OTHER));
     }
 
-    private MocksView.CompanyView company(Company company) {
-        return new MocksView.CompanyView(
+    private MockHomeView.CompanyView company(Company company) {
+        return new MockHomeView.CompanyView(
                 company,
                 company.rounds().stream().map(MockPages::round).toList(),
                 company.typical().problems().stream()
                         .sorted()
                         .flatMap(slug -> mocks.app().catalog().problem(slug).stream())
-                        .map(p -> new MocksView.Link("/problems/" + p.slug(), p.name()))
+                        .map(p -> new MockHomeView.Link("/problems/" + p.slug(), p.name()))
                         .toList(),
                 new LoopRequest(company, Level.SENIOR, false, 0).rounds().size());
     }
 
-    private static MocksView.RoundLine round(Round round) {
+    private static MockHomeView.RoundLine round(Round round) {
         List<String> about = new ArrayList<>();
         about.add(LoopViewBuilder.phase(round));
         round.also().stream()
@@ -124,20 +124,20 @@ public record MockPages(MockContext mocks) implements Routes {
                 .forEach(type -> about.add("plus one " + type.label().toLowerCase(Locale.ROOT) + " question"));
         about.add(round.onlyFor().map(roles -> "only for " + roles).orElse(""));
         about.add(round.hasVeto() ? "can veto" : "");
-        return new MocksView.RoundLine(
+        return new MockHomeView.RoundLine(
                 round, about.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", ")));
     }
 
     private void start(Context context) {
         MockUserContext mock = mocks.user(context);
         InterviewContent content = mocks.app().interview();
-        String name = SessionForms.text(context, "company");
+        String name = MockFormFields.text(context, "company");
         Company company = (Slug.isSlug(name) ? content.company(new Slug(name)) : Optional.<Company>empty())
                 .orElseThrow(() -> new HttpErrorException(
                         422,
                         "Unknown company",
                         "Onsite doesn't know this company. The Mock page lists all companies."));
-        Level level = Level.of(SessionForms.text(context, "level"))
+        Level level = Level.of(MockFormFields.text(context, "level"))
                 .orElseThrow(() -> new HttpErrorException(422, "Unknown level", "Choose junior, senior or staff."));
         var request = new LoopRequest(company, level, context.formParam("optional") != null, seed(context));
         List<RoundType> unrated = request.rounds().stream()
@@ -153,7 +153,7 @@ public record MockPages(MockContext mocks) implements Routes {
     }
 
     private static long seed(Context context) {
-        String text = SessionForms.text(context, "seed");
+        String text = MockFormFields.text(context, "seed");
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
@@ -166,14 +166,14 @@ public record MockPages(MockContext mocks) implements Routes {
 
     private void loop(Context context) {
         MockUserContext mock = mocks.user(context);
-        LoopState loop = mock.loop(context);
+        InterviewLoopState loop = mock.loop(context);
         LoopView view = LoopViewBuilder.of(mock, loop).view(RequestIdentity.link(context, ""));
         mocks.app().show(context, "mock/mock", "Mock loop: " + loop.company(), PageLayout.Section.MOCK, view);
     }
 
     private void begin(Context context) {
         MockUserContext mock = mocks.user(context);
-        LoopState loop = mock.loop(context);
+        InterviewLoopState loop = mock.loop(context);
         int rounds = loop.loop().rounds().size();
         String text = context.pathParam("number");
         int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
@@ -197,7 +197,7 @@ public record MockPages(MockContext mocks) implements Routes {
                         : mock.sessions().repeat(loop, anew(mock, loop, number)));
     }
 
-    private static MockLoop.LoopRound anew(MockUserContext mock, LoopState loop, int number) {
+    private static MockLoop.LoopRound anew(MockUserContext mock, InterviewLoopState loop, int number) {
         List<RoundState> begun = new ArrayList<>(mock.sessions().rounds(loop));
         begun.addAll(mock.sessions().replaced(loop));
         return mock.draws().again(loop.loop(), number, begun);

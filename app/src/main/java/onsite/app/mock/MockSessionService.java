@@ -8,21 +8,21 @@ import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import onsite.app.rounds.LoopPlan;
-import onsite.app.rounds.LoopState;
+import onsite.app.rounds.InterviewLoopPlan;
+import onsite.app.rounds.InterviewLoopState;
 import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.MockEventCodec;
 import onsite.app.rounds.MockRoundLinker;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundScorer;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Draft;
 import onsite.app.store.DraftKey;
 import onsite.app.store.Journal;
+import onsite.app.store.MockEventLog;
+import onsite.app.store.MockEventLog.Kind;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
-import onsite.app.store.SessionLog.Kind;
 import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.MockLoop;
 import onsite.coach.mock.RoundResult;
@@ -32,7 +32,7 @@ import onsite.exercise.interview.RoundType;
 public final class MockSessionService {
     private final Journal journal;
     private final RoundScorer scores;
-    private final SessionLog log;
+    private final MockEventLog log;
     private final Clock clock;
     private final RandomGenerator random;
     private final Function<RoundType, OptionalDouble> foreseen;
@@ -62,16 +62,16 @@ public final class MockSessionService {
     }
 
     /// The latest attempt at a round of a loop.
-    Optional<RoundState> round(LoopState loop, int number) {
+    Optional<RoundState> round(InterviewLoopState loop, int number) {
         return Optional.ofNullable(loop.rounds().get(number)).flatMap(this::round);
     }
 
-    public Optional<LoopState> loop(SessionId id) {
-        return LoopState.of(log.of(id));
+    public Optional<InterviewLoopState> loop(SessionId id) {
+        return InterviewLoopState.of(log.of(id));
     }
 
     /// The loop that an interviewer's link points to.
-    public Optional<LoopState> behind(SessionId link) {
+    public Optional<InterviewLoopState> behind(SessionId link) {
         return log.of(link).stream()
                 .filter(event -> event.kind() == Kind.LINK)
                 .findFirst()
@@ -80,7 +80,7 @@ public final class MockSessionService {
     }
 
     /// A loop's started rounds, in order.
-    public List<RoundState> rounds(LoopState loop) {
+    public List<RoundState> rounds(InterviewLoopState loop) {
         return loop.rounds().keySet().stream()
                 .sorted()
                 .flatMap(number ->
@@ -89,12 +89,12 @@ public final class MockSessionService {
     }
 
     /// The earlier attempts at a loop's rounds, oldest first.
-    List<RoundState> replaced(LoopState loop) {
+    List<RoundState> replaced(InterviewLoopState loop) {
         return loop.replaced().stream().flatMap(id -> round(id).stream()).toList();
     }
 
     /// The most recently started round.
-    public Optional<RoundState> latest(LoopState loop) {
+    public Optional<RoundState> latest(InterviewLoopState loop) {
         return rounds(loop).stream().max(Comparator.comparing(RoundState::startedAt));
     }
 
@@ -107,10 +107,10 @@ public final class MockSessionService {
                 .toList();
     }
 
-    public List<LoopState> loops(int limit) {
+    public List<InterviewLoopState> loops(int limit) {
         return log.startingWith(Kind.LOOP).reversed().stream()
                 .limit(limit)
-                .flatMap(events -> LoopState.of(events).stream())
+                .flatMap(events -> InterviewLoopState.of(events).stream())
                 .toList();
     }
 
@@ -124,13 +124,13 @@ public final class MockSessionService {
     public SessionId begin(MockLoop loop, String name) {
         SessionId id = SessionId.next(random);
         SessionId link = SessionId.next(random);
-        append(id, LoopPlan.of(loop, name, link));
+        append(id, InterviewLoopPlan.of(loop, name, link));
         append(link, new MockEvent.Link(id));
         return id;
     }
 
     /// Starts a round of a loop, or returns it if it has already started.
-    public SessionId begin(LoopState loop, int number) {
+    public SessionId begin(InterviewLoopState loop, int number) {
         SessionId there = loop.rounds().get(number);
         if (there != null) {
             return there;
@@ -138,7 +138,7 @@ public final class MockSessionService {
         return begin(loop, loop.loop().rounds().get(number - 1), false);
     }
 
-    private SessionId begin(LoopState loop, MockLoop.LoopRound round, boolean again) {
+    private SessionId begin(InterviewLoopState loop, MockLoop.LoopRound round, boolean again) {
         int number = round.number();
         SessionId id = begin(RoundPlan.of(loop.id(), round));
         append(loop.id(), new MockEvent.Begun(number, id, again));
@@ -161,7 +161,7 @@ public final class MockSessionService {
     }
 
     /// The latest accepted submission.
-    Optional<Attempt> accepted(RoundItem item) {
+    Optional<Attempt> accepted(RoundExerciseState item) {
         return scores.attempts(item).reversed().stream()
                 .filter(Attempt::accepted)
                 .findFirst();
@@ -170,7 +170,7 @@ public final class MockSessionService {
     /// Starts a round of a loop again if it ended without a vote.
     ///
     /// @param anew the round with other exercises
-    public SessionId repeat(LoopState loop, MockLoop.LoopRound anew) {
+    public SessionId repeat(InterviewLoopState loop, MockLoop.LoopRound anew) {
         int number = anew.number();
         Optional<RoundState> before = round(loop, number)
                 .filter(round -> round.ended() && result(round).vote().isEmpty());
@@ -196,7 +196,7 @@ public final class MockSessionService {
         return journal.drafts().of(round);
     }
 
-    List<Draft> codes(RoundState round, RoundItem item) {
+    List<Draft> codes(RoundState round, RoundExerciseState item) {
         return codes(round.id()).stream()
                 .filter(draft -> draft.editor() instanceof DraftKey.OfRound editor && editor.item() == item.index())
                 .toList();

@@ -7,10 +7,10 @@ import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.rounds.LoopState;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.InterviewLoopState;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SessionId;
 import onsite.app.web.HttpErrorException;
 import onsite.exercise.Exercise;
@@ -30,19 +30,19 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     StoryMatcher stories() {
-        return new StoryMatcher(this, user.journal().entries(EntryKind.STORY));
+        return new StoryMatcher(this, user.journal().entries(JournalEntryKind.STORY));
     }
 
     RoundState round(Context context) {
         return find(context, sessions::round);
     }
 
-    LoopState loop(Context context) {
+    InterviewLoopState loop(Context context) {
         return find(context, sessions::loop);
     }
 
     /// The loop that an interviewer's link points to.
-    LoopState behind(Context context) {
+    InterviewLoopState behind(Context context) {
         return find(context, sessions::behind);
     }
 
@@ -58,7 +58,7 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     boolean hasInterviewer(RoundState round) {
         return round.plan()
                 .loop()
-                .filter(id -> mocks.live().has(id, LiveRooms.Side.INTERVIEWER))
+                .filter(id -> mocks.live().has(id, RoomPresenceRegistry.Side.INTERVIEWER))
                 .isPresent();
     }
 
@@ -74,32 +74,32 @@ record MockUserContext(MockContext mocks, UserContext user, MockSessionService s
     }
 
     private String level(RoundState round) {
-        Optional<LoopState> loop = round.plan().loop().flatMap(sessions::loop);
+        Optional<InterviewLoopState> loop = round.plan().loop().flatMap(sessions::loop);
         return loop.map(it -> it.loop().level()).orElseGet(draws()::level).id();
     }
 
-    Optional<Exercise> exercise(RoundItem item) {
+    Optional<Exercise> exercise(RoundExerciseState item) {
         return user.practice().exercises().find(item.exercise());
     }
 
-    String name(RoundItem item) {
+    String name(RoundExerciseState item) {
         return exercise(item).map(Exercise::name).orElse(item.exercise().slug().text());
     }
 
     /// Empty if the item isn't a coding problem, or is no longer in the catalog.
-    Optional<Problem> problem(RoundItem item) {
+    Optional<Problem> problem(RoundExerciseState item) {
         return item.isProblem() ? app().catalog().problem(item.exercise().slug()) : Optional.empty();
     }
 
     /// Empty unless the item is in the question bank.
-    Optional<Question> question(RoundItem item) {
+    Optional<Question> question(RoundExerciseState item) {
         return Optional.of(item.exercise())
                 .filter(id -> id.is(ExerciseId.QUESTION))
                 .map(id -> app().interview().questions().questions().get(id.slug()));
     }
 
     /// The interviewer's notes on a problem or a question; empty lists for other exercises.
-    InterviewerNotes notes(RoundItem item) {
+    InterviewerNotes notes(RoundExerciseState item) {
         Optional<Question> question = question(item);
         return problem(item)
                 .map(Problem::interview)

@@ -2,7 +2,7 @@ package onsite.app.mock;
 
 import java.util.Optional;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.exercise.Exercise;
 import onsite.exercise.interview.Question;
 
@@ -11,7 +11,7 @@ import onsite.exercise.interview.Question;
 /// @param address the URL of its own page; empty if it's answered here
 /// @param code for the candidate to read; may be empty
 public record QuestionView(String name, String asks, String address, String code, String notes) {
-    static QuestionView of(MockUserContext mock, RoundItem item) {
+    static QuestionView of(MockUserContext mock, RoundExerciseState item) {
         Optional<Exercise> exercise = mock.exercise(item);
         Optional<Question> question = mock.question(item);
         return new QuestionView(

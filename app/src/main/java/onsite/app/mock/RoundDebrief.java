@@ -3,9 +3,9 @@ package onsite.app.mock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
-import onsite.app.rounds.ResultGuessView;
+import onsite.app.rounds.VoteGuessView;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.coach.session.ScoreRow;
 import onsite.exercise.InterviewerNotes;
@@ -25,7 +25,7 @@ public record RoundDebrief(
         DebriefView debrief,
         String address,
         Optional<String> onward,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         Optional<SubmissionResultView.Evidence> failing,
         String remark,
         List<Part> parts,
@@ -37,7 +37,7 @@ public record RoundDebrief(
     /// The page on which the candidate first guesses the result.
     ///
     /// @param undoMillis how long the candidate can still undo the end of the round
-    public record Guess(ResultGuessView guess, String address, long undoMillis) {}
+    public record Guess(VoteGuessView guess, String address, long undoMillis) {}
 
     /// One exercise of the round.
     ///

@@ -12,9 +12,9 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
 import onsite.app.rounds.DebriefView.Weakest;
-import onsite.app.rounds.ResultGuessView;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
+import onsite.app.rounds.VoteGuessView;
 import onsite.app.submissions.SubmissionResultView;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundVote;
@@ -33,14 +33,14 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
 
     RoundDebrief.Guess guess() {
         return new RoundDebrief.Guess(
-                ResultGuessView.hiring(subject(), round.address() + "/predict"),
+                VoteGuessView.hiring(subject(), round.address() + "/predict"),
                 round.address(),
                 round.undoEndWithin(mock.app().now()).toMillis());
     }
 
     RoundDebrief view() {
         Optional<String> loop = round.plan().loop().map(id -> "/mocks/" + id);
-        Optional<RoundItem> worst = worst();
+        Optional<RoundExerciseState> worst = worst();
         return new RoundDebrief(
                 new DebriefView(
                         subject(),
@@ -121,7 +121,7 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
     /// The score table: the measured results, and the interviewer's grades.
     List<ScoreRow> rows() {
         List<ScoreRow> rows = new ArrayList<>();
-        for (RoundItem item : round.items()) {
+        for (RoundExerciseState item : round.items()) {
             Scorecard score = result.scores().get(item.index());
             if (score != null && round.items().size() == 1) {
                 rows.addAll(rows(score));
@@ -154,12 +154,12 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
                 .toList();
     }
 
-    private ScoreRow summary(RoundItem item, Scorecard score, String name) {
+    private ScoreRow summary(RoundExerciseState item, Scorecard score, String name) {
         String value = score.most() == 0 ? "" : score.points() + " of 20";
         return new ScoreRow(name, 0, 0, value, mock.name(item) + ": " + String.join(" ", score.headline()));
     }
 
-    private ScoreRow unmeasured(RoundItem item, String name) {
+    private ScoreRow unmeasured(RoundExerciseState item, String name) {
         int words = item.wordsOfNotes();
         String notes = words == 0 ? "You took no notes." : "Your notes have " + HumanFormat.count(words, "word") + ".";
         boolean reached = item.index() == round.item() || !item.millisByStage().isEmpty();
@@ -168,17 +168,17 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
                 : new ScoreRow(name, 0, 0, "", "You didn't get to it.");
     }
 
-    private Optional<RoundItem> worst() {
+    private Optional<RoundExerciseState> worst() {
         return round.items().stream()
                 .filter(item -> result.scores().containsKey(item.index()))
                 .min(Comparator.comparingInt(item -> score(item).points()));
     }
 
-    private Scorecard score(RoundItem item) {
+    private Scorecard score(RoundExerciseState item) {
         return Objects.requireNonNull(result.scores().get(item.index()));
     }
 
-    private Optional<Weakest> weakest(RoundItem item) {
+    private Optional<Weakest> weakest(RoundExerciseState item) {
         String about = round.items().size() == 1 ? "" : mock.name(item) + ": ";
         Scorecard score = score(item);
         boolean untried =
@@ -193,7 +193,7 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
     }
 
     /// The input of the submission that the weakest moment is about, if its answer was wrong.
-    private Optional<SubmissionResultView.Evidence> failing(RoundItem item) {
+    private Optional<SubmissionResultView.Evidence> failing(RoundExerciseState item) {
         Scorecard score = score(item);
         return item.submissions().stream()
                 .filter(sent -> score.weakest()
@@ -211,11 +211,11 @@ record RoundDebriefBuilder(MockUserContext mock, RoundState round, RoundResult r
 
     private List<Link> links() {
         List<Link> links = new ArrayList<>();
-        for (RoundItem item : round.items()) {
+        for (RoundExerciseState item : round.items()) {
             String address = item.room().isEmpty() ? ExerciseRegistry.address(item.exercise()) : item.room();
             String name = mock.name(item);
             links.add(new Link(name.length() > 40 ? "Question " + (item.index() + 1) : name, address, ""));
-            for (RoundItem.Sent sent : item.submissions()) {
+            for (RoundExerciseState.Sent sent : item.submissions()) {
                 links.add(new Link(
                         "Your code at " + HumanFormat.clock(item.at(sent.seq())),
                         "/submissions/" + sent.id().text(),

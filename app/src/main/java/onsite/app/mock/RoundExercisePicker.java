@@ -14,8 +14,8 @@ import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.EntryKind;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.HttpErrorException;
 import onsite.catalog.interview.InterviewContent;
 import onsite.coach.mock.LoopRequest;
@@ -39,18 +39,18 @@ record RoundExercisePicker(InterviewContent content, UserContext user, RandomGen
     private static final Slug USUAL = new Slug("google");
 
     Optional<Company> company() {
-        return target().flatMap(StoredTarget::company)
+        return target().flatMap(StoredInterviewTarget::company)
                 .or(() -> Optional.of(USUAL))
                 .flatMap(content::company)
                 .or(() -> content.companies().values().stream().findFirst());
     }
 
     Level level() {
-        return target().map(StoredTarget::level).orElse(Level.SENIOR);
+        return target().map(StoredInterviewTarget::level).orElse(Level.SENIOR);
     }
 
-    private Optional<StoredTarget> target() {
-        return user.journal().entries(EntryKind.TARGET).only();
+    private Optional<StoredInterviewTarget> target() {
+        return user.journal().entries(JournalEntryKind.TARGET).only();
     }
 
     MockLoop loop(LoopRequest request) {

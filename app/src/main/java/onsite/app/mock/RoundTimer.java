@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.text.HumanFormat;
@@ -41,7 +41,7 @@ public record RoundTimer(RoundState round, List<RoundOutline.Stage> stages, Inst
 
     /// The current stage's index; it may be past the last one in a damaged round.
     public int index() {
-        return round.current().map(RoundItem::stage).orElse(0);
+        return round.current().map(RoundExerciseState::stage).orElse(0);
     }
 
     public Optional<RoundOutline.Stage> stage() {

@@ -16,7 +16,7 @@ import onsite.app.web.Templates;
 import onsite.design.DiagramEditor;
 import onsite.design.DiagramShapes;
 import onsite.design.PaletteComponent;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Stateless routes for a system design round's diagram, which is a shared text. They render the text, or return it as
 /// edited by a click, for the browser to apply.
@@ -79,7 +79,7 @@ public record SharedDiagramRoutes(Templates templates, Function<Context, ?> seat
     }
 
     private static String added(Context context, String text) {
-        PaletteComponent part = Identified.of(PaletteComponent.class, FormParams.field(context, "part"))
+        PaletteComponent part = KebabCaseEnum.of(PaletteComponent.class, FormParams.field(context, "part"))
                 .orElseThrow(SharedDiagramRoutes::noSuchPart);
         Optional<String> caller =
                 Optional.of(FormParams.field(context, "from")).filter(DiagramShapes.names(text)::contains);

@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.mock.LiveRooms.Side;
-import onsite.app.rounds.RoundItem;
+import onsite.app.mock.RoomPresenceRegistry.Side;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.RoundLink;
+import onsite.app.store.RoundInviteLink;
 import onsite.app.store.SessionId;
 import onsite.app.store.StoredSubmission;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 
 /// The state of a round with a friend, from one participant's point of view.
@@ -19,14 +19,14 @@ import onsite.exercise.Language;
 /// @param round paused at 0:00 until the interviewer starts the clock
 /// @param events the round's event count; 0 until the interviewer starts the clock
 /// @param run the latest code that either of them ran
-record SharedRound(RoundLink link, boolean host, RoundState round, int events, Optional<StoredSubmission> run) {
+record SharedRound(RoundInviteLink link, boolean host, RoundState round, int events, Optional<StoredSubmission> run) {
     static final String HOST = "/together/";
     static final String GUEST = "/r/";
     static final String NOTES = "notes";
     static final String DRAWING = "drawing";
 
     /// Pages reload when the phase changes.
-    enum Phase implements Identified {
+    enum Phase implements KebabCaseEnum {
         INVITED,
         READY,
         RUNNING,
@@ -60,7 +60,7 @@ record SharedRound(RoundLink link, boolean host, RoundState round, int events, O
         return (interviews() ? "Interviewing " : "Interview with ") + other();
     }
 
-    RoundItem item() {
+    RoundExerciseState item() {
         return round.items().getFirst();
     }
 

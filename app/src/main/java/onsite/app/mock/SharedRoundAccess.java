@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.context.AppContext;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
+import onsite.app.store.CollaborativeText;
 import onsite.app.store.Journal;
-import onsite.app.store.RoundLink;
-import onsite.app.store.RoundLinkStore;
+import onsite.app.store.MockEventLog.Event;
+import onsite.app.store.MockEventLog.Kind;
+import onsite.app.store.RoundInviteLink;
+import onsite.app.store.RoundInviteLinkStore;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog.Event;
-import onsite.app.store.SessionLog.Kind;
-import onsite.app.store.SharedText;
 import onsite.app.web.HttpErrorException;
 
 /// Access control for rounds with a friend: who gets in, and in which role. All state is in the database, so any server
@@ -30,12 +30,12 @@ record SharedRoundAccess(MockContext mocks) {
         return mocks.app();
     }
 
-    RoundLinkStore links() {
-        return new RoundLinkStore(app().store());
+    RoundInviteLinkStore links() {
+        return new RoundInviteLinkStore(app().store());
     }
 
-    SharedText text(SessionId round, String name) {
-        return new SharedText(app().store(), round, name);
+    CollaborativeText text(SessionId round, String name) {
+        return new CollaborativeText(app().store(), round, name);
     }
 
     /// The candidate's sessions.
@@ -53,7 +53,7 @@ record SharedRoundAccess(MockContext mocks) {
 
     /// Authorizes the friend who accepted the invitation.
     SharedRound ofGuest(Context context) {
-        RoundLink link = open(context);
+        RoundInviteLink link = open(context);
         if (!link.seats(secret(context))) {
             throw link.isTaken()
                     ? taken(link)
@@ -67,11 +67,11 @@ record SharedRoundAccess(MockContext mocks) {
     }
 
     /// The link in the URL, unless it was withdrawn or has expired.
-    RoundLink open(Context context) {
+    RoundInviteLink open(Context context) {
         return open(find(context).orElseThrow(SharedRoundAccess::unknown));
     }
 
-    private RoundLink open(RoundLink link) {
+    private RoundInviteLink open(RoundInviteLink link) {
         if (link.withdrawn()) {
             throw new HttpErrorException(410, "This link was withdrawn", askAgain(link));
         }
@@ -85,28 +85,28 @@ record SharedRoundAccess(MockContext mocks) {
     ///
     /// @throws HttpErrorException if a friend may no longer see it
     SharedRound again(SharedRound before) {
-        RoundLink link = links().find(before.id()).orElseThrow(SharedRoundAccess::unknown);
+        RoundInviteLink link = links().find(before.id()).orElseThrow(SharedRoundAccess::unknown);
         return read(before.host() ? link : open(link), before.host());
     }
 
-    SharedRound read(RoundLink link, boolean host) {
+    SharedRound read(RoundInviteLink link, boolean host) {
         Journal journal = app().store().journal(link.candidate());
         List<Event> events = journal.sessions().of(link.id());
         RoundState round = RoundState.of(events.isEmpty() ? unbegun(link) : events)
                 .filter(each -> each.items().size() == 1)
                 .orElseThrow(SharedRoundAccess::unknown);
-        RoundItem item = round.items().getFirst();
+        RoundExerciseState item = round.items().getFirst();
         return new SharedRound(
                 link,
                 host,
                 round,
                 events.size(),
                 item.sent()
-                        .max(Comparator.comparingInt(RoundItem.Sent::seq))
+                        .max(Comparator.comparingInt(RoundExerciseState.Sent::seq))
                         .flatMap(sent -> journal.history().find(sent.id())));
     }
 
-    private static List<Event> unbegun(RoundLink link) {
+    private static List<Event> unbegun(RoundInviteLink link) {
         try {
             JsonNode plan = JSON.readTree(link.plan());
             return List.of(
@@ -117,22 +117,22 @@ record SharedRoundAccess(MockContext mocks) {
         }
     }
 
-    private Optional<RoundLink> find(Context context) {
+    private Optional<RoundInviteLink> find(Context context) {
         return SessionId.of(context.pathParam("id")).flatMap(links()::find);
     }
 
-    static HttpErrorException taken(RoundLink link) {
+    static HttpErrorException taken(RoundInviteLink link) {
         return new HttpErrorException(
                 403,
                 "This seat is taken",
                 "Somebody has already used this link. If that was you, open it in the same browser. " + askAgain(link));
     }
 
-    static HttpErrorException expired(RoundLink link) {
+    static HttpErrorException expired(RoundInviteLink link) {
         return new HttpErrorException(410, "This link has expired", askAgain(link));
     }
 
-    private static String askAgain(RoundLink link) {
+    private static String askAgain(RoundInviteLink link) {
         return "Ask " + link.hostName() + " for a new link.";
     }
 

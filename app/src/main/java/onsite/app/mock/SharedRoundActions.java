@@ -126,7 +126,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
     }
 
     private void stage(Context context, SharedRound shared) {
-        int stage = SessionForms.number(context, "stage");
+        int stage = MockFormFields.number(context, "stage");
         int stages = rounds.mocks().stages(shared.item()).size();
         if (stage >= stages) {
             throw new HttpErrorException(404, "No such stage", "This round has " + stages + " stages.");
@@ -138,8 +138,8 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
     /// private note by mistake.
     private void show(Context context, SharedRound shared) {
         InterviewerNotes secrets = briefs.of(shared).secrets();
-        int index = SessionForms.number(context, "index");
-        String what = SessionForms.text(context, "what");
+        int index = MockFormFields.number(context, "index");
+        String what = MockFormFields.text(context, "what");
         List<String> texts = switch (what) {
             case "hint" -> secrets.hints();
             case "answer" ->
@@ -196,14 +196,14 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
             throw new HttpErrorException(409, "Still running", "Wait for the result of the last run.");
         }
         Problem problem = briefs.of(shared).problem().orElseThrow();
-        String input = SessionForms.text(context, "input");
+        String input = MockFormFields.text(context, "input");
         boolean all = FormParams.field(context, "scope").equals("all");
         TestScope scope = all
                 ? new TestScope.All()
                 : input.isEmpty()
                         ? new TestScope.Samples()
                         : new TestScope.Custom(rounds.app().inputCheck().inputs(problem, input, INPUTS_MAX));
-        Submission code = SessionForms.submission(shared.item(), language, text(shared, language.id()));
+        Submission code = MockFormFields.submission(shared.item(), language, text(shared, language.id()));
         SubmissionId id = rounds.app().submissions().submit(shared.link().candidate(), code, scope);
         add(shared, all ? new MockEvent.Submitted(ITEM, Optional.of(id)) : new MockEvent.Run(ITEM, Optional.of(id)));
         rounds.mocks().onVerdict(id, () -> rounds.mocks().live().changed(shared.id()));
@@ -247,7 +247,7 @@ record SharedRoundActions(SharedRoundAccess rounds, InterviewerBriefs briefs, Fu
 
     private void grade(Context context, SharedRound shared) {
         requireRoom(shared);
-        MockEvent grades = SessionForms.interviewerGrades(context, rounds.mocks(), shared.round());
+        MockEvent grades = MockFormFields.interviewerGrades(context, rounds.mocks(), shared.round());
         rounds.app().store().inTransaction(() -> {
             add(shared, grades);
             rounds.links().shareNotes(shared.id(), context.formParam("share") != null);

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.app.context.AppContext;
 import onsite.app.mock.SharedRound.Phase;
-import onsite.app.store.RoundLink;
+import onsite.app.store.RoundInviteLink;
 import onsite.app.store.SessionId;
 import onsite.app.web.AssetPages;
 import onsite.app.web.FormParams;
@@ -24,8 +24,8 @@ import onsite.app.web.PageLayout;
 import onsite.app.web.ProblemDetail;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
+import onsite.app.web.RouteTable;
 import onsite.app.web.Routes;
-import onsite.app.web.Site;
 
 /// Routes for a round with a friend. The host, who sent the link, is at `/together/ID`, and the friend at `/r/ID`,
 /// without an account. Either can be the interviewer, so both paths have the same routes.
@@ -102,7 +102,7 @@ public final class SharedRoundPages implements Routes {
 
     /// Has no side effects, because chat apps fetch links to preview them.
     private void visit(Context context) {
-        RoundLink link = rounds.open(context);
+        RoundInviteLink link = rounds.open(context);
         if (link.isTaken()) {
             show(context, rounds.ofGuest(context));
             return;
@@ -119,7 +119,7 @@ public final class SharedRoundPages implements Routes {
     }
 
     private void sit(Context context) {
-        RoundLink link = rounds.open(context);
+        RoundInviteLink link = rounds.open(context);
         String address = SharedRound.GUEST + link.id();
         if (!link.seats(SharedRoundAccess.secret(context))) {
             String secret = SessionId.of(FormParams.field(context, "secret"))
@@ -165,7 +165,7 @@ public final class SharedRoundPages implements Routes {
     }
 
     private SharedRoundView.Access access(Context context, SharedRound shared) {
-        RoundLink link = shared.link();
+        RoundInviteLink link = shared.link();
         Instant until = link.isTaken() ? link.keptUntil() : link.invitesUntil();
         boolean works = shared.host() && !link.withdrawn() && app.now().isBefore(until);
         boolean home = works && !RequestIdentity.of(context).inGroup();
@@ -204,7 +204,7 @@ public final class SharedRoundPages implements Routes {
                     shared.id(),
                     address,
                     context.port() + 1,
-                    new Site(List.of(friend, new AssetPages(app.templates()::assets)), this::refuse),
+                    new RouteTable(List.of(friend, new AssetPages(app.templates()::assets)), this::refuse),
                     () -> isDue(shared, opened));
         }
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);

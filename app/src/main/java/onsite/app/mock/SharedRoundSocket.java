@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import onsite.app.store.SharedText.Edit;
+import onsite.app.store.CollaborativeText.Edit;
 import onsite.app.store.TextChangeSet;
 import onsite.app.web.HttpErrorException;
 import org.eclipse.jetty.websocket.api.Callback;
@@ -48,7 +48,7 @@ final class SharedRoundSocket {
     private static final int SERVER_ERROR = 1011;
 
     private final SharedRoundAccess rounds;
-    private final LiveRooms rooms;
+    private final RoomPresenceRegistry rooms;
     private final WsContext browser;
     private final BlockingQueue<String> news = new LinkedBlockingQueue<>(NEWS_MAX);
 
@@ -93,7 +93,7 @@ final class SharedRoundSocket {
                         SharedRoundSocket line = lines.remove(context.sessionId());
                         if (line != null) {
                             line.closed = true;
-                            line.note(LiveRooms.CHANGED); // wakes its thread
+                            line.note(RoomPresenceRegistry.CHANGED); // wakes its thread
                         }
                     });
                 },
@@ -112,7 +112,7 @@ final class SharedRoundSocket {
             while (!closed) {
                 long wait = beatNanos - System.nanoTime();
                 String message = wait > 0 ? news.poll(wait, TimeUnit.NANOSECONDS) : null;
-                if (message == null || message.equals(LiveRooms.CHANGED)) {
+                if (message == null || message.equals(RoomPresenceRegistry.CHANGED)) {
                     beatNanos = System.nanoTime() + BEAT.toNanos();
                     guarded(this::beat);
                 } else {
@@ -133,7 +133,9 @@ final class SharedRoundSocket {
                 step.run();
             }
         } catch (HttpErrorException | IllegalArgumentException e) {
-            send(LiveRooms.message("refused").put("why", e.getMessage()).toString());
+            send(RoomPresenceRegistry.message("refused")
+                    .put("why", e.getMessage())
+                    .toString());
             close(POLICY_VIOLATION, "refused");
         } catch (RuntimeException e) {
             log.debug("a round's connection failed", e);
@@ -158,7 +160,7 @@ final class SharedRoundSocket {
         }
         shared = rounds.again(shared);
         List.copyOf(next.keySet()).forEach(name -> follow(name, false));
-        send(LiveRooms.message("alive").put("stamp", shared.stamp()).toString());
+        send(RoomPresenceRegistry.message("alive").put("stamp", shared.stamp()).toString());
     }
 
     /// Forwards room events, but only for texts that this browser subscribes to.
@@ -182,7 +184,8 @@ final class SharedRoundSocket {
         List<Edit> more = rounds.text(shared.id(), name).since(from);
         next.put(name, from + more.size());
         if (evenNothing || !more.isEmpty()) {
-            ObjectNode message = LiveRooms.message("edits").put("text", name).put("from", from);
+            ObjectNode message =
+                    RoomPresenceRegistry.message("edits").put("text", name).put("from", from);
             ArrayNode edits = message.putArray("edits");
             more.forEach(edit -> edits.addObject()
                     .put("id", edit.id())
@@ -211,7 +214,7 @@ final class SharedRoundSocket {
         } else if (json.has("changes")) {
             add(name, json);
         } else {
-            ObjectNode cursor = LiveRooms.message("cursor").put("text", name);
+            ObjectNode cursor = RoomPresenceRegistry.message("cursor").put("text", name);
             List.of("n", "anchor", "head").forEach(key -> cursor.put(key, whole(json, key)));
             rooms.tell(shared.id(), cursor.put("side", shared.side().id()).toString());
         }
@@ -227,7 +230,8 @@ final class SharedRoundSocket {
         var edit = new Edit(id, shared.side().id(), TextChangeSet.of(json.path("changes")));
         if (rounds.text(shared.id(), name).add(whole(json, "n"), edit)) {
             rooms.tell(
-                    shared.id(), LiveRooms.message("edited").put("text", name).toString());
+                    shared.id(),
+                    RoomPresenceRegistry.message("edited").put("text", name).toString());
         }
     }
 

@@ -43,7 +43,7 @@ public record SharedRoundView(
             String phase,
             String stamp) {
         public boolean interviews() {
-            return side.equals(LiveRooms.Side.INTERVIEWER.id());
+            return side.equals(RoomPresenceRegistry.Side.INTERVIEWER.id());
         }
     }
 
@@ -123,5 +123,5 @@ public record SharedRoundView(
     /// The form for a new link.
     ///
     /// @param problem the slug of the problem that was chosen; may be empty
-    public record New(String name, String problem, String problemName, List<MocksView.Past> past) {}
+    public record New(String name, String problem, String problemName, List<MockHomeView.Past> past) {}
 }

@@ -14,7 +14,7 @@ import onsite.app.drawing.DesignCanvas;
 import onsite.app.mock.InterviewerBriefs.Brief;
 import onsite.app.mock.SharedRoundView.Prompt;
 import onsite.app.mock.SharedRoundView.Shown;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.submissions.ProblemStatement;
 import onsite.app.web.Html;
@@ -79,10 +79,10 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
                 problem.map(CodingViewBuilder::sampleInput).orElse(""));
     }
 
-    private static List<Shown> shown(RoundItem item, InterviewerNotes secrets) {
+    private static List<Shown> shown(RoundExerciseState item, InterviewerNotes secrets) {
         SortedMap<Integer, Shown> shown = new TreeMap<>();
         item.said().forEach(it -> shown.put(it.seq(), new Shown(false, Markdown.render(it.text()))));
-        for (RoundItem.Hint hint : item.hints()) {
+        for (RoundExerciseState.Hint hint : item.hints()) {
             if (hint.index() < secrets.hints().size()) {
                 String text = secrets.hints().get(hint.index());
                 shown.put(hint.seq(), new Shown(true, Markdown.render(text)));
@@ -93,7 +93,7 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
 
     private SharedRoundView.Guide guide(SharedRound shared, Brief brief) {
         RoundState round = shared.round();
-        RoundItem item = shared.item();
+        RoundExerciseState item = shared.item();
         InterviewerNotes secrets = brief.secrets();
         var timer = RoundTimer.of(rounds.mocks(), round);
         return new SharedRoundView.Guide(
@@ -177,11 +177,11 @@ record SharedRoundViewBuilder(SharedRoundAccess rounds, InterviewerBriefs briefs
     /// The interviewer's grades, then the tests, hints and time that Onsite recorded.
     private List<ScoreRow> rows(SharedRound shared) {
         RoundState round = shared.round();
-        RoundItem item = shared.item();
+        RoundExerciseState item = shared.item();
         List<ScoreRow> rows = new ArrayList<>(RoundDebriefBuilder.graded(rounds.mocks(), round));
         if (shared.isCoding()) {
             List<String> runs = new ArrayList<>();
-            for (RoundItem.Sent sent : item.submissions()) {
+            for (RoundExerciseState.Sent sent : item.submissions()) {
                 Optional<Judgement> judgement = rounds.sessions(shared).scores().judgement(sent.id());
                 runs.add(judgement.map(Judgement::label).orElse("No verdict yet") + " at "
                         + HumanFormat.clock(item.at(sent.seq())));

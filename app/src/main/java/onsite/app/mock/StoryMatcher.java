@@ -3,7 +3,7 @@ package onsite.app.mock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
@@ -14,7 +14,7 @@ import onsite.exercise.interview.Question;
 record StoryMatcher(MockUserContext mock, JournalEntries<Story> stories) {
 
     /// A sentence that lists the matching stories; empty if the question doesn't ask for a story.
-    String of(RoundItem item) {
+    String of(RoundExerciseState item) {
         return question(item).map(this::of).orElse("");
     }
 
@@ -27,7 +27,7 @@ record StoryMatcher(MockUserContext mock, JournalEntries<Story> stories) {
                 .toList();
     }
 
-    private Optional<Question> question(RoundItem item) {
+    private Optional<Question> question(RoundExerciseState item) {
         return mock.question(item).filter(Story::isAskedFor);
     }
 

@@ -1,7 +1,7 @@
 @import onsite.app.mock.CodingView
 @import onsite.app.web.Icons
-@import onsite.app.mock.SessionView
-@param SessionView view
+@import onsite.app.mock.RoundInProgressView
+@param RoundInProgressView view
 @param CodingView coding
 <section class="sheet reading" id="problem" tabindex="0" aria-labelledby="problem-title">
   <h2 id="problem-title">${coding.name()}</h2>

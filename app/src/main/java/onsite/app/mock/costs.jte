@@ -1,5 +1,5 @@
 @param onsite.app.mock.CodingView coding
-@param java.util.Optional<onsite.app.rounds.RoundItem.Costs> costs
+@param java.util.Optional<onsite.app.rounds.RoundExerciseState.Costs> costs
 @param String prefix
 @param boolean required
 <div class="row">

@@ -1,8 +1,8 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.web.ExerciseThumbnail
-@import onsite.app.mock.MocksView
+@import onsite.app.mock.MockHomeView
 @param PageLayout chrome
-@param MocksView view
+@param MockHomeView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page beside">
   <h1 class="unseen">Mock interviews</h1>

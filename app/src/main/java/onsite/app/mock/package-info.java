@@ -1,16 +1,16 @@
 /// The pages of mock interviews: a timed round, the interviewer's window, and the debrief.
 ///
-/// In: the candidate's and the interviewer's actions ([SessionActions]), and the candidate's code as it's typed
-/// ([LiveRooms] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
+/// In: the candidate's and the interviewer's actions ([RoundActionRoutes]), and the candidate's code as it's typed
+/// ([RoomPresenceRegistry] sends it to the interviewer's window over a WebSocket). Out: stored events, and pages.
 /// [InterviewConversation] and [InterviewerReplies] script the interviewer, and [RoundDebriefBuilder] describes the
 /// result.
 ///
 /// A friend can conduct a round through a link ([InvitePages], [SharedRoundPages]; see `docs/mock-interviews.md`).
 /// [SharedRoundAccess] controls access, [SharedRoundViewBuilder] decides what each side sees, and [SharedRoundActions]
-/// stores the same events as any round. [SharedRoundSocket] relays both sides' edits. [LiveRoomRelay] syncs rooms
+/// stores the same events as any round. [SharedRoundSocket] relays both sides' edits. [RoomEventRelay] syncs rooms
 /// across several servers, and [LocalNetworkSharing] exposes one round of a single-user server to a friend.
 ///
-/// [ModelInterviewer] adds remarks from the candidate's own language model.
+/// [LlmInterviewer] adds remarks from the candidate's own language model.
 ///
 /// `onsite.app.rounds` computes a round's state and result from its events. `onsite.coach.mock` picks the exercises,
 /// scores a round, and makes the hiring decision.

@@ -1,5 +1,5 @@
-@import onsite.app.mock.SessionView
-@param SessionView view
+@import onsite.app.mock.RoundInProgressView
+@param RoundInProgressView view
 @if(view.coding().isPresent() && !view.round().paused())
 <div class="tabs phone-tabs" role="tablist" aria-label="Parts of the page">
   @template.editor.tab(row = "show", id = "problem", label = "Problem", controls = "problem", first = true)

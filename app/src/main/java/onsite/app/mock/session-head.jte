@@ -1,6 +1,6 @@
 @import onsite.app.web.Icons
-@import onsite.app.mock.SessionView
-@param SessionView view
+@import onsite.app.mock.RoundInProgressView
+@param RoundInProgressView view
 !{var timer = view.timer();}
 <header class="top" id="session-head">
   <h1 class="brand">${Icons.of("circle-check")}<span>${view.title()}</span></h1>

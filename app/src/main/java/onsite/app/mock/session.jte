@@ -1,5 +1,5 @@
 @import onsite.app.web.PageLayout
-@import onsite.app.mock.SessionView
+@import onsite.app.mock.RoundInProgressView
 @param PageLayout chrome
-@param SessionView view
+@param RoundInProgressView view
 @template.web.layout(chrome = chrome, script = "session.js", top = @`@template.mock.session-head(view = view)`, content = @`@template.speaking.bar(chrome = chrome, round = view.round().paused() ? "" : view.round().id().text())@template.mock.room(view = view)`)

@@ -1,7 +1,7 @@
 @import onsite.app.web.Icons
 @import onsite.app.mock.InterviewConversation
-@import onsite.app.mock.SessionView
-@param SessionView view
+@import onsite.app.mock.RoundInProgressView
+@param RoundInProgressView view
 @param InterviewConversation conversation
 <section class="talk" id="talk" aria-label="Interviewer">
   @if(view.round().items().size() > 1)

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 /// that the candidate entered. Thread-safe.
 ///
 /// @param patience the timeout for a whole reply
-public record LanguageModelClient(ModelServer server, Duration patience) {
+public record LanguageModelClient(LlmEndpoint server, Duration patience) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
 

@@ -48,9 +48,9 @@ public final class LanguageModelSettings {
         String seconds = saved.getProperty("seconds", "");
         Duration patience = Duration.ofSeconds(
                 seconds.matches("\\d{1,9}") ? Math.clamp(Integer.parseInt(seconds), 1, SECONDS_MAX) : SECONDS);
-        return ModelServer.address(saved.getProperty("address", ""))
-                .filter(_ -> !model.isBlank() && ModelServer.isKey(key))
-                .map(address -> new LanguageModelClient(new ModelServer(address, model, key), patience));
+        return LlmEndpoint.address(saved.getProperty("address", ""))
+                .filter(_ -> !model.isBlank() && LlmEndpoint.isKey(key))
+                .map(address -> new LanguageModelClient(new LlmEndpoint(address, model, key), patience));
     }
 
     /// The model's name, for pages; empty while it's off.
@@ -58,7 +58,7 @@ public final class LanguageModelSettings {
         return get().map(model -> model.server().model());
     }
 
-    public synchronized void use(ModelServer server) {
+    public synchronized void use(LlmEndpoint server) {
         var saved = new Properties();
         saved.setProperty("address", server.address().toString());
         saved.setProperty("model", server.model());

@@ -1,5 +1,5 @@
 @param onsite.app.web.PageLayout chrome
-@param onsite.app.models.AnswerCommentRoutes.Comment view
+@param onsite.app.models.LlmFeedbackRoutes.Comment view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow">
   <h1>Comments</h1>

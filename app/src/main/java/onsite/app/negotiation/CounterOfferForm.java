@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.career.negotiation.CounterOffer;
+import onsite.career.negotiation.NegotiationSetup;
 import onsite.career.negotiation.OfferTerms;
 import onsite.career.negotiation.PayComponent;
-import onsite.career.negotiation.Setup;
+import onsite.career.offer.CounterOfferRaise;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
-import onsite.career.offer.Raise;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
 import onsite.exercise.text.HumanFormat;
@@ -47,8 +47,8 @@ final class CounterOfferForm {
     /// Empty if any field is invalid.
     Optional<CounterOffer> read() {
         Optional<Money> fixedBonus = form.fixedBonus();
-        Optional<Setup> setup = form.setup(0);
-        OfferTerms offered = setup.map(Setup::opening).orElse(OfferTerms.NOTHING);
+        Optional<NegotiationSetup> setup = form.setup(0);
+        OfferTerms offered = setup.map(NegotiationSetup::opening).orElse(OfferTerms.NOTHING);
         OfferTerms wanted = offered;
         OfferTerms top = offered;
         for (PayComponent part : PayComponent.values()) {
@@ -82,17 +82,17 @@ final class CounterOfferForm {
             return ParseResult.refuse("Ask for at least what they offered.");
         }
         if (part == PayComponent.BASE && base.cents() > 0 && ask.top().compareTo(base.percent(BASE_MAX)) > 0) {
-            Money advised = base.plus(Raise.limit(base, Money.ZERO).base());
+            Money advised = base.plus(CounterOfferRaise.limit(base, Money.ZERO).base());
             return ParseResult.ask(
                     "%s is far above their %s. For that much, ask about a higher level instead. Use %s%% more?"
-                            .formatted(exact(ask.top()), exact(base), Raise.BASE_PERCENT),
+                            .formatted(exact(ask.top()), exact(base), CounterOfferRaise.BASE_PERCENT),
                     ParseResult.Choice.of(exact(advised)));
         }
         return ParseResult.of(ask);
     }
 
     /// The email must not claim a pay cut that isn't one.
-    private void checkCurrentPay(Setup setup) {
+    private void checkCurrentPay(NegotiationSetup setup) {
         Money offer = setup.opening().average();
         if (setup.current().filter(pay -> pay.compareTo(offer) <= 0).isPresent()) {
             form.complain(

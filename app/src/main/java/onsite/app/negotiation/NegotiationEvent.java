@@ -1,7 +1,7 @@
 package onsite.app.negotiation;
 
 import java.util.Map;
-import onsite.career.negotiation.Move;
+import onsite.career.negotiation.NegotiationMove;
 
 /// A stored event of a practice negotiation. The names of the components are part of the data format.
 sealed interface NegotiationEvent {
@@ -9,7 +9,7 @@ sealed interface NegotiationEvent {
     record Begin(String seed, Map<String, String> offer) implements NegotiationEvent {}
 
     /// @param amount as the candidate typed it; may be empty
-    record Say(Move.Kind say, String amount) implements NegotiationEvent {}
+    record Say(NegotiationMove.Kind say, String amount) implements NegotiationEvent {}
 
-    record Guess(RaiseSelfAssessment guess) implements NegotiationEvent {}
+    record Guess(NegotiatedRaiseGuess guess) implements NegotiationEvent {}
 }

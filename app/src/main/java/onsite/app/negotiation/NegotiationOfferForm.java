@@ -12,18 +12,18 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
+import onsite.career.negotiation.NegotiationSetup;
+import onsite.career.negotiation.NegotiationSetup.Rival;
 import onsite.career.negotiation.OfferTerms;
 import onsite.career.negotiation.Recruiter;
-import onsite.career.negotiation.Setup;
-import onsite.career.negotiation.Setup.Rival;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
-import onsite.career.typed.Amount;
 import onsite.career.typed.Bonus;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.LegacyNumberParser;
 import onsite.career.typed.ParseResult;
-import onsite.exercise.Identified;
+import onsite.career.typed.ParsedAmount;
+import onsite.exercise.KebabCaseEnum;
 
 /// The offer form for negotiations, with its validation errors. The same fields are stored, and other pages may link to
 /// the form with some of them filled in.
@@ -47,7 +47,7 @@ public final class NegotiationOfferForm extends Form {
     private static final BigDecimal AMOUNT_MAX = BigDecimal.TEN.pow(9);
 
     /// An amount parser from [InputParser].
-    interface Reader extends BiFunction<String, Optional<Currency>, ParseResult<Amount>> {}
+    interface Reader extends BiFunction<String, Optional<Currency>, ParseResult<ParsedAmount>> {}
 
     private final boolean isStored;
 
@@ -67,7 +67,7 @@ public final class NegotiationOfferForm extends Form {
         return new NegotiationOfferForm(fields, true);
     }
 
-    static NegotiationOfferForm of(Setup setup) {
+    static NegotiationOfferForm of(NegotiationSetup setup) {
         OfferTerms opening = setup.opening();
         Map<String, String> fields = new HashMap<>();
         fields.put("company", setup.company());
@@ -90,7 +90,7 @@ public final class NegotiationOfferForm extends Form {
     }
 
     /// Empty if any field is invalid. A fixed bonus is converted to a percentage of the base.
-    Optional<Setup> setup(long seed) {
+    Optional<NegotiationSetup> setup(long seed) {
         require("company", "Enter the name of the company.");
         require("base", "Enter the base salary per year, such as 180K.");
         if (!isStored) {
@@ -106,11 +106,12 @@ public final class NegotiationOfferForm extends Form {
         Optional<Money> current = amount("current", InputParser::salary);
         return hasComplaints()
                 ? Optional.empty()
-                : Optional.of(new Setup(value("company"), recruiter(), currency(), terms, rival, current, seed));
+                : Optional.of(
+                        new NegotiationSetup(value("company"), recruiter(), currency(), terms, rival, current, seed));
     }
 
     public Recruiter recruiter() {
-        return Identified.of(Recruiter.class, value("recruiter")).orElse(Recruiter.PATIENT);
+        return KebabCaseEnum.of(Recruiter.class, value("recruiter")).orElse(Recruiter.PATIENT);
     }
 
     /// The currency options, including one from a link that isn't in the default list.
@@ -127,7 +128,7 @@ public final class NegotiationOfferForm extends Form {
                 .filter(chosen -> !chosen.equals(DOLLARS))
                 .or(() -> InputParser.yearly(value("base"), Optional.empty())
                         .found()
-                        .flatMap(Amount::currency))
+                        .flatMap(ParsedAmount::currency))
                 .orElse(DOLLARS);
     }
 
@@ -179,7 +180,7 @@ public final class NegotiationOfferForm extends Form {
     }
 
     /// Up to a billion, in the offer's currency.
-    static ParseResult<Money> money(ParseResult<Amount> reading, Currency currency) {
+    static ParseResult<Money> money(ParseResult<ParsedAmount> reading, Currency currency) {
         return reading.then(amount -> amount.in(currency))
                 .then(number -> number.compareTo(AMOUNT_MAX) <= 0
                         ? ParseResult.of(Money.of(number))

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.rounds.ResultGuessView;
+import onsite.app.rounds.VoteGuessView;
 import onsite.app.session.EventCodec;
-import onsite.app.store.ConversationLog;
-import onsite.app.store.ConversationLog.SessionEvent;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.SessionEventLog;
+import onsite.app.store.SessionEventLog.StoredEvent;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -22,15 +22,15 @@ import onsite.app.web.FormattedTime;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.career.negotiation.Move;
 import onsite.career.negotiation.Negotiation;
+import onsite.career.negotiation.NegotiationMove;
 import onsite.career.negotiation.PracticeOffer;
 import onsite.career.negotiation.Recruiter;
 import onsite.career.negotiation.StrategyResult;
 import onsite.career.offer.Money;
 import onsite.career.typed.LegacyNumberParser;
-import onsite.coach.session.Timed;
-import onsite.exercise.Identified;
+import onsite.coach.session.TimedEvent;
+import onsite.exercise.KebabCaseEnum;
 
 /// Practice negotiations: their list, the call, and the debrief.
 public final class NegotiationPages implements Routes {
@@ -45,19 +45,19 @@ public final class NegotiationPages implements Routes {
     }
 
     /// A stored session, and the negotiation replayed from it.
-    private record Stored(ConversationLog.StoredConversation row, Negotiation practice) {
+    private record Stored(SessionEventLog.StoredSession row, Negotiation practice) {
         String id() {
             return row.id().text();
         }
 
-        Optional<RaiseSelfAssessment> guess() {
+        Optional<NegotiatedRaiseGuess> guess() {
             return CODEC.read(row).getLast().event() instanceof NegotiationEvent.Guess last
                     ? Optional.of(last.guess())
                     : Optional.empty();
         }
 
         boolean needsGuess() {
-            return guess().isEmpty() && RaiseSelfAssessment.isWorthAsking(practice);
+            return guess().isEmpty() && NegotiatedRaiseGuess.isWorthAsking(practice);
         }
     }
 
@@ -131,7 +131,7 @@ public final class NegotiationPages implements Routes {
 
     private void beginExample(Context context) {
         UserContext user = app.user(context);
-        PracticeOffer example = Identified.of(PracticeOffer.class, FormParams.text(context, "example", 20))
+        PracticeOffer example = KebabCaseEnum.of(PracticeOffer.class, FormParams.text(context, "example", 20))
                 .orElseThrow(
                         () -> new HttpErrorException(422, "No such offer", "The Negotiation page lists all offers."));
         begin(user, context, NegotiationOfferForm.of(example.setup(0)));
@@ -142,13 +142,13 @@ public final class NegotiationPages implements Routes {
         open(user, context, List.of(event(new NegotiationEvent.Begin(seed, offer.values()))));
     }
 
-    private SessionEvent event(NegotiationEvent event) {
-        return new SessionEvent(CODEC.write(event), app.now());
+    private StoredEvent event(NegotiationEvent event) {
+        return new StoredEvent(CODEC.write(event), app.now());
     }
 
-    private void open(UserContext user, Context context, List<SessionEvent> said) {
+    private void open(UserContext user, Context context, List<StoredEvent> events) {
         SubmissionId id = SubmissionId.next(app.now(), app.random());
-        log(user).begin(new ConversationLog.StoredConversation(id, said));
+        log(user).begin(new SessionEventLog.StoredSession(id, events));
         context.redirect("/negotiation/" + id.text() + "#latest", HttpStatus.SEE_OTHER);
     }
 
@@ -170,7 +170,8 @@ public final class NegotiationPages implements Routes {
 
     /// @param kind the submitted move, if it was invalid
     private void call(Context context, Stored stored, String kind, Form sent) {
-        CallView view = CallPresenter.view(stored.id(), stored.row().said().size(), stored.practice(), kind, sent);
+        RecruiterCallView view =
+                RecruiterCallPresenter.view(stored.id(), stored.row().events().size(), stored.practice(), kind, sent);
         app.show(context, "negotiation/call", view.company() + " offer", PageLayout.Section.MOCK, view);
     }
 
@@ -179,18 +180,18 @@ public final class NegotiationPages implements Routes {
         Stored stored = find(user, context);
         int seq = FormParams.integer(context, "seq");
         String id = stored.id();
-        if (seq == stored.row().said().size() && stored.practice().state().isOpen()) {
+        if (seq == stored.row().events().size() && stored.practice().state().isOpen()) {
             String kind = FormParams.field(context, "say");
-            String field = CallPresenter.field(kind);
-            var form = new Form(FormParams.typed(context, CallPresenter.FIELDS, 200));
-            if (!CallPresenter.check(stored.practice(), kind, form)) {
+            String field = RecruiterCallPresenter.field(kind);
+            var form = new Form(FormParams.typed(context, RecruiterCallPresenter.FIELDS, 200));
+            if (!RecruiterCallPresenter.check(stored.practice(), kind, form)) {
                 context.status(HttpStatus.UNPROCESSABLE_CONTENT);
                 call(context, stored, kind, form);
                 return;
             }
-            Identified.of(Move.Kind.class, kind)
+            KebabCaseEnum.of(NegotiationMove.Kind.class, kind)
                     .map(move -> event(new NegotiationEvent.Say(move, form.value(field))))
-                    .ifPresent(said -> log(user).say(stored.row().id(), seq, said));
+                    .ifPresent(said -> log(user).appendAt(stored.row().id(), seq, said));
         }
         String part = find(user, context).needsGuess() ? "/guess" : "#latest";
         context.redirect("/negotiation/" + id + part, HttpStatus.SEE_OTHER);
@@ -199,7 +200,7 @@ public final class NegotiationPages implements Routes {
     private void askForGuess(Context context) {
         Stored stored = find(app.user(context), context);
         if (stored.needsGuess()) {
-            ResultGuessView view = RaiseSelfAssessment.view(stored.id(), stored.practice());
+            VoteGuessView view = NegotiatedRaiseGuess.view(stored.id(), stored.practice());
             app.show(context, "rounds/guess", "Your guess", PageLayout.Section.MOCK, view);
         } else {
             context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
@@ -210,26 +211,26 @@ public final class NegotiationPages implements Routes {
     private void guess(Context context) {
         UserContext user = app.user(context);
         Stored stored = find(user, context);
-        Identified.of(RaiseSelfAssessment.class, FormParams.field(context, "guess"))
+        KebabCaseEnum.of(NegotiatedRaiseGuess.class, FormParams.field(context, "guess"))
                 .filter(_ -> stored.needsGuess())
                 .map(guess -> event(new NegotiationEvent.Guess(guess)))
-                .ifPresent(said ->
-                        log(user).say(stored.row().id(), stored.row().said().size(), said));
+                .ifPresent(said -> log(user)
+                        .appendAt(stored.row().id(), stored.row().events().size(), said));
         context.redirect("/negotiation/" + stored.id(), HttpStatus.SEE_OTHER);
     }
 
     private void replay(Context context) {
         UserContext user = app.user(context);
-        List<SessionEvent> said = find(user, context).row().said();
+        List<StoredEvent> events = find(user, context).row().events();
         int moves = FormParams.integer(context, "move");
-        if (moves < 0 || moves >= said.size()) {
+        if (moves < 0 || moves >= events.size()) {
             throw new HttpErrorException(422, "No such move", "This practice doesn't have that many moves.");
         }
         open(
                 user,
                 context,
-                said.subList(0, moves + 1).stream()
-                        .map(each -> new SessionEvent(each.fields(), app.now()))
+                events.subList(0, moves + 1).stream()
+                        .map(each -> new StoredEvent(each.fields(), app.now()))
                         .toList());
     }
 
@@ -241,8 +242,8 @@ public final class NegotiationPages implements Routes {
     }
 
     /// Empty if the row is damaged.
-    private static Optional<Stored> restored(ConversationLog.StoredConversation row) {
-        return CODEC.read(row.said().getFirst().fields())
+    private static Optional<Stored> restored(SessionEventLog.StoredSession row) {
+        return CODEC.read(row.events().getFirst().fields())
                 .flatMap(first -> first instanceof NegotiationEvent.Begin begin
                                 && begin.seed().matches("\\d{1,9}")
                         ? NegotiationOfferForm.stored(begin.offer()).setup(Long.parseLong(begin.seed()))
@@ -250,7 +251,7 @@ public final class NegotiationPages implements Routes {
                 .map(setup -> new Stored(row, Negotiation.replay(setup, moves(CODEC.read(row), setup.currency()))));
     }
 
-    private static List<Move> moves(List<Timed<NegotiationEvent>> events, Currency currency) {
+    private static List<NegotiationMove> moves(List<TimedEvent<NegotiationEvent>> events, Currency currency) {
         return events.stream()
                 .flatMap(each -> each.event() instanceof NegotiationEvent.Say said
                         ? Stream.of(move(said.say(), said.amount(), currency))
@@ -258,15 +259,15 @@ public final class NegotiationPages implements Routes {
                 .toList();
     }
 
-    private static Move move(Move.Kind kind, String amount, Currency currency) {
+    private static NegotiationMove move(NegotiationMove.Kind kind, String amount, Currency currency) {
         return RequestedAmount.read(amount, kind.part(), currency)
                 .found()
-                .map(wanted -> new Move(kind, wanted.low(), wanted.top()))
-                .orElseGet(() -> new Move(
+                .map(wanted -> new NegotiationMove(kind, wanted.low(), wanted.top()))
+                .orElseGet(() -> new NegotiationMove(
                         kind, LegacyNumberParser.money(amount).map(Money::of).orElse(Money.ZERO)));
     }
 
-    private static ConversationLog log(UserContext user) {
-        return user.journal().conversations(EntryKind.NEGOTIATION);
+    private static SessionEventLog log(UserContext user) {
+        return user.journal().sessionEvents(JournalEntryKind.NEGOTIATION);
     }
 }

@@ -10,11 +10,11 @@ import onsite.app.rounds.DebriefView;
 import onsite.app.web.FormParams;
 import onsite.career.negotiation.Negotiation;
 import onsite.career.negotiation.NegotiationDebrief;
+import onsite.career.negotiation.NegotiationSetup;
+import onsite.career.negotiation.NegotiationState;
 import onsite.career.negotiation.OfferTerms;
 import onsite.career.negotiation.PayComponent;
 import onsite.career.negotiation.Perk;
-import onsite.career.negotiation.Setup;
-import onsite.career.negotiation.State;
 import onsite.career.offer.Money;
 import onsite.coach.session.ScoreRow;
 import onsite.exercise.text.HumanFormat;
@@ -27,10 +27,10 @@ final class NegotiationResultPresenter {
 
     /// In a few characters, such as `+$98K`.
     static String result(Negotiation practice) {
-        State state = practice.state();
+        NegotiationState state = practice.state();
         return switch (state.end()) {
             case OPEN -> {
-                CallView.Left left = CallPresenter.left(state);
+                RecruiterCallView.Left left = RecruiterCallPresenter.left(state);
                 yield left.number() + " " + left.unit();
             }
             case SIGNED ->
@@ -42,20 +42,20 @@ final class NegotiationResultPresenter {
         };
     }
 
-    private static String gain(Setup setup, Money gained) {
+    private static String gain(NegotiationSetup setup, Money gained) {
         return (gained.cents() > 0 ? "+" : "") + setup.words(gained).replace("-", "−");
     }
 
-    static String subject(Setup setup) {
+    static String subject(NegotiationSetup setup) {
         return "Your " + setup.company() + " negotiation, over four years";
     }
 
-    static NegotiationResultView view(String id, Negotiation practice, Optional<RaiseSelfAssessment> guess) {
+    static NegotiationResultView view(String id, Negotiation practice, Optional<NegotiatedRaiseGuess> guess) {
         NegotiationDebrief debrief = NegotiationDebrief.of(practice);
-        Setup setup = practice.setup();
+        NegotiationSetup setup = practice.setup();
         String person = setup.recruiter().person();
-        boolean lost = practice.state().end() == State.End.WITHDRAWN;
-        boolean walked = practice.state().end() == State.End.WALKED;
+        boolean lost = practice.state().end() == NegotiationState.End.WITHDRAWN;
+        boolean walked = practice.state().end() == NegotiationState.End.WALKED;
         long gained = walked ? 0 : debrief.gained().cents();
         int percent = gained <= 0
                 ? 0
@@ -70,7 +70,7 @@ final class NegotiationResultPresenter {
                         walked ? walked(practice) : headline(setup, debrief, lost),
                         walked ? Optional.empty() : weakest(setup, debrief),
                         lost || walked ? "What happened" : share(percent),
-                        guess.map(RaiseSelfAssessment::sentence).orElse(""),
+                        guess.map(NegotiatedRaiseGuess::sentence).orElse(""),
                         lost || walked ? List.of() : rows(practice),
                         List.of(
                                 new DebriefView.Link("Write a counteroffer", letter, ""),
@@ -78,12 +78,12 @@ final class NegotiationResultPresenter {
                 percent,
                 debrief.next(),
                 debrief.rows().stream().map(row -> said(setup, row)).toList(),
-                CallPresenter.talks(practice));
+                RecruiterCallPresenter.talks(practice));
     }
 
     /// Walking away is right only if the candidate has something better than the company's limit.
     private static List<String> walked(Negotiation practice) {
-        Setup setup = practice.setup();
+        NegotiationSetup setup = practice.setup();
         Money most = practice.most().average();
         return List.of(
                 "You walked away.",
@@ -103,17 +103,17 @@ final class NegotiationResultPresenter {
     }
 
     /// The move that cost the most.
-    private static Optional<DebriefView.Weakest> weakest(Setup setup, NegotiationDebrief debrief) {
+    private static Optional<DebriefView.Weakest> weakest(NegotiationSetup setup, NegotiationDebrief debrief) {
         return debrief.rows().stream()
                 .filter(row -> row.missed().cents() > 0)
                 .max(Comparator.comparing(NegotiationDebrief.Row::missed))
                 .map(row -> new DebriefView.Weakest(
-                        State.dayName(row.day()),
+                        NegotiationState.dayName(row.day()),
                         "You said, “" + row.said() + "”",
                         row.gained().cents() < 0 ? row.note() : "That cost you " + setup.words(row.missed()) + "."));
     }
 
-    private static List<String> headline(Setup setup, NegotiationDebrief debrief, boolean lost) {
+    private static List<String> headline(NegotiationSetup setup, NegotiationDebrief debrief, boolean lost) {
         if (lost) {
             return List.of("You lost the offer.");
         }
@@ -144,7 +144,7 @@ final class NegotiationResultPresenter {
     }
 
     private static ScoreRow row(Negotiation practice, PayComponent part) {
-        Setup setup = practice.setup();
+        NegotiationSetup setup = practice.setup();
         OfferTerms opening = setup.opening();
         OfferTerms most = practice.most();
         OfferTerms reached = practice.state().table();
@@ -178,10 +178,10 @@ final class NegotiationResultPresenter {
         };
     }
 
-    private static NegotiationResultView.Said said(Setup setup, NegotiationDebrief.Row row) {
+    private static NegotiationResultView.Said said(NegotiationSetup setup, NegotiationDebrief.Row row) {
         long gained = row.gained().cents();
         return new NegotiationResultView.Said(
-                State.dayName(row.day()).substring(0, 3),
+                NegotiationState.dayName(row.day()).substring(0, 3),
                 row.said(),
                 row.note(),
                 (gained < 0 ? "Lost " : "Gained ") + setup.words(new Money(Math.abs(gained))) + ".",
@@ -191,7 +191,7 @@ final class NegotiationResultPresenter {
     }
 
     private static ScoreRow average(Negotiation practice) {
-        Setup setup = practice.setup();
+        NegotiationSetup setup = practice.setup();
         Money average = practice.state().table().average();
         Money first = setup.opening().average();
         return new ScoreRow(
@@ -205,7 +205,7 @@ final class NegotiationResultPresenter {
                                 .orElse(""));
     }
 
-    private static String beside(Setup setup, Setup.Rival rival, Money average) {
+    private static String beside(NegotiationSetup setup, NegotiationSetup.Rival rival, Money average) {
         long gap = rival.average().minus(average).cents();
         return gap == 0
                 ? "That matches " + rival.company() + "."

@@ -15,7 +15,7 @@ public record NegotiationResultView(
         int percent,
         Optional<NegotiationDebrief.Next> next,
         List<Said> moves,
-        List<CallView.Talk> talks) {
+        List<RecruiterCallView.Talk> talks) {
 
     /// @param gained such as `Gained $20K.` or `Lost $20K.`
     /// @param gain the sign of what was gained

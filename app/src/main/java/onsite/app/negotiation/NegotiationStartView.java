@@ -3,8 +3,8 @@ package onsite.app.negotiation;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.web.FormattedTime;
+import onsite.career.negotiation.NegotiationSetup;
 import onsite.career.negotiation.Recruiter;
-import onsite.career.negotiation.Setup;
 import onsite.career.negotiation.StrategyResult;
 
 /// View model of the negotiation start page: suggested practice, other recruiters, the candidate's own offer, and past
@@ -25,7 +25,7 @@ public record NegotiationStartView(
         List<String> assumptions) {
 
     /// @param id of a ready-made offer; may be empty
-    public record Call(String id, Setup setup) {
+    public record Call(String id, NegotiationSetup setup) {
         /// The other offer and the current pay; may be empty.
         public String rival() {
             return setup.rival()

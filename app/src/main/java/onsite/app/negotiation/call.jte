@@ -1,8 +1,8 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.negotiation.CallView
+@import onsite.app.negotiation.RecruiterCallView
 @param PageLayout chrome
-@param CallView view
+@param RecruiterCallView view
 @template.web.layout(chrome = chrome, top = @`
 <header class="top">
   <h1 class="brand">${Icons.of("circle-check")}<span>${view.company()} offer</span></h1>

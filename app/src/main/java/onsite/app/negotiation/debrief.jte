@@ -1,6 +1,6 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.negotiation.NegotiationResultView
-@import onsite.career.negotiation.State
+@import onsite.career.negotiation.NegotiationState
 @param PageLayout chrome
 @param NegotiationResultView view
 @template.rounds.debrief(chrome = chrome, view = view.debrief(), moment = @`
@@ -8,7 +8,7 @@
 `, next = @`
   @if(view.next().isPresent())
   !{var next = view.next().get();}
-  @template.web.panel(size = "small", eyebrow = "Up next", note = "5 min", title = "Go back to " + State.dayName(next.day()), text = "This time, say: “" + next.instead() + "”", actions = @`<form class="row" method="post" action="/negotiation/${view.id()}/replay"><button class="primary big" name="move" value="${next.move()}">Replay from here</button></form>`)
+  @template.web.panel(size = "small", eyebrow = "Up next", note = "5 min", title = "Go back to " + NegotiationState.dayName(next.day()), text = "This time, say: “" + next.instead() + "”", actions = @`<form class="row" method="post" action="/negotiation/${view.id()}/replay"><button class="primary big" name="move" value="${next.move()}">Replay from here</button></form>`)
   @else
   @template.web.panel(size = "small", eyebrow = "Up next", note = "5 min", title = "Negotiate with someone else", text = "Every recruiter responds to different arguments.", actions = @`<a class="button primary big" href="/negotiation">Choose a recruiter</a>`)
   @endif

@@ -1,6 +1,6 @@
-@import onsite.app.negotiation.CallView
-@param CallView view
-@param CallView.Option option
+@import onsite.app.negotiation.RecruiterCallView
+@param RecruiterCallView view
+@param RecruiterCallView.Option option
 !{var saying = option.saying(); String kind = saying.kind().id();}
 <li><input type="radio" name="say" id="say-${kind}" value="${kind}" checked="${option.chosen()}" required aria-describedby="${option.note().isEmpty() ? null : "note-" + kind}">
   @if(saying.amount().isEmpty())

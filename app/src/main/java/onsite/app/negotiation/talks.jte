@@ -1,6 +1,6 @@
 @import java.util.List
-@import onsite.app.negotiation.CallView
-@param List<CallView.Talk> talks
+@import onsite.app.negotiation.RecruiterCallView
+@param List<RecruiterCallView.Talk> talks
 @param String person
 @param boolean open = true
 @for(var talk : talks)

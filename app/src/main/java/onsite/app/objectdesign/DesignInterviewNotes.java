@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import onsite.app.editor.StageGuidance;
+import onsite.app.editor.StageHints;
 
 /// A design's parsed `interview.md`.
 ///
@@ -21,17 +21,17 @@ record DesignInterviewNotes(List<Question> questions, List<Hint> hints, String s
     record Hint(int stage, String text) {}
 
     /// The questions up to this stage, newest first, and its own hints.
-    StageGuidance guidance(int stage) {
-        return new StageGuidance(
+    StageHints guidance(int stage) {
+        return new StageHints(
                 IntStream.range(0, questions.size())
                         .filter(i -> questions.get(i).stage() <= stage)
-                        .mapToObj(i -> new StageGuidance.Question(
+                        .mapToObj(i -> new StageHints.Question(
                                 i, questions.get(i).question(), questions.get(i).answer()))
                         .toList()
                         .reversed(),
                 IntStream.range(0, hints.size())
                         .filter(i -> hints.get(i).stage() == stage)
-                        .mapToObj(i -> new StageGuidance.Hint(i, hints.get(i).text()))
+                        .mapToObj(i -> new StageHints.Hint(i, hints.get(i).text()))
                         .toList());
     }
 

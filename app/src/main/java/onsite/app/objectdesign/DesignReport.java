@@ -3,16 +3,16 @@ package onsite.app.objectdesign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.report.Block;
 import onsite.app.report.GradedSubmission;
 import onsite.app.report.Report;
+import onsite.app.report.ReportBlock;
 import onsite.app.submissions.VerdictBadge;
 import onsite.app.submissions.VerdictSummary;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
-import onsite.objects.DesignRemark;
+import onsite.objects.DesignReviewComment;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 import onsite.objects.Scenario;
@@ -33,7 +33,8 @@ final class DesignReport {
         this.graded = graded;
         judgement = graded.judgement();
         int number = graded.stage(design.stages().size());
-        stage = ObjectDesignTask.stage(design, number, graded.submission().language());
+        stage = ObjectDesignEditorAdapter.stage(
+                design, number, graded.submission().language());
         accepted = judgement.verdict() == Verdict.ACCEPTED;
         before = graded.previous()
                 .filter(old -> old.language() == graded.submission().language());
@@ -43,19 +44,20 @@ final class DesignReport {
         List<CaseResult> cases = judgement.cases();
         Optional<FailingScenario> scenario =
                 judgement.failure().flatMap(failure -> FailingScenario.of(failure, judgement.verdict()));
-        var blocks = new ArrayList<Block>();
+        var blocks = new ArrayList<ReportBlock>();
         blocks.add(scenario.isPresent() ? scenario.get() : Report.failure(judgement));
         before.ifPresent(_ -> blocks.add(regressions()));
-        blocks.add(new Block.Output(cases.isEmpty() ? "" : cases.getLast().printed()));
-        blocks.add(new Block.Note("unmeasured", accepted ? unmeasured() : ""));
-        blocks.add(new Block.Remarks(
+        blocks.add(new ReportBlock.Output(cases.isEmpty() ? "" : cases.getLast().printed()));
+        blocks.add(new ReportBlock.Note("unmeasured", accepted ? unmeasured() : ""));
+        blocks.add(new ReportBlock.Remarks(
                 "Design review",
-                DesignRemark.of(judgement).stream()
-                        .map(it -> new Block.Remark(it.file(), it.line(), it.principle(), it.advice()))
+                DesignReviewComment.of(judgement).stream()
+                        .map(it -> new ReportBlock.Remark(it.file(), it.line(), it.principle(), it.advice()))
                         .toList()));
         before.ifPresent(old -> blocks.addAll(rework(old)));
         if (accepted && !cases.isEmpty()) {
-            blocks.add(new ClassesFigure(design, stage, graded.submission().files(), before.map(Submission::files)));
+            blocks.add(
+                    new ClassDiagramFigure(design, stage, graded.submission().files(), before.map(Submission::files)));
         }
         String headline = scenario.flatMap(FailingScenario::place)
                 .flatMap(place -> place.unwritten(graded.submission().files()))
@@ -99,12 +101,12 @@ final class DesignReport {
         return ((stage.isReviewed() ? "" : review) + " " + (switched ? rework : "")).strip();
     }
 
-    private Block regressions() {
+    private ReportBlock regressions() {
         List<String> old = stage.scenarios().stream()
                 .filter(scenario -> scenario.stage() < stage.number())
                 .map(Scenario::name)
                 .toList();
-        return new Block.Items(
+        return new ReportBlock.Items(
                 "Passed in stage " + (stage.number() - 1) + ", fails now",
                 judgement.cases().stream()
                         .filter(played -> played.verdict() != Verdict.ACCEPTED && old.contains(played.name()))
@@ -112,21 +114,21 @@ final class DesignReport {
                         .toList());
     }
 
-    private List<Block> rework(Submission old) {
-        DesignStage previous = ObjectDesignTask.stage(design, stage.number() - 1, stage.language());
-        ReworkMetric yours =
-                ReworkMetric.between(old.files(), graded.submission().files());
-        var blocks = new ArrayList<Block>();
+    private List<ReportBlock> rework(Submission old) {
+        DesignStage previous = ObjectDesignEditorAdapter.stage(design, stage.number() - 1, stage.language());
+        CodeChurnMetric yours =
+                CodeChurnMetric.between(old.files(), graded.submission().files());
+        var blocks = new ArrayList<ReportBlock>();
         if (accepted) {
-            blocks.add(new ReworkFigure(
+            blocks.add(new CodeChurnFigure(
                     yours,
-                    ReworkMetric.between(previous.reference(), stage.reference())
+                    CodeChurnMetric.between(previous.reference(), stage.reference())
                             .lines(),
-                    ReworkMetric.between(previous.tangled(), stage.tangled()).lines()));
+                    CodeChurnMetric.between(previous.tangled(), stage.tangled()).lines()));
         }
-        for (ReworkMetric.File file : yours.files()) {
+        for (CodeChurnMetric.File file : yours.files()) {
             String change = file.change() + " since stage " + previous.number();
-            blocks.add(new Block.Diff(
+            blocks.add(new ReportBlock.Diff(
                     file.name(), change, file.diff(), accepted && file.change().equals("changed")));
         }
         return blocks;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import onsite.app.report.Block;
+import onsite.app.report.ReportBlock;
 import onsite.app.report.TerminalWriter;
 import onsite.app.web.HighlightedDiff;
 import onsite.exercise.Judgement.Failure;
@@ -30,7 +30,7 @@ public record FailingScenario(
         HighlightedDiff expected,
         HighlightedDiff actual,
         Optional<CrashLocation> place)
-        implements Block.Figure {
+        implements ReportBlock.Figure {
     private static final int STEPS_MAX = 40;
     private static final Pattern TIME = Pattern.compile("^([Dd]ay \\d+ )?(\\d\\d:\\d\\d )?");
     private static final JsonMapper JSON = new JsonMapper();

@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.context.TerminalExercise;
-import onsite.app.editor.CodeTask;
+import onsite.app.context.CliAdapter;
+import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.interview.QuestionBank;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -31,9 +31,9 @@ import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
 import onsite.objects.ObjectDesignCatalog;
 import onsite.objects.ObjectDesignCheck;
-import onsite.objects.StageCheck;
 import onsite.objects.StageGrader;
-import onsite.workshop.Slot;
+import onsite.objects.StageScenarioRunner;
+import onsite.workshop.ExecutionSlot;
 
 /// Object-oriented designs whose requirements change from stage to stage.
 public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
@@ -46,7 +46,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     private static final String PATTERNS = "Design patterns" + JAVA_ONLY;
 
     /// Caches random scenarios.
-    private final StageCheck check = new StageCheck();
+    private final StageScenarioRunner check = new StageScenarioRunner();
 
     @Override
     public Names names() {
@@ -54,8 +54,8 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.of(
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.of(
                         "Object-oriented design",
                         30,
                         "/practice/object",
@@ -88,7 +88,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
 
     /// Takes the theme from the interview question about the same design.
     @Override
-    public Exercise describe(ObjectDesign design, Content content) {
+    public Exercise describe(ObjectDesign design, LoadedContent content) {
         DesignStage first = design.stages().getFirst();
         QuestionBank questions = content.interview().questions();
         Optional<Question> question = Optional.ofNullable(questions
@@ -119,7 +119,7 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
 
     private Found verify(ObjectDesign design, SharedProgramRunner shared, CheckDepth depth)
             throws IOException, InterruptedException {
-        try (Slot slot = shared.runner().acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = shared.runner().acquire(JudgingListener.NONE)) {
             var complaints = new ArrayList<String>();
             var undecided = new ArrayList<String>();
             var notes = new ArrayList<String>();
@@ -140,8 +140,8 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     }
 
     @Override
-    public Optional<CodeTask<ObjectDesign>> code() {
-        return Optional.of(new ObjectDesignTask());
+    public Optional<EditorAdapter<ObjectDesign>> code() {
+        return Optional.of(new ObjectDesignEditorAdapter());
     }
 
     @Override
@@ -150,11 +150,11 @@ public final class ObjectDesignType implements ExerciseType<ObjectDesign> {
     }
 
     @Override
-    public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
+    public Optional<CliAdapter> inTerminal(Slug slug, Path content) {
         return Files.isDirectory(content.resolve("objects").resolve(slug.text()))
                 ? Optional.ofNullable(
                                 ObjectDesignCatalog.read(content).designs().get(slug))
-                        .map(TerminalDesign::of)
+                        .map(ObjectDesignCliAdapter::of)
                 : Optional.empty();
     }
 }

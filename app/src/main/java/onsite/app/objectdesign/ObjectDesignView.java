@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.editor.EditorRequest;
 import onsite.app.store.StoredSubmission;
-import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
 import onsite.app.web.StatementSection;
@@ -36,7 +36,7 @@ public record ObjectDesignView(EditorRequest<ObjectDesign> request, DesignStage 
                     .map(StoredSubmission::submission)
                     .filter(passed -> passed.language() == stage.language())
                     .map(Submission::files);
-            return diagram(EditorCode.files(request.code().text()), before);
+            return diagram(InitialEditorCode.files(request.code().text()), before);
         });
     }
 
@@ -45,13 +45,13 @@ public record ObjectDesignView(EditorRequest<ObjectDesign> request, DesignStage 
     }
 
     private ClassDiagram diagram(Map<String, String> files, Optional<Map<String, String>> before) {
-        return new ClassesFigure(request.exercise(), stage, files, before).diagram();
+        return new ClassDiagramFigure(request.exercise(), stage, files, before).diagram();
     }
 
     private Optional<DesignStage> previous() {
         return Optional.of(stage.number() - 1)
                 .filter(number -> number > 0)
-                .map(number -> ObjectDesignTask.stage(request.exercise(), number, stage.language()));
+                .map(number -> ObjectDesignEditorAdapter.stage(request.exercise(), number, stage.language()));
     }
 
     /// The points that a strong candidate makes. Like the [#followUps], they give away later stages, so they're

@@ -1,8 +1,9 @@
 /// Object designs: the candidate writes several classes, and the interviewer changes the requirements.
 ///
 /// In: designs from `content/objects`, and the code submitted for each stage. Out: a stage in the editor
-/// ([ObjectDesignTask]), and the result ([DesignReport]), with the [FailingScenario], a [ClassDiagram], and how much
-/// existing code the stage changed ([ReworkMetric]). [TerminalDesign] adapts a design to the terminal commands.
+/// ([ObjectDesignEditorAdapter]), and the result ([DesignReport]), with the [FailingScenario], a [ClassDiagram], and
+/// how much existing code the stage changed ([CodeChurnMetric]). [ObjectDesignCliAdapter] adapts a design to the
+/// terminal commands.
 ///
 /// `onsite.objects` runs the scenarios, and `onsite.objects.review` finds design flaws.
 @NullMarked

@@ -1,5 +1,5 @@
-@import onsite.app.objectdesign.ReworkFigure
-@param ReworkFigure view
+@import onsite.app.objectdesign.CodeChurnFigure
+@param CodeChurnFigure view
 !{var yours = view.yours(); int most = Math.max(1, Math.max(yours.lines(), Math.max(view.good(), view.tangled())));}
 <section aria-labelledby="rework">
   <h2 id="rework">${view.title()}</h2>

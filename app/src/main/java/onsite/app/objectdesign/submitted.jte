@@ -1,3 +1,3 @@
-@import onsite.app.objectdesign.ClassesFigure
-@param ClassesFigure view
+@import onsite.app.objectdesign.ClassDiagramFigure
+@param ClassDiagramFigure view
 <details class="more"><summary>The classes that you submitted</summary>@template.objectdesign.classes(diagram = view.diagram(), id = "submitted")</details>

@@ -26,17 +26,17 @@ import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextFileDecoder;
-import onsite.career.offer.Comparison;
 import onsite.career.offer.Compensation;
 import onsite.career.offer.ExchangeRates;
 import onsite.career.offer.Money;
 import onsite.career.offer.Offer;
+import onsite.career.offer.OfferComparison;
 import onsite.career.offer.OptionsValuation;
 import onsite.career.offer.StockOptions;
 import onsite.career.offer.YearOfPay;
-import onsite.career.typed.Amount;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
+import onsite.career.typed.ParsedAmount;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.file.UnreadableFileException;
@@ -110,7 +110,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
         BigDecimal pricePercent = value("--share-price", sharePrice());
         int count = value("--years", InputParser.count(years, 1, 10));
         List<Offer> offers = offers();
-        Comparison comparison = Comparison.of(offers, count, pricePercent, rates(offers));
+        OfferComparison comparison = OfferComparison.of(offers, count, pricePercent, rates(offers));
         PrintStream out = terminal.out();
         if (json) {
             out.println(new ObjectMapper()
@@ -149,10 +149,10 @@ public final class CompareOffersCommand implements Callable<Integer> {
         List<Currency> rest = Stream.concat(
                         offers.stream().map(Offer::currency).filter(each -> !prices.containsKey(each)),
                         prices.values().stream()
-                                .flatMap(text ->
-                                        InputParser.price(text, Optional.empty())
+                                .flatMap(
+                                        text -> InputParser.price(text, Optional.empty())
                                                 .found()
-                                                .flatMap(Amount::currency)
+                                                .flatMap(ParsedAmount::currency)
                                                 .stream()))
                 .distinct()
                 .toList();
@@ -208,12 +208,12 @@ public final class CompareOffersCommand implements Callable<Integer> {
         }
     }
 
-    private static Report report(Comparison comparison) {
+    private static Report report(OfferComparison comparison) {
         return new Report(
                 comparison.pays().stream().map(pay -> report(comparison, pay)).toList());
     }
 
-    private static OfferReport report(Comparison comparison, Compensation pay) {
+    private static OfferReport report(OfferComparison comparison, Compensation pay) {
         boolean isConverted = comparison.isComparable() && !comparison.isInOneCurrency();
         return new OfferReport(
                 pay.offer().company(),

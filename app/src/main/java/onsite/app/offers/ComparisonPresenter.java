@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.offers.OffersView.Column;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.career.offer.Comparison;
+import onsite.app.store.JournalEntryKind;
 import onsite.career.offer.Compensation;
 import onsite.career.offer.ExchangeRates;
 import onsite.career.offer.Offer;
+import onsite.career.offer.OfferComparison;
 
 /// Builds the Offers page's view from the candidate's saved offers and preferences.
 final class ComparisonPresenter {
@@ -28,7 +28,7 @@ final class ComparisonPresenter {
 
     ComparisonPresenter(Journal journal) {
         wishes = OfferPreferences.of(journal);
-        for (var entry : journal.entries(EntryKind.OFFER).current()) {
+        for (var entry : journal.entries(JournalEntryKind.OFFER).current()) {
             var form = new OfferForm(entry.body().fields());
             form.saved().ifPresent(offer -> own.add(new Own(entry.id(), offer, form.doubt())));
         }
@@ -54,7 +54,7 @@ final class ComparisonPresenter {
         }
         int price = price(context);
         ExchangeRates rates = ExchangeRateForm.rates(wishes);
-        Comparison comparison = Comparison.of(offers(), Compensation.YEARS, BigDecimal.valueOf(price), rates);
+        OfferComparison comparison = OfferComparison.of(offers(), Compensation.YEARS, BigDecimal.valueOf(price), rates);
         var summary = new ComparisonSummary(comparison);
         var columns = new OfferChartBuilder(comparison, summary);
         List<Column> shown = new ArrayList<>();

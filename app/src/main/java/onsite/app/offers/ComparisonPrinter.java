@@ -4,8 +4,8 @@ import java.io.PrintStream;
 import java.util.List;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.TextLayout;
-import onsite.career.offer.Comparison;
 import onsite.career.offer.Compensation;
+import onsite.career.offer.OfferComparison;
 import onsite.career.offer.StockOptions;
 
 /// Prints a comparison in 80 columns.
@@ -15,11 +15,11 @@ final class ComparisonPrinter {
     private static final int YEARS_SHOWN = 5;
     private static final int PAYOUT_WIDTH = 22;
 
-    private final Comparison comparison;
+    private final OfferComparison comparison;
     private final ComparisonSummary summary;
     private final PrintStream out;
 
-    ComparisonPrinter(Comparison comparison, PrintStream out) {
+    ComparisonPrinter(OfferComparison comparison, PrintStream out) {
         this.comparison = comparison;
         this.summary = new ComparisonSummary(comparison);
         this.out = out;

@@ -10,14 +10,14 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.offers.OffersView.Ask;
-import onsite.career.offer.Comparison;
 import onsite.career.offer.Compensation;
+import onsite.career.offer.CounterOfferRaise;
 import onsite.career.offer.ExitWaterfall;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Offer;
+import onsite.career.offer.OfferComparison;
 import onsite.career.offer.OfferGap;
-import onsite.career.offer.Raise;
 import onsite.career.offer.StockOptions;
 
 /// Summarizes a comparison of offers in sentences, for the page and the terminal.
@@ -28,14 +28,14 @@ final class ComparisonSummary {
     private static final List<String> NUMBERS =
             List.of("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
 
-    private final Comparison comparison;
+    private final OfferComparison comparison;
 
     /// By identity, because the same offer may be there twice.
     private final IdentityHashMap<Compensation, String> names = new IdentityHashMap<>();
 
     private final IdentityHashMap<Compensation, Integer> indexes = new IdentityHashMap<>();
 
-    ComparisonSummary(Comparison comparison) {
+    ComparisonSummary(OfferComparison comparison) {
         this.comparison = comparison;
         Map<String, Integer> counts = new HashMap<>();
         for (Compensation pay : comparison.pays()) {
@@ -205,7 +205,7 @@ final class ComparisonSummary {
         Offer offer = less.offer();
         String best = name(comparison.best());
         Money stock = offer.stock().cents() == 0 ? Money.ZERO : gap.stock().orElse(Money.ZERO);
-        Raise raise = Raise.toward(gap, offer);
+        CounterOfferRaise raise = CounterOfferRaise.toward(gap, offer);
         List<Ask> mix = new ArrayList<>();
         BiConsumer<Money, String> add = (money, where) -> {
             if (money.cents() > 0) {
@@ -216,7 +216,8 @@ final class ComparisonSummary {
         add.accept(raise.base(), "in base pay per year");
         add.accept(raise.signOn(), "in sign-on");
         if (mix.isEmpty()
-                || new Raise(gap.base(), stock, gap.signOn()).isWithin(Raise.limit(offer.base(), offer.stock()))) {
+                || new CounterOfferRaise(gap.base(), stock, gap.signOn())
+                        .isWithin(CounterOfferRaise.limit(offer.base(), offer.stock()))) {
             return new Advice(
                     "To match " + best,
                     "for any one of these",

@@ -9,28 +9,28 @@ import java.util.TreeMap;
 import onsite.app.offers.OffersView.Fact;
 import onsite.app.offers.OffersView.Panel;
 import onsite.app.web.FormParams;
-import onsite.career.offer.Comparison;
 import onsite.career.offer.Compensation;
-import onsite.career.offer.Grant;
+import onsite.career.offer.CounterOfferRaise;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Offer;
-import onsite.career.offer.Raise;
+import onsite.career.offer.OfferComparison;
+import onsite.career.offer.StockGrant;
 import onsite.career.offer.YearOfPay;
 
 /// Builds the panel that advises what to ask one company for to match the best offer.
 final class NegotiationAdvicePanel {
-    private final Comparison comparison;
+    private final OfferComparison comparison;
     private final ComparisonSummary summary;
 
     /// At today's share price, because a recruiter must only be told what another offer really
     /// says.
-    private final Comparison today;
+    private final OfferComparison today;
 
-    NegotiationAdvicePanel(Comparison comparison, ComparisonSummary summary) {
+    NegotiationAdvicePanel(OfferComparison comparison, ComparisonSummary summary) {
         this.comparison = comparison;
         this.summary = summary;
-        this.today = Comparison.of(
+        this.today = OfferComparison.of(
                 comparison.pays().stream().map(Compensation::offer).toList(),
                 Compensation.YEARS,
                 BigDecimal.valueOf(100),
@@ -118,7 +118,7 @@ final class NegotiationAdvicePanel {
             fields.put("stock-years", String.valueOf(grant.schedule().size()));
         });
         if (today.isBehind(pay)) {
-            Raise raise = Raise.toward(today.gap(pay), offer);
+            CounterOfferRaise raise = CounterOfferRaise.toward(today.gap(pay), offer);
             want(fields, "base", offer.base(), raise.base());
             want(fields, "stock", offer.stock(), raise.stock());
             want(fields, "sign-on", signOn, raise.signOn());
@@ -133,7 +133,7 @@ final class NegotiationAdvicePanel {
         }
     }
 
-    private static Optional<Grant> first(Offer offer) {
+    private static Optional<StockGrant> first(Offer offer) {
         return offer.grants().stream().filter(grant -> grant.afterMonths() == 0).findFirst();
     }
 

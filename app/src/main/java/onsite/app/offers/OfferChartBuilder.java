@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import onsite.app.offers.OffersView.Bar;
 import onsite.app.offers.OffersView.Column;
 import onsite.app.offers.OffersView.Fact;
-import onsite.career.offer.Comparison;
 import onsite.career.offer.Compensation;
 import onsite.career.offer.ExchangeRates;
-import onsite.career.offer.Grant;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 import onsite.career.offer.Offer;
+import onsite.career.offer.OfferComparison;
+import onsite.career.offer.StockGrant;
 import onsite.career.offer.YearOfPay;
 
 /// Draws each offer of a comparison as a column. All charts have the same scale unless a rate is
@@ -28,18 +28,18 @@ final class OfferChartBuilder {
     /// In cents.
     private static final long THOUSAND = 100_000;
 
-    private final Comparison comparison;
+    private final OfferComparison comparison;
     private final ComparisonSummary summary;
 
-    OfferChartBuilder(Comparison comparison, ComparisonSummary summary) {
+    OfferChartBuilder(OfferComparison comparison, ComparisonSummary summary) {
         this.comparison = comparison;
         this.summary = summary;
     }
 
     /// An offer on its own.
     static Column alone(String id, Offer offer) {
-        Comparison comparison =
-                Comparison.of(List.of(offer), Compensation.YEARS, BigDecimal.valueOf(100), ExchangeRates.NONE);
+        OfferComparison comparison =
+                OfferComparison.of(List.of(offer), Compensation.YEARS, BigDecimal.valueOf(100), ExchangeRates.NONE);
         return new OfferChartBuilder(comparison, new ComparisonSummary(comparison))
                 .column(id, comparison.best(), Optional.empty());
     }
@@ -166,7 +166,7 @@ final class OfferChartBuilder {
         return facts;
     }
 
-    private static String schedule(Grant grant) {
+    private static String schedule(StockGrant grant) {
         if (grant.schedule().size() == 1) {
             return "All in year 1";
         }

@@ -13,10 +13,10 @@ import onsite.app.offers.OfferValueParser.Salary;
 import onsite.app.offers.OfferValueParser.Target;
 import onsite.app.offers.OfferValueParser.Yearly;
 import onsite.career.offer.ExitScenario;
-import onsite.career.offer.Grant;
 import onsite.career.offer.Money;
 import onsite.career.offer.Offer;
-import onsite.career.offer.Stock;
+import onsite.career.offer.StockGrant;
+import onsite.career.offer.StockGrantSize;
 import onsite.career.offer.StockOptions;
 import onsite.career.offer.VestingFrequency;
 import onsite.catalog.yaml.ErrorSink;
@@ -36,13 +36,14 @@ record OfferFile(
         Optional<Options> options,
         Yearly benefitsPerYear) {
     private static final BigDecimal GRANT_MAX = BigDecimal.TEN.pow(13);
-    private static final List<BigDecimal> FOUR_YEARS = Grant.even(Money.ZERO).schedule();
+    private static final List<BigDecimal> FOUR_YEARS =
+            StockGrant.even(Money.ZERO).schedule();
     private static final String SPLIT =
             "inside [ ] and { }, a comma ends a number: write 50000, or \"50,000\" in quotes";
 
     record Equity(List<Award> grants) {
         /// Where the first grant vests within a year, so do the refreshers.
-        List<Grant> all() {
+        List<StockGrant> all() {
             List<BigDecimal> refresher = grants.stream()
                     .filter(award -> award.afterMonths().count() == 0)
                     .findFirst()
@@ -87,10 +88,10 @@ record OfferFile(
             return schedule.map(OfferFile::numbers).orElse(usual);
         }
 
-        Grant grant(List<BigDecimal> usualSchedule, int cliff) {
-            return new Grant(
-                    value.<Stock>map(Stock.Value::new)
-                            .orElseGet(() -> new Stock.Shares(
+        StockGrant grant(List<BigDecimal> usualSchedule, int cliff) {
+            return new StockGrant(
+                    value.<StockGrantSize>map(StockGrantSize.Value::new)
+                            .orElseGet(() -> new StockGrantSize.Shares(
                                     shares.orElseThrow(), price.orElseThrow().number())),
                     percents(usualSchedule),
                     cliff,

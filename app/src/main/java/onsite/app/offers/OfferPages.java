@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.store.EntryKind;
-import onsite.app.store.EntryKind.Fields;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.JournalEntryKind.Fields;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -206,6 +206,6 @@ public final class OfferPages implements Routes {
     }
 
     private static JournalEntries<Fields> offers(UserContext user) {
-        return user.journal().entries(EntryKind.OFFER);
+        return user.journal().entries(JournalEntryKind.OFFER);
     }
 }

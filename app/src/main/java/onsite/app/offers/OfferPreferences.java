@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.store.EntryKind;
-import onsite.app.store.EntryKind.Fields;
 import onsite.app.store.Journal;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.JournalEntryKind.Fields;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.career.offer.Money;
@@ -42,7 +42,10 @@ final class OfferPreferences {
     }
 
     static Map<String, String> of(Journal journal) {
-        return journal.entries(EntryKind.WISHES).only().map(Fields::fields).orElse(Map.of());
+        return journal.entries(JournalEntryKind.WISHES)
+                .only()
+                .map(Fields::fields)
+                .orElse(Map.of());
     }
 
     /// The lowest yearly pay that the candidate would accept.
@@ -90,6 +93,6 @@ final class OfferPreferences {
     }
 
     static void put(Journal journal, Map<String, String> fields, Instant now) {
-        journal.entries(EntryKind.WISHES).put(new Fields(fields), now);
+        journal.entries(JournalEntryKind.WISHES).put(new Fields(fields), now);
     }
 }

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import onsite.career.offer.Money;
-import onsite.career.typed.Amount;
 import onsite.career.typed.Bonus;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.LegacyNumberParser;
 import onsite.career.typed.ParseResult;
+import onsite.career.typed.ParsedAmount;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlFile;
 import onsite.catalog.yaml.YamlValue;
@@ -63,7 +63,7 @@ final class OfferValueParser {
                 .or(() -> value.apply("base")
                         .flatMap(base ->
                                 InputParser.yearly(base, Optional.empty()).found())
-                        .flatMap(Amount::currency));
+                        .flatMap(ParsedAmount::currency));
     }
 
     Currency currency() {
@@ -115,11 +115,11 @@ final class OfferValueParser {
                                 : percent.apply(number)));
     }
 
-    private ParseResult<BigDecimal> inCurrency(ParseResult<Amount> reading) {
+    private ParseResult<BigDecimal> inCurrency(ParseResult<ParsedAmount> reading) {
         return reading.then(amount -> amount.in(currency()));
     }
 
-    private Money money(String text, ParseResult<Amount> reading) {
+    private Money money(String text, ParseResult<ParsedAmount> reading) {
         return Money.of(value(text, inCurrency(reading), () -> LegacyNumberParser.money(text)));
     }
 

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
-import onsite.app.store.EntryKind;
-import onsite.app.store.EntryKind.Fields;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.JournalEntryKind.Fields;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -24,10 +24,10 @@ import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
-import onsite.career.typed.Amount;
 import onsite.career.typed.InputParser;
 import onsite.career.typed.ParseResult;
-import onsite.exercise.interview.Span;
+import onsite.career.typed.ParsedAmount;
+import onsite.exercise.interview.IntRange;
 
 /// Routes for the pay page: market data, the candidate's own data points, and their private goal and minimum.
 public final class PayPages implements Routes {
@@ -65,9 +65,9 @@ public final class PayPages implements Routes {
     }
 
     private void show(UserContext user, Context context, Form form) {
-        Optional<PayTable> table = PayTable.read(app.content().root());
-        int place = table.map(PayTable::places).orElse(List.of()).stream()
-                .map(PayTable.Place::name)
+        Optional<MarketPayTable> table = MarketPayTable.read(app.content().root());
+        int place = table.map(MarketPayTable::places).orElse(List.of()).stream()
+                .map(MarketPayTable.Place::name)
                 .toList()
                 .indexOf(context.queryParam("place"));
         var view = new PayView(
@@ -82,12 +82,12 @@ public final class PayPages implements Routes {
     }
 
     /// The range of the middle level.
-    static Optional<String> headline(PayTable table, int place) {
+    static Optional<String> headline(MarketPayTable table, int place) {
         if (table.companies().isEmpty() || table.levels().isEmpty()) {
             return Optional.empty();
         }
         int level = table.levels().size() / 2;
-        Span percent = table.places().get(place).percent();
+        IntRange percent = table.places().get(place).percent();
         var pay = table.companies().stream()
                 .mapToInt(each -> each.pay().get(level))
                 .summaryStatistics();
@@ -98,8 +98,8 @@ public final class PayPages implements Routes {
                         rounded(pay.getMax() * percent.most())));
     }
 
-    private static List<PayView.Row> rows(PayTable table, int place) {
-        Span percent = table.places().get(place).percent();
+    private static List<PayView.Row> rows(MarketPayTable table, int place) {
+        IntRange percent = table.places().get(place).percent();
         return table.companies().stream()
                 .map(company -> new PayView.Row(
                         company.name(),
@@ -109,7 +109,7 @@ public final class PayPages implements Routes {
     }
 
     /// Rounded to the nearest $5K, because the numbers aren't more exact than that.
-    private static String words(int thousands, Span percent) {
+    private static String words(int thousands, IntRange percent) {
         String least = rounded(thousands * percent.least());
         return percent.least() == percent.most() ? least : least + "–" + rounded(thousands * percent.most());
     }
@@ -153,8 +153,8 @@ public final class PayPages implements Routes {
         Form form = OfferPreferences.changed(OfferPreferences.of(user.journal()), context, PRIVATE);
         Currency currency = form.read("currency", InputParser::currency)
                 .orElseGet(() -> OfferPreferences.currency(wishes(user), List.of()));
-        Optional<Amount> goal = form.read("goal", text -> InputParser.salary(text, Optional.of(currency)));
-        Optional<Amount> limit = form.read("limit", text -> InputParser.salary(text, Optional.of(currency)));
+        Optional<ParsedAmount> goal = form.read("goal", text -> InputParser.salary(text, Optional.of(currency)));
+        Optional<ParsedAmount> limit = form.read("limit", text -> InputParser.salary(text, Optional.of(currency)));
         if (goal.isPresent() && limit.isPresent()) {
             askForCurrency(form, "goal", goal.get(), limit.get(), currency);
             askForCurrency(form, "limit", limit.get(), goal.get(), currency);
@@ -168,7 +168,8 @@ public final class PayPages implements Routes {
     }
 
     /// A currency typed in one field may well be meant for both.
-    private static void askForCurrency(Form form, String field, Amount amount, Amount other, Currency usual) {
+    private static void askForCurrency(
+            Form form, String field, ParsedAmount amount, ParsedAmount other, Currency usual) {
         Currency named = other.currency().orElse(usual);
         if (amount.currency().isEmpty() && !named.equals(usual)) {
             String text = form.value(field);
@@ -201,6 +202,6 @@ public final class PayPages implements Routes {
     }
 
     private static JournalEntries<Fields> points(UserContext user) {
-        return user.journal().entries(EntryKind.DATA_POINT);
+        return user.journal().entries(JournalEntryKind.DATA_POINT);
     }
 }

@@ -14,7 +14,7 @@ import onsite.app.web.Form;
 /// @param saved the private numbers as they were last saved
 public record PayView(
         String headline,
-        Optional<PayTable> table,
+        Optional<MarketPayTable> table,
         int place,
         List<Row> rows,
         List<Point> points,

@@ -1,6 +1,6 @@
 @import java.util.List
-@import onsite.app.offers.PayTable
-@param PayTable table
+@import onsite.app.offers.MarketPayTable
+@param MarketPayTable table
 @if(!table.senior().isEmpty())
 @template.web.fold(title = "Senior pay, part by part", id = "senior", content = @`
 <div class="inside">

@@ -26,7 +26,7 @@ public final class AccountPages implements Routes {
 
     /// @param token a newly created one, shown only once
     /// @param changed whether the password was just changed
-    public record View(Member member, Form form, List<AuthTokenRow> tokens, String token, boolean changed) {}
+    public record View(Member member, Form form, List<AuthTokenListItem> tokens, String token, boolean changed) {}
 
     AccountPages(AppContext app, AuthService auth) {
         this.app = app;
@@ -66,7 +66,7 @@ public final class AccountPages implements Routes {
         var view = new View(
                 member(context),
                 form,
-                AuthTokenRow.of(tokens(context), app),
+                AuthTokenListItem.of(tokens(context), app),
                 token,
                 context.queryParam("changed") != null);
         app.show(context, "people/account", "Your account", PageLayout.Section.SETUP, view);
@@ -133,7 +133,7 @@ public final class AccountPages implements Routes {
     }
 
     private void withdrawToken(Context context) {
-        app.store().authTokens().withdraw(AuthTokenRow.named(context, tokens(context)));
+        app.store().authTokens().withdraw(AuthTokenListItem.named(context, tokens(context)));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 

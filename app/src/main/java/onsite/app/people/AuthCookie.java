@@ -4,7 +4,7 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Optional;
 import onsite.app.store.AuthToken;
-import onsite.app.web.Group;
+import onsite.app.web.GroupInfo;
 import onsite.app.web.RequestIdentity;
 
 /// The auth cookies of a group's server: `HttpOnly`, and with the `__Host-` prefix under HTTPS.
@@ -46,6 +46,6 @@ enum AuthCookie {
     }
 
     private static boolean isSecure(Context context) {
-        return RequestIdentity.of(context).group().filter(Group::usesHttps).isPresent();
+        return RequestIdentity.of(context).group().filter(GroupInfo::usesHttps).isPresent();
     }
 }

@@ -17,7 +17,7 @@ import onsite.app.store.Member;
 import onsite.app.store.MemberStore;
 import onsite.app.store.Role;
 import onsite.app.web.FormParams;
-import onsite.app.web.Group;
+import onsite.app.web.GroupInfo;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.RequestIdentity;
 import onsite.app.web.RouteAccess;
@@ -31,13 +31,13 @@ final class AuthFilter implements Routes {
     private static final String PROOF = "onsite.proof";
     private static final Duration RECHECK = Duration.ofSeconds(5);
 
-    private final Group group;
+    private final GroupInfo group;
     private final MemberStore members;
     private final Clock clock;
 
     private record Credential(AuthToken.Kind kind, String secret) {}
 
-    AuthFilter(Group group, MemberStore members, Clock clock) {
+    AuthFilter(GroupInfo group, MemberStore members, Clock clock) {
         this.group = group;
         this.members = members;
         this.clock = clock;

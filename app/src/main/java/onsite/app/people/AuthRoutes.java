@@ -4,11 +4,11 @@ import io.javalin.config.RoutesConfig;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.context.AppContext;
-import onsite.app.web.Group;
+import onsite.app.web.GroupInfo;
 import onsite.app.web.Routes;
 
 /// Registers the auth filter and all account routes. Add it before all other routes.
-public record AuthRoutes(AppContext app, Group group, Optional<OidcProvider> provider) implements Routes {
+public record AuthRoutes(AppContext app, GroupInfo group, Optional<OidcProvider> provider) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         var auth = new AuthService(app.store(), app.clock());

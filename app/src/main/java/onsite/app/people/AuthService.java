@@ -5,7 +5,7 @@ import java.util.Optional;
 import onsite.app.store.AuthToken;
 import onsite.app.store.LoginRateLimiter;
 import onsite.app.store.Member;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.web.Form;
 import onsite.app.web.HttpErrorException;
@@ -33,7 +33,7 @@ final class AuthService {
             if (store.members().withEmail(email).isPresent()) {
                 return Optional.empty();
             }
-            Person person = invitations.accept(invitation, name).person();
+            PersonId person = invitations.accept(invitation, name).person();
             store.members().setPassword(person, email, hash);
             store.loginRateLimiter().forget(email);
             return Optional.of(admit(person));
@@ -44,7 +44,7 @@ final class AuthService {
     ///
     /// @throws HttpErrorException after too many attempts, even if this one is right
     Optional<String> signIn(String email, String password) {
-        Optional<Person> person = store.members().withEmail(email).map(Member::person);
+        Optional<PersonId> person = store.members().withEmail(email).map(Member::person);
         Optional<String> hash = person.flatMap(store.members()::password);
         boolean right = passwords.matches(password, hash);
         return store.callInTransaction(() -> {
@@ -162,7 +162,7 @@ final class AuthService {
                         "This account signs in through your group's provider, so it has no" + " password here."));
     }
 
-    private String admit(Person person) {
+    private String admit(PersonId person) {
         return store.authTokens().issue(AuthToken.Kind.BROWSER, person, "", clock.instant());
     }
 
@@ -173,7 +173,7 @@ final class AuthService {
     }
 
     /// Also revokes API tokens: an intruder may have created one.
-    void signOutEverywhere(Person person) {
+    void signOutEverywhere(PersonId person) {
         store.inTransaction(() -> {
             store.authTokens().withdrawAll(person, AuthToken.Kind.BROWSER);
             store.authTokens().withdrawAll(person, AuthToken.Kind.TOKEN);

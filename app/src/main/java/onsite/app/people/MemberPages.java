@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.store.Member;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Role;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -29,7 +29,7 @@ public final class MemberPages implements Routes {
     private final MemberAdministration roster;
 
     /// @param links newly created invitations, each after its name if there are several; shown only once
-    public record Everybody(List<Member> members, List<AuthTokenRow> invitations, List<String> links) {}
+    public record Everybody(List<Member> members, List<AuthTokenListItem> invitations, List<String> links) {}
 
     /// @param link to reset the password, if one was just made
     public record One(Member member, Form form, String link) {}
@@ -56,7 +56,7 @@ public final class MemberPages implements Routes {
     private void list(Context context, List<String> links) {
         var view = new Everybody(
                 app.store().members().all(),
-                AuthTokenRow.of(
+                AuthTokenListItem.of(
                         invitations.managedBy(RequestIdentity.of(context).signedIn()), app),
                 links);
         app.show(context, "people/people", "People", PageLayout.Section.SETUP, view);
@@ -91,7 +91,7 @@ public final class MemberPages implements Routes {
 
     private void withdraw(Context context) {
         Member member = RequestIdentity.of(context).signedIn();
-        app.store().authTokens().withdraw(AuthTokenRow.named(context, invitations.managedBy(member)));
+        app.store().authTokens().withdraw(AuthTokenListItem.named(context, invitations.managedBy(member)));
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
@@ -104,7 +104,7 @@ public final class MemberPages implements Routes {
     private Member member(Context context) {
         return Optional.of(context.pathParam("n"))
                 .filter(n -> n.matches("\\d{1,18}"))
-                .flatMap(n -> app.store().members().find(new Person(Long.parseLong(n))))
+                .flatMap(n -> app.store().members().find(new PersonId(Long.parseLong(n))))
                 .orElseThrow(() -> new HttpErrorException(404, "No such member", "Nobody here has this number."));
     }
 

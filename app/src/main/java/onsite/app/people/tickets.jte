@@ -1,4 +1,4 @@
-@param java.util.List<onsite.app.people.AuthTokenRow> rows
+@param java.util.List<onsite.app.people.AuthTokenListItem> rows
 @param String path
 <ul class="tasks">
   @for(var row : rows)

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import onsite.app.plan.UpcomingInterviews.Interview;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeState;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.StoredTarget;
-import onsite.coach.loop.Discipline;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.plan.Plan;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -37,18 +37,18 @@ final class ExerciseRanking {
     /// folder doesn't have it.
     Optional<Company> company() {
         Optional<Slug> slug = sooner().flatMap(Interview::slug);
-        return slug.or(() -> target().flatMap(StoredTarget::company)).flatMap(planning::company);
+        return slug.or(() -> target().flatMap(StoredInterviewTarget::company)).flatMap(planning::company);
     }
 
-    private Optional<StoredTarget> target() {
-        return journal.entries(EntryKind.TARGET)
+    private Optional<StoredInterviewTarget> target() {
+        return journal.entries(JournalEntryKind.TARGET)
                 .only()
                 .filter(target -> !target.date().isBefore(planning.today()));
     }
 
     /// An interview that comes before the one that the plan is for.
     Optional<Interview> sooner() {
-        LocalDate planned = target().map(StoredTarget::date).orElse(LocalDate.MAX);
+        LocalDate planned = target().map(StoredInterviewTarget::date).orElse(LocalDate.MAX);
         return new UpcomingInterviews(journal, practice.zone(), planning)
                 .all().stream().filter(each -> each.date().isBefore(planned)).findFirst();
     }
@@ -76,7 +76,7 @@ final class ExerciseRanking {
                 .map(each -> new Ranked(
                         each,
                         company.filter(there -> asks(there, each.id())).isPresent(),
-                        planning.isAside(each) || !loop.rounds().containsKey(Discipline.of(each)),
+                        planning.isAside(each) || !loop.rounds().containsKey(InterviewSkillArea.of(each)),
                         planning.place(each)))
                 .sorted(Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
                         .thenComparing(

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.plan.TodaysList.Line;
 import onsite.app.practice.AssignedExercise;
-import onsite.app.practice.CardQueue;
-import onsite.app.practice.LearnedExercise;
-import onsite.app.practice.NextStep;
-import onsite.app.practice.NextSteps;
+import onsite.app.practice.DueCardQueue;
+import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeState;
+import onsite.app.practice.RankedRecommendations;
+import onsite.app.practice.Recommendation;
 import onsite.app.store.DailyTodoList.Step;
-import onsite.app.store.Memo;
+import onsite.app.store.SingleEntryCache;
 import onsite.app.web.ExerciseThumbnail;
 import onsite.app.web.FormattedTime;
 import onsite.career.application.Appointment;
@@ -34,7 +34,7 @@ import onsite.exercise.interview.RoundType;
 /// Recommends the next step for every page: a group's homework, the rest of today's list, then follow-ups, then
 /// [PracticeSuggestions].
 public final class NextStepRecommender {
-    private static final NextStep GOOD_LUCK = new NextStep(
+    private static final Recommendation GOOD_LUCK = new Recommendation(
             Optional.empty(),
             "Good luck!",
             "Your interview is today. Take a breath, and go through your checklist.",
@@ -49,7 +49,7 @@ public final class NextStepRecommender {
     private final TodaysList list;
     private final PracticeHistory practice;
     private final StudyPlanService planning;
-    private final Memo<NextSteps> latest = new Memo<>();
+    private final SingleEntryCache<RankedRecommendations> latest = new SingleEntryCache<>();
 
     public NextStepRecommender(TodaysList list, PracticeHistory practice, StudyPlanService planning) {
         this.list = list;
@@ -59,7 +59,7 @@ public final class NextStepRecommender {
 
     /// Most pages call this, so the result is cached until the journal changes, a card becomes due, or the minute
     /// ends.
-    public NextSteps steps(List<AssignedExercise> homework) {
+    public RankedRecommendations steps(List<AssignedExercise> homework) {
         long newest = practice.newest();
         PracticeState remembered = practice.now();
         Instant now = planning.now();
@@ -71,10 +71,10 @@ public final class NextStepRecommender {
                 () -> steps(remembered, homework));
     }
 
-    private NextSteps steps(PracticeState remembered, List<AssignedExercise> homework) {
+    private RankedRecommendations steps(PracticeState remembered, List<AssignedExercise> homework) {
         List<Step> listed = Stream.concat(list.open(), list.followUps().stream().map(Line::step))
                 .toList();
-        List<NextStep> first = new ArrayList<>();
+        List<Recommendation> first = new ArrayList<>();
         UpcomingDates dates = list.fixed();
         dates.next(LocalDateTime.ofInstant(planning.now(), practice.zone()))
                 .map(each -> fixed(each, dates.today()))
@@ -82,14 +82,14 @@ public final class NextStepRecommender {
                 .ifPresent(first::add);
         first.addAll(assigned(homework, remembered));
         first.addAll(described(listed.stream(), remembered, true));
-        var more = new Memo<List<NextStep>>();
-        return new NextSteps(first, () -> more.of(listed, _ -> more(listed, remembered)));
+        var more = new SingleEntryCache<List<Recommendation>>();
+        return new RankedRecommendations(first, () -> more.of(listed, _ -> more(listed, remembered)));
     }
 
-    private List<NextStep> assigned(List<AssignedExercise> homework, PracticeState remembered) {
+    private List<Recommendation> assigned(List<AssignedExercise> homework, PracticeState remembered) {
         Function<ExerciseId, Optional<Exercise>> exercises =
                 practice.exercises().finder();
-        List<NextStep> steps = new ArrayList<>();
+        List<Recommendation> steps = new ArrayList<>();
         for (AssignedExercise assigned : homework) {
             Optional<Exercise> found = exercises.apply(assigned.exercise());
             if (found.isPresent()) {
@@ -100,7 +100,7 @@ public final class NextStepRecommender {
         return steps;
     }
 
-    private List<NextStep> more(List<Step> listed, PracticeState remembered) {
+    private List<Recommendation> more(List<Step> listed, PracticeState remembered) {
         Set<String> addresses = listed.stream().map(Step::address).collect(Collectors.toSet());
         return described(
                 list.suggestions().more(remembered).filter(step -> !addresses.contains(step.address())),
@@ -108,7 +108,7 @@ public final class NextStepRecommender {
                 false);
     }
 
-    private List<NextStep> described(Stream<Step> steps, PracticeState remembered, boolean listed) {
+    private List<Recommendation> described(Stream<Step> steps, PracticeState remembered, boolean listed) {
         Optional<Company> company = list.suggestions().company();
         Function<ExerciseId, Optional<Exercise>> exercises =
                 practice.exercises().finder();
@@ -121,9 +121,9 @@ public final class NextStepRecommender {
                 .toList();
     }
 
-    private static NextStep fixed(FollowUp date, LocalDate today) {
+    private static Recommendation fixed(FollowUp date, LocalDate today) {
         boolean interview = date.is(Appointment.Kind.INTERVIEW);
-        return new NextStep(
+        return new Recommendation(
                 Optional.empty(),
                 date.title(),
                 date.when(today)
@@ -141,8 +141,9 @@ public final class NextStepRecommender {
                 true);
     }
 
-    private NextStep exercise(Step step, Exercise exercise, PracticeState remembered, String note, boolean listed) {
-        return new NextStep(
+    private Recommendation exercise(
+            Step step, Exercise exercise, PracticeState remembered, String note, boolean listed) {
+        return new Recommendation(
                 Optional.of(exercise.id()),
                 TodaysList.round(step).isPresent() ? step.title() : exercise.name(),
                 remembered
@@ -165,7 +166,7 @@ public final class NextStepRecommender {
                 .orElse("");
     }
 
-    private String again(LearnedExercise known) {
+    private String again(ExerciseReviewState known) {
         return "You last did this "
                 + FormattedTime.of(known.at(), planning.now(), practice.zone()).words()
                 + ". Can you still do it?";
@@ -179,12 +180,12 @@ public final class NextStepRecommender {
         return (urgency.isEmpty() ? "Each" : urgency + ". It") + " only takes a few minutes.";
     }
 
-    private static String aboutCards(Step step, CardQueue queue) {
+    private static String aboutCards(Step step, DueCardQueue queue) {
         boolean isAll = !queue.due().isEmpty() && step.exercises().size() == queue.left();
         return (isAll ? queue.words() : "Short questions") + ". The ones you know come back less and less often.";
     }
 
-    private NextStep other(Step step, PracticeState remembered, boolean listed) {
+    private Recommendation other(Step step, PracticeState remembered, boolean listed) {
         record Look(String text, String sketch, String button) {}
         Optional<RoundType> round = TodaysList.round(step);
         Look look = switch (step.kind()) {
@@ -193,7 +194,7 @@ public final class NextStepRecommender {
             case TodaysList.FOLLOW_UP -> new Look(aboutFollowUp(list.urgency(step)), "letter", "Open");
             default -> new Look(round.isPresent() ? "The clock starts when you do." : "", "mock", "Start");
         };
-        return new NextStep(
+        return new Recommendation(
                 step.ids().stream().findFirst(),
                 step.title(),
                 look.text(),

@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.CalendarFile;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;
@@ -19,9 +19,9 @@ import onsite.coach.plan.StudySession;
 public final class PlanCalendar {
     private PlanCalendar() {}
 
-    static String of(Plan plan, StoredTarget target, Journal journal, StudyPlanService planning) {
+    static String of(Plan plan, StoredInterviewTarget target, Journal journal, StudyPlanService planning) {
         UpcomingDates dates = UpcomingDates.of(journal, planning);
-        int revision = journal.entries(EntryKind.TARGET).count()
+        int revision = journal.entries(JournalEntryKind.TARGET).count()
                 + journal.applications().revision();
         var calendar = new CalendarFile("Plan", revision, planning.now());
         for (PlanDay day : plan.days()) {

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.coach.plan.Plan;
@@ -75,10 +75,11 @@ public final class PlanCommand implements Callable<Integer> {
     public Integer call() {
         try (Store store = Store.open(context.home().database())) {
             StudyPlanService planning = StudyPlanService.open(context, store);
-            Optional<StoredTarget> before =
-                    store.journal().entries(EntryKind.TARGET).only();
-            var words = new TargetInput(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
-            StoredTarget target = read(planning, words, before);
+            Optional<StoredInterviewTarget> before =
+                    store.journal().entries(JournalEntryKind.TARGET).only();
+            var words =
+                    new InterviewTargetInput(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
+            StoredInterviewTarget target = read(planning, words, before);
             switch (planning.plan(target)) {
                 case PlanOutcome.Refused(String sentence) -> throw new BadInputException(sentence);
                 case Plan plan -> show(plan, target, store.journal(), planning);
@@ -87,16 +88,17 @@ public final class PlanCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    static StoredTarget read(StudyPlanService planning, TargetInput words, Optional<StoredTarget> before) {
+    static StoredInterviewTarget read(
+            StudyPlanService planning, InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
         try {
             return planning.read(words, before);
-        } catch (TargetInput.InvalidTargetException e) {
+        } catch (InterviewTargetInput.InvalidTargetException e) {
             throw new BadInputException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void show(Plan plan, StoredTarget target, Journal journal, StudyPlanService planning) {
-        Optional<ListProgress> progress = planning.progress(target);
+    private void show(Plan plan, StoredInterviewTarget target, Journal journal, StudyPlanService planning) {
+        Optional<ProblemListProgress> progress = planning.progress(target);
         var terminal = context.terminal();
         if (calendar.equals("-")) {
             terminal.out().print(PlanCalendar.of(plan, target, journal, planning));

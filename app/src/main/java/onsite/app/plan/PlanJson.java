@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.LocalDate;
 import java.util.Optional;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.plan.DifficultyCounts;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
@@ -23,7 +23,7 @@ public final class PlanJson {
 
     private PlanJson() {}
 
-    public static ObjectNode of(Plan plan, Optional<ListProgress> list) {
+    public static ObjectNode of(Plan plan, Optional<ProblemListProgress> list) {
         ObjectNode node = JSON.createObjectNode();
         node.put("date", plan.target().date().toString());
         node.put("from", plan.from().toString());
@@ -46,7 +46,7 @@ public final class PlanJson {
     private static DifficultyCounts goals(Plan plan) {
         int minutes = plan.days().stream()
                 .flatMap(day -> day.sessions().stream())
-                .filter(session -> Discipline.of(session.round()) == Discipline.CODING)
+                .filter(session -> InterviewSkillArea.of(session.round()) == InterviewSkillArea.CODING)
                 .mapToInt(StudySession::minutes)
                 .sum();
         double part = minutes / USUAL_MINUTES;
@@ -80,8 +80,8 @@ public final class PlanJson {
         ObjectNode node = JSON.createObjectNode();
         node.put("kind", session.kind().id());
         node.put("round", session.round().id());
-        Discipline discipline = Discipline.of(session.round());
-        node.put("discipline", discipline == Discipline.BEHAVIORAL ? "behavioural" : discipline.id());
+        InterviewSkillArea discipline = InterviewSkillArea.of(session.round());
+        node.put("discipline", discipline == InterviewSkillArea.BEHAVIORAL ? "behavioural" : discipline.id());
         node.put("title", session.title());
         node.put("minutes", session.minutes());
         node.set(

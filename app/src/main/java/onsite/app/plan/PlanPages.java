@@ -11,11 +11,11 @@ import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
 import onsite.app.plan.UpcomingInterviews.Interview;
-import onsite.app.practice.NextStep;
-import onsite.app.store.EntryKind;
+import onsite.app.practice.Recommendation;
+import onsite.app.store.CustomExercise;
 import onsite.app.store.JournalEntry;
-import onsite.app.store.OwnExercise;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
@@ -49,7 +49,7 @@ public final class PlanPages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(PATH, context -> show(app.user(context), context, OwnExerciseForm.empty()));
+        routes.get(PATH, context -> show(app.user(context), context, CustomExerciseForm.empty()));
         routes.post(PATH, this::set);
         routes.post(PATH + "/interview", this::planForInterview);
         routes.get("/plan.ics", this::calendar);
@@ -57,23 +57,25 @@ public final class PlanPages implements Routes {
         routes.post("/plan/exercises/{id}/remove", this::remove);
     }
 
-    private TargetForm stored(UserContext user) {
-        return TargetForm.of(user.journal().entries(EntryKind.TARGET).only(), plans.of(user));
+    private InterviewTargetForm stored(UserContext user) {
+        return InterviewTargetForm.of(
+                user.journal().entries(JournalEntryKind.TARGET).only(), plans.of(user));
     }
 
     private void show(UserContext user, Context context, Form adding) {
         show(user, context, stored(user), adding);
     }
 
-    private void show(UserContext user, Context context, TargetForm form, Form adding) {
-        Optional<StoredTarget> target = user.journal().entries(EntryKind.TARGET).only();
-        List<OwnExercise> own = user.journal().entries(EntryKind.OWN_EXERCISE).current().stream()
+    private void show(UserContext user, Context context, InterviewTargetForm form, Form adding) {
+        Optional<StoredInterviewTarget> target =
+                user.journal().entries(JournalEntryKind.TARGET).only();
+        List<CustomExercise> own = user.journal().entries(JournalEntryKind.OWN_EXERCISE).current().stream()
                 .map(JournalEntry::body)
                 .toList();
         var view = new PlanView(
                 form,
                 adding,
-                user.next().now().filter(NextStep::listed),
+                user.next().now().filter(Recommendation::listed),
                 target.map(there -> plans.of(user).plan(there)),
                 lists.of(user).open().toList(),
                 plans.of(user).exercises(),
@@ -86,32 +88,36 @@ public final class PlanPages implements Routes {
         templates.show(context, "plan/plan", "Plan", PageLayout.Section.TODAY, view);
     }
 
-    private void refuse(UserContext user, Context context, TargetForm form, TargetInput.InvalidTargetException why) {
+    private void refuse(
+            UserContext user,
+            Context context,
+            InterviewTargetForm form,
+            InterviewTargetInput.InvalidTargetException why) {
         form.fields().accept(why.field(), why.reading());
         context.status(HttpStatus.UNPROCESSABLE_CONTENT);
-        show(user, context, form, OwnExerciseForm.empty());
+        show(user, context, form, CustomExerciseForm.empty());
     }
 
     private void set(Context context) {
         UserContext user = app.user(context);
         try {
             // The form is complete: an empty field means no days off, not "keep the previous value".
-            StoredTarget read = plans.of(user).read(TargetForm.words(context), Optional.empty());
+            StoredInterviewTarget read = plans.of(user).read(InterviewTargetForm.words(context), Optional.empty());
             save(
                     user,
                     context,
                     user.journal()
-                            .entries(EntryKind.TARGET)
+                            .entries(JournalEntryKind.TARGET)
                             .only()
                             .map(before -> read.replacing(before, plans.of(user).today()))
                             .orElse(read));
-        } catch (TargetInput.InvalidTargetException e) {
-            refuse(user, context, TargetForm.typed(context, plans.of(user)), e);
+        } catch (InterviewTargetInput.InvalidTargetException e) {
+            refuse(user, context, InterviewTargetForm.typed(context, plans.of(user)), e);
         }
     }
 
-    private void save(UserContext user, Context context, StoredTarget target) {
-        user.journal().entries(EntryKind.TARGET).put(plans.of(user).checked(target), target.at());
+    private void save(UserContext user, Context context, StoredInterviewTarget target) {
+        user.journal().entries(JournalEntryKind.TARGET).put(plans.of(user).checked(target), target.at());
         context.redirect(PATH, HttpStatus.SEE_OTHER);
     }
 
@@ -125,25 +131,27 @@ public final class PlanPages implements Routes {
                 .findFirst()
                 .orElseThrow(() -> new HttpErrorException(
                         409, "No interview", "This application has no interview ahead. Enter its date" + " first."));
-        Optional<StoredTarget> before = user.journal().entries(EntryKind.TARGET).only();
+        Optional<StoredInterviewTarget> before =
+                user.journal().entries(JournalEntryKind.TARGET).only();
         if (before.isEmpty()) {
             context.redirect(
                     "/welcome?company=" + interview.slug().map(Slug::text).orElse("") + "&date=" + interview.date(),
                     HttpStatus.SEE_OTHER);
             return;
         }
-        StoredTarget target = interview.target(before.get(), plans.of(user).today(), clock.instant());
+        StoredInterviewTarget target =
+                interview.target(before.get(), plans.of(user).today(), clock.instant());
         try {
             save(user, context, target);
-        } catch (TargetInput.InvalidTargetException e) {
-            refuse(user, context, TargetForm.of(Optional.of(target), plans.of(user)), e);
+        } catch (InterviewTargetInput.InvalidTargetException e) {
+            refuse(user, context, InterviewTargetForm.of(Optional.of(target), plans.of(user)), e);
         }
     }
 
     private void calendar(Context context) {
         UserContext user = app.user(context);
-        StoredTarget target = user.journal()
-                .entries(EntryKind.TARGET)
+        StoredInterviewTarget target = user.journal()
+                .entries(JournalEntryKind.TARGET)
                 .only()
                 .orElseThrow(() -> new HttpErrorException(
                         404, "No plan yet", "You don't have a plan yet. Make one on the Plan page."));
@@ -158,9 +166,9 @@ public final class PlanPages implements Routes {
 
     private void add(Context context) {
         UserContext user = app.user(context);
-        OwnExerciseForm form = OwnExerciseForm.typed(context);
+        CustomExerciseForm form = CustomExerciseForm.typed(context);
         String id = SubmissionId.next(clock.instant(), random).text();
-        Optional<OwnExercise> exercise =
+        Optional<CustomExercise> exercise =
                 form.exercise(id, plans.of(user).topics().keySet(), clock.instant());
         if (exercise.isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
@@ -168,14 +176,14 @@ public final class PlanPages implements Routes {
             return;
         }
         user.journal()
-                .entries(EntryKind.OWN_EXERCISE)
+                .entries(JournalEntryKind.OWN_EXERCISE)
                 .put(id, exercise.get(), exercise.get().at());
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }
 
     private void remove(Context context) {
         UserContext user = app.user(context);
-        user.journal().entries(EntryKind.OWN_EXERCISE).remove(context.pathParam("id"), clock.instant());
+        user.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(context.pathParam("id"), clock.instant());
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }
 

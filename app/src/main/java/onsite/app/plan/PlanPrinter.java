@@ -25,7 +25,7 @@ public final class PlanPrinter {
 
     private PlanPrinter() {}
 
-    public static void print(Plan plan, Optional<ListProgress> list, Terminal terminal) {
+    public static void print(Plan plan, Optional<ProblemListProgress> list, Terminal terminal) {
         PrintStream out = terminal.out();
         out.println(terminal.paint()
                 .strong(HumanFormat.count(plan.days().size(), "study day")

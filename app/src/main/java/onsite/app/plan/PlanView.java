@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
+import onsite.app.store.CustomExercise;
 import onsite.app.store.DailyTodoList.Step;
-import onsite.app.store.OwnExercise;
 import onsite.app.web.Form;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
@@ -34,18 +34,18 @@ import onsite.exercise.text.HumanFormat;
 /// @param topics names by id
 /// @param interview a notice about an interview from the candidate's applications
 public record PlanView(
-        TargetForm form,
+        InterviewTargetForm form,
         Form adding,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         Optional<PlanOutcome> outcome,
         List<Step> today,
         ExerciseRegistry exercises,
-        List<OwnExercise> own,
+        List<CustomExercise> own,
         Map<String, String> topics,
         Optional<UpcomingInterviews.Notice> interview,
         UpcomingDates dates,
         RecommendationReasons reasons,
-        Optional<ListProgress> list) {
+        Optional<ProblemListProgress> list) {
 
     /// Such as `Google: 84 days until your interview on May 25, 2026`.
     public static String heading(Plan plan) {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import onsite.app.practice.CardQueue;
+import onsite.app.practice.CustomCardDeck;
+import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.OwnDeck;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeState;
 import onsite.app.store.DailyTodoList.Step;
@@ -45,7 +45,7 @@ final class PracticeSuggestions {
     /// Cards, one exercise to repeat, one to finish, and a new problem. Before an interview, also a
     /// behavioral question.
     List<Step> steps(PracticeState remembered) {
-        CardQueue queue = queue(remembered);
+        DueCardQueue queue = queue(remembered);
         List<Exercise> untried = untried(remembered).toList();
         boolean interview = interviewDay().isPresent();
         return Stream.of(
@@ -64,7 +64,7 @@ final class PracticeSuggestions {
 
     /// All possible steps, best first.
     Stream<Step> more(PracticeState remembered) {
-        CardQueue queue = queue(remembered);
+        DueCardQueue queue = queue(remembered);
         return Stream.of(
                         unfinished(remembered),
                         untried(remembered).map(each -> step(StudySession.Kind.NEW, each)),
@@ -73,14 +73,14 @@ final class PracticeSuggestions {
                 .flatMap(steps -> steps);
     }
 
-    private static Stream<Step> cards(CardQueue queue) {
+    private static Stream<Step> cards(DueCardQueue queue) {
         List<ExerciseId> cards = Stream.concat(queue.due().stream(), queue.fresh().stream())
                 .map(card -> ExerciseId.card(card.id()))
                 .toList();
         return queue.left() == 0 ? Stream.empty() : Stream.of(cards(cards, Math.ceilDiv(cards.size() * 2, 3)));
     }
 
-    private Stream<Step> due(CardQueue queue) {
+    private Stream<Step> due(DueCardQueue queue) {
         Function<ExerciseId, Optional<Exercise>> finder = exercises.finder();
         return queue.exercises().stream()
                 .flatMap(known -> finder.apply(known.exercise()).stream())
@@ -109,8 +109,8 @@ final class PracticeSuggestions {
         return ranking.company();
     }
 
-    CardQueue queue(PracticeState remembered) {
-        return CardQueue.of(remembered, OwnDeck.with(decks, journal), exercises, planning.now(), zone);
+    DueCardQueue queue(PracticeState remembered) {
+        return DueCardQueue.of(remembered, CustomCardDeck.with(decks, journal), exercises, planning.now(), zone);
     }
 
     static Step step(StudySession.Kind kind, Exercise exercise) {

@@ -4,32 +4,33 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.practice.WellKnownList;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.store.DailyTodoList;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
 import onsite.coach.plan.StudySession;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company;
-import onsite.exercise.interview.Frequency;
 import onsite.exercise.interview.Level;
-import onsite.exercise.interview.Theme;
+import onsite.exercise.interview.QuestionFrequency;
+import onsite.exercise.interview.QuestionTheme;
 
 /// Explains why an exercise is recommended: who asks it, how often, and at which level.
 public final class RecommendationReasons {
     private final StudyPlanService planning;
-    private final Collection<Theme> themes;
+    private final Collection<QuestionTheme> themes;
     private final Optional<Company> company;
-    private final Optional<WellKnownList> list;
+    private final Optional<CuratedProblemList> list;
     private final Level level;
 
-    RecommendationReasons(StudyPlanService planning, Collection<Theme> themes, Optional<StoredTarget> target) {
+    RecommendationReasons(
+            StudyPlanService planning, Collection<QuestionTheme> themes, Optional<StoredInterviewTarget> target) {
         this.planning = planning;
         this.themes = themes;
-        this.company = target.flatMap(StoredTarget::company).flatMap(planning::company);
+        this.company = target.flatMap(StoredInterviewTarget::company).flatMap(planning::company);
         this.list = target.flatMap(planning::list);
-        this.level = target.map(StoredTarget::level).orElse(Level.SENIOR);
+        this.level = target.map(StoredInterviewTarget::level).orElse(Level.SENIOR);
     }
 
     /// Such as `On NeetCode 150. Trees: asked often, a must at every level.`; empty unless the step
@@ -81,7 +82,8 @@ public final class RecommendationReasons {
         return themes.stream()
                 .filter(theme -> exercise.rounds().contains(theme.round())
                         && exercise.topics().contains(theme.id()))
-                .filter(theme -> theme.frequencies().containsKey(level) && theme.frequency(level) != Frequency.NONE)
+                .filter(theme ->
+                        theme.frequencies().containsKey(level) && theme.frequency(level) != QuestionFrequency.NONE)
                 .findFirst()
                 .map(theme -> theme.label()
                         + ": "

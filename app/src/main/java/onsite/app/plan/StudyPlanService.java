@@ -19,29 +19,29 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import onsite.app.command.CommandContext;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.ProblemList;
-import onsite.app.practice.WellKnownList;
 import onsite.app.store.Store;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.catalog.guide.Roadmap;
 import onsite.catalog.interview.InterviewContent;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.loop.InterviewLoop;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.InterviewTarget;
-import onsite.coach.plan.PlanCatalog;
+import onsite.coach.plan.InterviewTargetValidator;
 import onsite.coach.plan.PlanOutcome;
+import onsite.coach.plan.PlannableExercises;
 import onsite.coach.plan.Planner;
-import onsite.coach.plan.TargetCheck;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Company.Favorites;
-import onsite.exercise.interview.Frequency;
-import onsite.exercise.interview.Theme;
+import onsite.exercise.interview.QuestionFrequency;
+import onsite.exercise.interview.QuestionTheme;
 
 /// Builds one user's study plan from the exercises, roadmap, companies and practice history. Thread-safe.
 public final class StudyPlanService {
@@ -58,7 +58,7 @@ public final class StudyPlanService {
     private final InterviewContent interviews;
     private final PracticeHistory practice;
     private final Clock clock;
-    private final List<WellKnownList> lists;
+    private final List<CuratedProblemList> lists;
     private final Map<ExerciseId, Long> listCounts = new ConcurrentHashMap<>();
     private final Map<Slug, Integer> companiesThatAsk = new HashMap<>();
     private final List<Roadmap.Topic> roadmap;
@@ -66,15 +66,15 @@ public final class StudyPlanService {
     /// Caches the latest plan. It doesn't change during the day, whatever the candidate does.
     private volatile Optional<Answered> last = Optional.empty();
 
-    private record Asked(StoredTarget target, List<Exercise> exercises, LocalDate today) {}
+    private record Asked(StoredInterviewTarget target, List<Exercise> exercises, LocalDate today) {}
 
     private record Answered(Asked asked, PlanOutcome outcome) {}
 
-    public StudyPlanService(Content content, PracticeHistory practice, Clock clock) {
+    public StudyPlanService(LoadedContent content, PracticeHistory practice, Clock clock) {
         this.interviews = content.interview();
         this.practice = practice;
         this.clock = clock;
-        this.lists = WellKnownList.of(content);
+        this.lists = CuratedProblemList.of(content);
         this.roadmap = content.catalog().guide().roadmap().map(Roadmap::topics).orElse(List.of());
         for (Company company : interviews.companies().values()) {
             Set<Slug> asked = new HashSet<>(company.typical().problems());
@@ -85,7 +85,7 @@ public final class StudyPlanService {
 
     /// Creates one for a command-line command.
     static StudyPlanService open(CommandContext context, Store store) {
-        Content content = context.loadContent();
+        LoadedContent content = context.loadContent();
         return new StudyPlanService(content, context.practice(content, store.journal()), context.clock());
     }
 
@@ -123,22 +123,22 @@ public final class StudyPlanService {
     }
 
     /// @param before the current target
-    /// @throws TargetInput.InvalidTargetException if a value is invalid
-    public StoredTarget read(TargetInput words, Optional<StoredTarget> before) {
+    /// @throws InterviewTargetInput.InvalidTargetException if a value is invalid
+    public StoredInterviewTarget read(InterviewTargetInput words, Optional<StoredInterviewTarget> before) {
         SortedSet<String> topics = new TreeSet<>(topics().keySet());
         return words.read(before, companies(), topics, lists, today(), clock.instant());
     }
 
-    /// @throws TargetInput.InvalidTargetException if no plan is possible for it
-    StoredTarget checked(StoredTarget target) {
+    /// @throws InterviewTargetInput.InvalidTargetException if no plan is possible for it
+    StoredInterviewTarget checked(StoredInterviewTarget target) {
         if (plan(target) instanceof PlanOutcome.Refused(String sentence)) {
-            boolean time = TargetCheck.ofTime(target.minutesADay()).isPresent();
-            throw new TargetInput.InvalidTargetException(time ? "hours" : "date", sentence);
+            boolean time = InterviewTargetValidator.ofTime(target.minutesADay()).isPresent();
+            throw new InterviewTargetInput.InvalidTargetException(time ? "hours" : "date", sentence);
         }
         return target;
     }
 
-    public PlanOutcome plan(StoredTarget target) {
+    public PlanOutcome plan(StoredInterviewTarget target) {
         Asked asked = asked(target);
         Optional<Answered> before = last;
         if (before.isPresent() && before.get().asked().equals(asked)) {
@@ -153,7 +153,7 @@ public final class StudyPlanService {
         return outcome;
     }
 
-    private Asked asked(StoredTarget target) {
+    private Asked asked(StoredInterviewTarget target) {
         ExerciseRegistry all = practice.exercises().in(target.languages(), this::isStarted);
         return new Asked(
                 target,
@@ -171,18 +171,18 @@ public final class StudyPlanService {
 
     /// The exercises to plan with. Omits topics that the candidate already knows, and questions that only other
     /// companies ask. Ranks first the classics that are on several lists and asked by several companies.
-    private PlanCatalog catalog(List<Exercise> all, StoredTarget target) {
+    private PlannableExercises catalog(List<Exercise> all, StoredInterviewTarget target) {
         Favorites typical = target.company()
                 .flatMap(interviews::company)
                 .map(Company::typical)
                 .orElse(NOTHING_TYPICAL);
         Set<String> others = interviews.questions().themes().stream()
-                .filter(theme -> theme.frequency(target.level()) == Frequency.NONE)
-                .map(Theme::id)
+                .filter(theme -> theme.frequency(target.level()) == QuestionFrequency.NONE)
+                .map(QuestionTheme::id)
                 .filter(theme -> !typical.themes().contains(theme))
                 .collect(Collectors.toSet());
         boolean hasTimeForAll = target.startedOn().plusWeeks(6).isBefore(target.date());
-        Optional<WellKnownList> list = list(target);
+        Optional<CuratedProblemList> list = list(target);
         Set<ExerciseId> listed = new HashSet<>();
         Set<ExerciseId> seldom = new HashSet<>();
 
@@ -219,7 +219,7 @@ public final class StudyPlanService {
                 }
             }
         }
-        return new PlanCatalog(bestKnownFirst(exercises, seldom), cards, places, listed, seldom);
+        return new PlannableExercises(bestKnownFirst(exercises, seldom), cards, places, listed, seldom);
     }
 
     private List<Exercise> bestKnownFirst(List<Exercise> exercises, Set<ExerciseId> seldom) {
@@ -248,20 +248,20 @@ public final class StudyPlanService {
                 _ -> lists.stream().filter(list -> list.has(exercise)).count());
     }
 
-    List<WellKnownList> lists() {
+    List<CuratedProblemList> lists() {
         return lists;
     }
 
     /// The problem list that the target follows; empty if there's none, or it was removed from the content.
-    Optional<WellKnownList> list(StoredTarget target) {
+    Optional<CuratedProblemList> list(StoredInterviewTarget target) {
         return lists.stream()
                 .filter(each -> target.list().equals(Optional.of(each.id())))
                 .findFirst();
     }
 
     /// The candidate's progress on their problem list.
-    Optional<ListProgress> progress(StoredTarget target) {
-        return list(target).map(list -> ListProgress.of(list, exercises(), practice.now()));
+    Optional<ProblemListProgress> progress(StoredInterviewTarget target) {
+        return list(target).map(list -> ProblemListProgress.of(list, exercises(), practice.now()));
     }
 
     /// The last roadmap topic that the exercise requires.
@@ -275,7 +275,7 @@ public final class StudyPlanService {
                 && topic(exercise).filter(each -> each.id().equals(topic)).isPresent();
     }
 
-    RecommendationReasons reasons(Optional<StoredTarget> target) {
+    RecommendationReasons reasons(Optional<StoredInterviewTarget> target) {
         return new RecommendationReasons(this, interviews.questions().themes(), target);
     }
 
@@ -320,19 +320,19 @@ public final class StudyPlanService {
     }
 
     /// The name of the company; empty if the candidate has no particular one in mind.
-    Optional<String> company(StoredTarget target) {
+    Optional<String> company(StoredInterviewTarget target) {
         return target.company().flatMap(interviews::company).map(Company::name);
     }
 
     /// A target's interview loop. Falls back to a typical one if the company isn't in the content.
-    public static InterviewLoop loop(StoredTarget target, InterviewContent interviews) {
+    public static InterviewLoop loop(StoredInterviewTarget target, InterviewContent interviews) {
         return target.company()
                 .flatMap(interviews::company)
                 .map(InterviewLoop::of)
                 .orElse(InterviewLoop.TYPICAL);
     }
 
-    private InterviewTarget target(StoredTarget stored) {
+    private InterviewTarget target(StoredInterviewTarget stored) {
         return new InterviewTarget(
                 stored.company().flatMap(interviews::company),
                 stored.level(),

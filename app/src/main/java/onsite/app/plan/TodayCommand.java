@@ -3,11 +3,11 @@ package onsite.app.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import onsite.app.command.BackgroundTestGeneration;
 import onsite.app.command.CommandContext;
-import onsite.app.command.ProblemPreparation;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.coach.plan.Plan;
@@ -40,8 +40,8 @@ public final class TodayCommand implements Callable<Integer> {
                         .lines()
                         .forEach(context.terminal().out()::println);
             }
-            StoredTarget target = store.journal()
-                    .entries(EntryKind.TARGET)
+            StoredInterviewTarget target = store.journal()
+                    .entries(JournalEntryKind.TARGET)
                     .only()
                     .orElseThrow(
                             () -> new BadInputException("You haven't set a target yet. Run ./onsite and open the Plan"
@@ -54,7 +54,7 @@ public final class TodayCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private void show(Plan plan, StudyPlanService planning, StoredTarget target) {
+    private void show(Plan plan, StudyPlanService planning, StoredInterviewTarget target) {
         Optional<PlanDay> today = plan.days().stream()
                 .filter(day -> day.date().equals(planning.today()))
                 .findFirst();
@@ -66,13 +66,13 @@ public final class TodayCommand implements Callable<Integer> {
         }
     }
 
-    private void prepare(PlanDay day, StoredTarget target) {
+    private void prepare(PlanDay day, StoredInterviewTarget target) {
         List<Slug> problems = day.sessions().stream()
                 .flatMap(session -> session.items().stream())
                 .filter(id -> id.is(ExerciseId.PROBLEM))
                 .map(ExerciseId::slug)
                 .toList();
         Language language = target.languages().stream().findFirst().orElse(Language.JAVA);
-        new ProblemPreparation(problems, language).begin(context);
+        new BackgroundTestGeneration(problems, language).begin(context);
     }
 }

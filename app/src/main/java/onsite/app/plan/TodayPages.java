@@ -19,13 +19,13 @@ import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
 import onsite.app.plan.TodaysList.Line;
-import onsite.app.practice.DayOfPractice;
+import onsite.app.practice.DailyPracticeTotals;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
 import onsite.app.practice.PracticeState;
+import onsite.app.practice.Recommendation;
 import onsite.app.store.DailyTodoList.Step;
-import onsite.app.store.EntryKind;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.Html;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
@@ -80,24 +80,25 @@ public final class TodayPages implements Routes {
     private void show(Context context) {
         UserContext user = app.user(context);
         LocalDate today = plans.of(user).today();
-        Optional<StoredTarget> target = user.journal().entries(EntryKind.TARGET).only();
+        Optional<StoredInterviewTarget> target =
+                user.journal().entries(JournalEntryKind.TARGET).only();
         // Done first: after a server start, this doesn't have to wait for the practice history.
         List<Line> followUps = lists.of(user).followUps();
         PracticeState remembered = user.practice().now();
         List<Line> practice = lists.of(user).lines();
         List<Line> lines = Stream.concat(practice.stream(), followUps.stream()).toList();
-        Optional<NextStep> next = user.next().now();
+        Optional<Recommendation> next = user.next().now();
         Optional<Step> now = lines.stream()
                 .filter(line -> !line.done())
                 .map(Line::step)
                 .findFirst()
-                .filter(step -> next.map(NextStep::address).equals(Optional.of(step.address())));
+                .filter(step -> next.map(Recommendation::address).equals(Optional.of(step.address())));
         Optional<Step> own = now.filter(step -> !step.kind().equals(TodaysList.FOLLOW_UP));
         String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
         var view = new TodayView(
                 next,
                 now.map(plans.of(user).reasons(target)::of).orElse(""),
-                next.filter(NextStep::listed).isPresent() ? "" : rest,
+                next.filter(Recommendation::listed).isPresent() ? "" : rest,
                 own.filter(step -> !step.kind().equals(PracticeSuggestions.CARDS))
                         .filter(step -> !step.exercises().isEmpty())
                         .isPresent(),
@@ -110,7 +111,7 @@ public final class TodayPages implements Routes {
                 target.map(there -> tomorrow(user, there, today)).orElse(""),
                 target.filter(there -> there.date().isAfter(today)).map(there -> countdown(user, there, today)),
                 target.filter(there -> there.date().equals(today)).isPresent(),
-                WeekView.of(remembered, target, today),
+                WeeklyPracticeChart.of(remembered, target, today),
                 unfinished(user, remembered, lines),
                 target.flatMap(plans.of(user)::progress),
                 assigned.apply(context));
@@ -167,7 +168,7 @@ public final class TodayPages implements Routes {
                 HumanFormat.minutes(step.minutes()));
     }
 
-    private static String cards(DayOfPractice day) {
+    private static String cards(DailyPracticeTotals day) {
         if (day.reviews() == 0) {
             return "None due";
         }
@@ -186,7 +187,7 @@ public final class TodayPages implements Routes {
         return done + " of " + lines.size() + " done" + (left == 0 ? "" : ", " + HumanFormat.minutes(left) + " left");
     }
 
-    private String tomorrow(UserContext user, StoredTarget target, LocalDate today) {
+    private String tomorrow(UserContext user, StoredInterviewTarget target, LocalDate today) {
         List<String> titles = lists.of(user).planned(target, today.plusDays(1)).stream()
                 .map(Step::title)
                 .toList();
@@ -203,7 +204,7 @@ public final class TodayPages implements Routes {
         };
     }
 
-    private TodayView.Countdown countdown(UserContext user, StoredTarget target, LocalDate today) {
+    private TodayView.Countdown countdown(UserContext user, StoredInterviewTarget target, LocalDate today) {
         int left = (int) ChronoUnit.DAYS.between(today, target.date());
         int days = (int) ChronoUnit.DAYS.between(target.startedOn(), target.date());
         return new TodayView.Countdown(

@@ -2,7 +2,7 @@ package onsite.app.plan;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.web.Html;
 
 /// The view model of the Today page.
@@ -20,7 +20,7 @@ import onsite.app.web.Html;
 /// @param unfinished exercises that the candidate tried but didn't solve, and that aren't on the list
 /// @param assigned a group's assignments; may be empty
 public record TodayView(
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         String why,
         String rest,
         boolean replaceable,
@@ -31,9 +31,9 @@ public record TodayView(
         String tomorrow,
         Optional<Countdown> countdown,
         boolean isInterviewDay,
-        WeekView week,
+        WeeklyPracticeChart week,
         List<Link> unfinished,
-        Optional<ListProgress> problems,
+        Optional<ProblemListProgress> problems,
         Html assigned) {
 
     public TodayView {

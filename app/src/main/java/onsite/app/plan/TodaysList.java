@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.LearnedExercise;
+import onsite.app.practice.ExerciseReviewState;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeState;
 import onsite.app.store.DailyTodoList;
 import onsite.app.store.DailyTodoList.Step;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntry;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.StoreException;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.career.application.ApplicationBoard;
 import onsite.career.application.DateLabels;
 import onsite.career.application.FollowUp;
@@ -130,7 +130,7 @@ public final class TodaysList {
     }
 
     boolean isInterviewDay() {
-        return journal.entries(EntryKind.TARGET)
+        return journal.entries(JournalEntryKind.TARGET)
                 .only()
                 .filter(target -> target.date().equals(planning.today()))
                 .isPresent();
@@ -156,11 +156,13 @@ public final class TodaysList {
 
     private synchronized DailyTodoList list(PracticeState remembered) {
         Optional<DailyTodoList> kept =
-                journal.entries(EntryKind.DAY).find(today()).map(JournalEntry::body);
-        Optional<StoredTarget> target = journal.entries(EntryKind.TARGET).only();
+                journal.entries(JournalEntryKind.DAY).find(today()).map(JournalEntry::body);
+        Optional<StoredInterviewTarget> target =
+                journal.entries(JournalEntryKind.TARGET).only();
         // Without a plan, the list follows the next interview among the applications.
-        Instant targetAt =
-                target.map(StoredTarget::at).or(suggestions::interviewDay).orElse(Instant.EPOCH);
+        Instant targetAt = target.map(StoredInterviewTarget::at)
+                .or(suggestions::interviewDay)
+                .orElse(Instant.EPOCH);
         if (kept.isPresent() && kept.get().targetAt().equals(targetAt)) {
             return kept.get();
         }
@@ -212,14 +214,14 @@ public final class TodaysList {
 
     private void keep(DailyTodoList list) {
         try {
-            journal.entries(EntryKind.DAY).put(today(), list, planning.now());
+            journal.entries(JournalEntryKind.DAY).put(today(), list, planning.now());
         } catch (StoreException e) {
             log.warn("today's list may change: {}", e.getMessage());
         }
     }
 
     /// The plan for a day; empty on a day off.
-    List<Step> planned(StoredTarget target, LocalDate day) {
+    List<Step> planned(StoredInterviewTarget target, LocalDate day) {
         return planning.plan(target) instanceof Plan plan
                 ? plan.days().stream()
                         .filter(each -> each.date().equals(day))
@@ -278,7 +280,7 @@ public final class TodaysList {
                 && step.ids().stream()
                         .allMatch(id -> remembered
                                 .of(id)
-                                .map(LearnedExercise::day)
+                                .map(ExerciseReviewState::day)
                                 .filter(today::equals)
                                 .isPresent());
     }
@@ -301,7 +303,7 @@ public final class TodaysList {
             return;
         }
         Set<ExerciseId> offered = new HashSet<>();
-        journal.entries(EntryKind.DAY)
+        journal.entries(JournalEntryKind.DAY)
                 .all(today())
                 .forEach(each -> each.body().steps().forEach(step -> offered.addAll(step.ids())));
         String kind = next.get().ids().getFirst().kind();

@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.Optional;
 import onsite.app.store.ApplicationStore;
 import onsite.app.store.Journal;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.Appointment;
 import onsite.career.application.DateLabels;
-import onsite.career.application.Stage;
 import onsite.career.application.TrackedApplication;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -31,13 +31,13 @@ final class UpcomingInterviews {
 
     /// @param application its id
     /// @param slug of the company; empty if the content folder doesn't have it
-    record Interview(String application, String company, Optional<Slug> slug, Stage stage, LocalDate date) {
+    record Interview(String application, String company, Optional<Slug> slug, ApplicationStage stage, LocalDate date) {
 
         /// A study target for this interview.
         ///
         /// @param before the previous target, whose settings are kept
-        StoredTarget target(StoredTarget before, LocalDate today, Instant now) {
-            return new StoredTarget(
+        StoredInterviewTarget target(StoredInterviewTarget before, LocalDate today, Instant now) {
+            return new StoredInterviewTarget(
                     slug,
                     before.level(),
                     date,
@@ -94,7 +94,7 @@ final class UpcomingInterviews {
     }
 
     /// Names the interview that the plan is for, or suggests the next onsite.
-    Optional<Notice> notice(Optional<StoredTarget> target) {
+    Optional<Notice> notice(Optional<StoredInterviewTarget> target) {
         List<Interview> all = all();
         Optional<Notice> planned = all.stream()
                 .filter(each -> target.filter(there -> there.date().equals(each.date())
@@ -103,7 +103,7 @@ final class UpcomingInterviews {
                 .findFirst()
                 .map(each -> new Notice("This plan prepares you for your " + each.name() + ".", ""));
         return planned.or(() -> all.stream()
-                .filter(each -> each.stage() == Stage.ONSITE)
+                .filter(each -> each.stage() == ApplicationStage.ONSITE)
                 .findFirst()
                 .map(each -> new Notice(
                         "Your " + each.name() + " is " + DateLabels.in(each.date(), planning.date()) + ".",

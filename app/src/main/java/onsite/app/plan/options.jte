@@ -1,4 +1,4 @@
-@param java.util.List<onsite.app.plan.TargetForm.Option> options
+@param java.util.List<onsite.app.plan.InterviewTargetForm.Option> options
 @param String name
 @param String legend
 <fieldset class="choices"><legend>${legend}</legend>

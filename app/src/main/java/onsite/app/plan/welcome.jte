@@ -1,8 +1,8 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
-@import onsite.app.plan.WelcomeView
+@import onsite.app.plan.OnboardingQuestionView
 @param PageLayout chrome
-@param WelcomeView view
+@param OnboardingQuestionView view
 !{var given = @`@for(var answer : view.given().entrySet())<input type="hidden" name="${answer.getKey()}" value="${answer.getValue()}">@endfor`;}
 @template.web.layout(chrome = chrome, bare = true, content = @`
 <div class="welcome">

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.catalog.Diagnostic;
-import onsite.catalog.TeaserFiles;
+import onsite.catalog.TeaserReader;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
 
@@ -51,7 +51,7 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
         Run withTeaser = depth -> {
             Found found = run.check(depth);
             var complaints = new ArrayList<>(found.complaints());
-            TeaserFiles.read(content, type, id.slug())
+            TeaserReader.read(content, type, id.slug())
                     .diagnostics()
                     .forEach(mistake -> complaints.add(mistake.toString()));
             if (depth == CheckDepth.SOLUTIONS) { // an unchecked solution must fail in CI

@@ -27,9 +27,10 @@ public record ExerciseCollection(
         String label,
         boolean showsSubmissions,
         Supplier<List<Exercise>> exercises,
-        PracticeListing listing) {
+        PracticeMenuPlacement listing) {
 
-    public ExerciseCollection(String kind, String name, Supplier<List<Exercise>> exercises, PracticeListing listing) {
+    public ExerciseCollection(
+            String kind, String name, Supplier<List<Exercise>> exercises, PracticeMenuPlacement listing) {
         this(kind, name, "", false, exercises, listing);
     }
 

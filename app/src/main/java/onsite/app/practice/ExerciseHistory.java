@@ -23,40 +23,41 @@ import onsite.exercise.Verdict;
 /// @param recall of a card
 record ExerciseHistory(
         ExerciseId exercise,
-        Optional<LearnedExercise> known,
+        Optional<ExerciseReviewState> known,
         boolean asked,
         int tries,
         Map<String, Integer> verdicts,
-        Map<LocalDate, DayOfPractice> days,
-        RecallTally recall) {
+        Map<LocalDate, DailyPracticeTotals> days,
+        RecallCounter recall) {
 
     /// @param all the exercise's entries, oldest first
     static ExerciseHistory of(
             ExerciseId exercise, List<ClockSkewCorrection.Dated> all, ReviewScheduler scheduler, Itinerary itinerary) {
-        Optional<LearnedExercise> known = Optional.empty();
+        Optional<ExerciseReviewState> known = Optional.empty();
         boolean asked = false;
         int tries = 0;
         Map<String, Integer> verdicts = new HashMap<>();
-        Map<LocalDate, DayOfPractice> days = new HashMap<>();
-        var recall = new RecallTally();
+        Map<LocalDate, DailyPracticeTotals> days = new HashMap<>();
+        var recall = new RecallCounter();
         for (ClockSkewCorrection.Dated dated : all) {
             PracticeEntry done = dated.done();
             LocalDate day = itinerary.dayOf(dated.at());
             Optional<Rating> rating = done.rating();
             if (rating.isPresent()) {
-                Optional<LearnedExercise> before = known;
+                Optional<ExerciseReviewState> before = known;
                 if (exercise.is(ExerciseId.CARD)) {
                     before.ifPresent(card -> recall.add(
                             Duration.between(card.at(), dated.at()),
                             rating.get().recalled(),
                             scheduler.retrievability(Optional.of(card.memory()), dated.at())));
                 }
-                ReviewState memory = scheduler.review(before.map(LearnedExercise::memory), rating.get(), dated.at());
-                known = Optional.of(new LearnedExercise(
+                ReviewState memory =
+                        scheduler.review(before.map(ExerciseReviewState::memory), rating.get(), dated.at());
+                known = Optional.of(new ExerciseReviewState(
                         dated.wasAhead() ? memory.dueAtOnce() : memory,
                         done,
-                        before.map(LearnedExercise::times).orElse(0) + 1,
-                        before.map(LearnedExercise::firstDay).orElse(day),
+                        before.map(ExerciseReviewState::times).orElse(0) + 1,
+                        before.map(ExerciseReviewState::firstDay).orElse(day),
                         day));
             }
             if (done.isSubmission()) {
@@ -66,7 +67,7 @@ record ExerciseHistory(
             } else {
                 asked |= rating.isEmpty();
             }
-            days.merge(day, DayOfPractice.of(done), DayOfPractice::and);
+            days.merge(day, DailyPracticeTotals.of(done), DailyPracticeTotals::and);
         }
         return new ExerciseHistory(exercise, known, asked, tries, verdicts, days, recall);
     }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.store.Memo;
-import onsite.coach.loop.Discipline;
+import onsite.app.store.SingleEntryCache;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -54,9 +54,9 @@ public final class ExerciseRegistry {
     private final List<ExerciseCollection> shelves;
 
     /// The exercises of each kind, by their ids.
-    private final Map<String, Memo<Map<ExerciseId, Exercise>>> indexes = new ConcurrentHashMap<>();
+    private final Map<String, SingleEntryCache<Map<ExerciseId, Exercise>>> indexes = new ConcurrentHashMap<>();
 
-    private final Memo<Set<ExerciseId>> objectQuestions = new Memo<>();
+    private final SingleEntryCache<Set<ExerciseId>> objectQuestions = new SingleEntryCache<>();
 
     public ExerciseRegistry(List<ExerciseCollection> shelves) {
         this.shelves = List.copyOf(shelves);
@@ -123,7 +123,7 @@ public final class ExerciseRegistry {
 
     private Map<ExerciseId, Exercise> index(String kind) {
         return shelf(kind)
-                .map(collection -> indexes.computeIfAbsent(kind, _ -> new Memo<>())
+                .map(collection -> indexes.computeIfAbsent(kind, _ -> new SingleEntryCache<>())
                         .of(collection.exercises().get(), ExerciseRegistry::byId))
                 .orElse(Map.of());
     }
@@ -146,7 +146,7 @@ public final class ExerciseRegistry {
                 .filter(label -> !label.isEmpty())
                 .orElseGet(() -> exercise.id().is(ExerciseId.PROBLEM)
                         ? HumanFormat.capitalize(exercise.difficulty().id())
-                        : Discipline.of(exercise).label());
+                        : InterviewSkillArea.of(exercise).label());
     }
 
     /// @throws HttpErrorException if there is none, as [ExerciseCollection#named] does

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import onsite.app.web.Tab;
 import onsite.exercise.Exercise;
 
-/// A section of Practice, with its own tile, tab and list: the exercise types whose [PracticeListing]s have the same
-/// name.
+/// A section of Practice, with its own tile, tab and list: the exercise types whose [PracticeMenuPlacement]s have the
+/// same name.
 public record PracticeArea(List<ExerciseCollection> shelves) {
     public static final String HOME = "/practice";
 
@@ -48,7 +48,7 @@ public record PracticeArea(List<ExerciseCollection> shelves) {
                 .toList();
     }
 
-    public PracticeListing listing() {
+    public PracticeMenuPlacement listing() {
         return shelves.getFirst().listing();
     }
 
@@ -74,7 +74,7 @@ public record PracticeArea(List<ExerciseCollection> shelves) {
     public List<Chapter> chapters() {
         Map<String, List<Exercise>> named = new LinkedHashMap<>();
         for (ExerciseCollection collection : shelves) {
-            PracticeListing listing = collection.listing();
+            PracticeMenuPlacement listing = collection.listing();
             listing.chapters().forEach(name -> named.putIfAbsent(name, new ArrayList<>()));
             for (Exercise exercise : collection.exercises().get()) {
                 named.computeIfAbsent(listing.chapter().apply(exercise), _ -> new ArrayList<>())

@@ -15,12 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import onsite.app.rounds.PastRounds;
+import onsite.app.rounds.MockRoundHistory;
 import onsite.app.rounds.RoundState;
 import onsite.app.store.Journal;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.StoreException;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.mastery.MasteryEstimator;
 import onsite.coach.mastery.PracticedExercise;
 import onsite.coach.mastery.TopicMastery;
@@ -40,7 +40,7 @@ public final class PracticeHistory {
 
     private final Journal journal;
     private final SubmissionRatings ratings;
-    private final PastRounds rounds;
+    private final MockRoundHistory rounds;
     private final PracticeStateCache memories;
     private final ExerciseRegistry exercises;
     private final ReviewScheduler scheduler;
@@ -55,7 +55,7 @@ public final class PracticeHistory {
     /// @param zone the candidate's current time zone
     public PracticeHistory(
             Journal journal,
-            PastRounds rounds,
+            MockRoundHistory rounds,
             ExerciseRegistry exercises,
             ReviewScheduler scheduler,
             ZoneId zone,
@@ -84,7 +84,7 @@ public final class PracticeHistory {
     }
 
     /// Mock rounds that are over.
-    public PastRounds rounds() {
+    public MockRoundHistory rounds() {
         return rounds;
     }
 
@@ -141,7 +141,7 @@ public final class PracticeHistory {
     }
 
     /// Looks up an exercise's state, ignoring the candidate's self-assigned grades in mock rounds.
-    public Function<ExerciseId, Optional<LearnedExercise>> withoutSelfGrades(PracticeState remembered) {
+    public Function<ExerciseId, Optional<ExerciseReviewState>> withoutSelfGrades(PracticeState remembered) {
         Map<ExerciseId, Set<String>> graded = rounds.all().stream()
                 .filter(round -> round.interviewer().isEmpty())
                 .flatMap(round -> round.done().stream())
@@ -153,8 +153,8 @@ public final class PracticeHistory {
         };
     }
 
-    private Discipline discipline(ExerciseId id) {
-        return exercises.find(id).map(Discipline::of).orElse(Discipline.CODING);
+    private InterviewSkillArea discipline(ExerciseId id) {
+        return exercises.find(id).map(InterviewSkillArea::of).orElse(InterviewSkillArea.CODING);
     }
 
     /// The planner's input.
@@ -177,7 +177,7 @@ public final class PracticeHistory {
         return new StudyHistory(startedOn, past, minutes, mastery);
     }
 
-    private Past past(LearnedExercise known) {
+    private Past past(ExerciseReviewState known) {
         return new Past(
                 known.day(),
                 known.times(),
@@ -188,7 +188,7 @@ public final class PracticeHistory {
     ///
     /// @param counted looks up the state to use for an exercise
     public SortedMap<String, TopicMastery> mastery(
-            Function<ExerciseId, Optional<LearnedExercise>> counted, Instant now) {
+            Function<ExerciseId, Optional<ExerciseReviewState>> counted, Instant now) {
         List<PracticedExercise> practiced = new ArrayList<>();
         Set<String> topics =
                 exercises.ours().flatMap(exercise -> exercise.topics().stream()).collect(Collectors.toSet());

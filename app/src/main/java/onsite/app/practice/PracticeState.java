@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.exercise.ExerciseId;
 
 /// A snapshot of the candidate's practice history and spaced-repetition state.
@@ -28,36 +28,37 @@ import onsite.exercise.ExerciseId;
 /// @param minutes spent on exercises of each discipline, without cards
 /// @param recall of cards by the time since they were last seen, shortest first
 public record PracticeState(
-        Map<ExerciseId, LearnedExercise> exercises,
+        Map<ExerciseId, ExerciseReviewState> exercises,
         Set<ExerciseId> asked,
-        SortedMap<LocalDate, DayOfPractice> days,
+        SortedMap<LocalDate, DailyPracticeTotals> days,
         Map<String, Map<ExerciseId, Integer>> verdicts,
         Map<ExerciseId, Integer> unsolved,
         Map<ExerciseId, LocalDate> failed,
-        Map<Discipline, Integer> minutes,
-        List<RecallBucket> recall) {
+        Map<InterviewSkillArea, Integer> minutes,
+        List<RecallByInterval> recall) {
     static final PracticeState NOTHING = new PracticeState(
             Map.of(), Set.of(), Collections.emptySortedMap(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
 
-    static PracticeState of(Collection<ExerciseHistory> practiced, Function<ExerciseId, Discipline> disciplines) {
-        Map<ExerciseId, LearnedExercise> exercises = new HashMap<>();
+    static PracticeState of(
+            Collection<ExerciseHistory> practiced, Function<ExerciseId, InterviewSkillArea> disciplines) {
+        Map<ExerciseId, ExerciseReviewState> exercises = new HashMap<>();
         Set<ExerciseId> asked = new HashSet<>();
-        Map<LocalDate, DayOfPractice> days = new HashMap<>();
+        Map<LocalDate, DailyPracticeTotals> days = new HashMap<>();
         Map<String, Map<ExerciseId, Integer>> verdicts = new HashMap<>();
         Map<ExerciseId, Integer> unsolved = new HashMap<>();
         Map<ExerciseId, LocalDate> failed = new HashMap<>();
-        Map<Discipline, Integer> minutes = new EnumMap<>(Discipline.class);
-        List<RecallTally> recall = new ArrayList<>();
+        Map<InterviewSkillArea, Integer> minutes = new EnumMap<>(InterviewSkillArea.class);
+        List<RecallCounter> recall = new ArrayList<>();
         for (ExerciseHistory each : practiced) {
             ExerciseId id = each.exercise();
             each.known().ifPresent(known -> exercises.put(id, known));
-            each.days().forEach((day, done) -> days.merge(day, done, DayOfPractice::and));
+            each.days().forEach((day, done) -> days.merge(day, done, DailyPracticeTotals::and));
             if (id.is(ExerciseId.CARD)) {
                 recall.add(each.recall());
                 continue;
             }
             int spent = each.days().values().stream()
-                    .mapToInt(DayOfPractice::minutes)
+                    .mapToInt(DailyPracticeTotals::minutes)
                     .sum();
             if (spent > 0) {
                 minutes.merge(disciplines.apply(id), spent, Integer::sum);
@@ -82,7 +83,7 @@ public record PracticeState(
                 Collections.unmodifiableMap(unsolved),
                 Collections.unmodifiableMap(failed),
                 Collections.unmodifiableMap(minutes),
-                RecallTally.sum(recall));
+                RecallCounter.sum(recall));
     }
 
     /// Whether the candidate finished the exercise, or was asked it in a mock round.
@@ -90,19 +91,19 @@ public record PracticeState(
         return exercises.containsKey(exercise) || asked.contains(exercise);
     }
 
-    public Optional<LearnedExercise> of(ExerciseId exercise) {
+    public Optional<ExerciseReviewState> of(ExerciseId exercise) {
         return Optional.ofNullable(exercises.get(exercise));
     }
 
     /// The finished exercises of one type.
-    public List<LearnedExercise> all(String kind) {
+    public List<ExerciseReviewState> all(String kind) {
         return exercises.values().stream()
                 .filter(known -> known.exercise().is(kind))
                 .toList();
     }
 
-    public DayOfPractice on(LocalDate day) {
-        return days.getOrDefault(day, DayOfPractice.NOTHING);
+    public DailyPracticeTotals on(LocalDate day) {
+        return days.getOrDefault(day, DailyPracticeTotals.NOTHING);
     }
 
     /// The number of submissions with a verdict.

@@ -16,7 +16,7 @@ import onsite.app.store.PracticeEntry;
 import onsite.app.store.PracticeEntryLog;
 import onsite.app.store.PracticeEntryLog.Added;
 import onsite.app.store.TimeZoneLog.Itinerary;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.exercise.ExerciseId;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ final class PracticeStateCache {
     private static final int MANY = 500;
 
     private final PracticeEntryLog log;
-    private final Function<ExerciseId, Discipline> disciplines;
+    private final Function<ExerciseId, InterviewSkillArea> disciplines;
     private final ReviewScheduler cards;
     private final ReviewScheduler others;
     private final Supplier<Itinerary> itineraries;
@@ -46,7 +46,7 @@ final class PracticeStateCache {
 
     PracticeStateCache(
             PracticeEntryLog log,
-            Function<ExerciseId, Discipline> disciplines,
+            Function<ExerciseId, InterviewSkillArea> disciplines,
             ReviewScheduler scheduler,
             Supplier<Itinerary> itineraries,
             InstantSource clock) {
@@ -121,7 +121,7 @@ final class PracticeStateCache {
     }
 
     /// An exercise's state, recomputed without the entries of these causes.
-    synchronized Optional<LearnedExercise> without(ExerciseId exercise, Set<String> ignored) {
+    synchronized Optional<ExerciseReviewState> without(ExerciseId exercise, Set<String> ignored) {
         return practiced(exercise, ignored, itineraries.get()).known();
     }
 

@@ -53,7 +53,7 @@ public record ProblemList(
             ProblemQuery query,
             Catalog catalog,
             Collection<Company> companies,
-            List<WellKnownList> lists,
+            List<CuratedProblemList> lists,
             ExerciseRegistry exercises,
             ExerciseSearch search,
             List<Standing> standings) {
@@ -66,8 +66,8 @@ public record ProblemList(
                 .findFirst();
         Optional<Roadmap.Topic> road =
                 query.roadmap().flatMap(id -> catalog.guide().roadmap().flatMap(map -> map.topic(id)));
-        Optional<WellKnownList> searched = WellKnownList.named(lists, query.text());
-        Optional<WellKnownList> list = searched.or(() -> lists.stream()
+        Optional<CuratedProblemList> searched = CuratedProblemList.named(lists, query.text());
+        Optional<CuratedProblemList> list = searched.or(() -> lists.stream()
                 .filter(each -> query.list().equals(Optional.of(each.id())))
                 .findFirst());
         List<Row> rows =
@@ -123,7 +123,7 @@ public record ProblemList(
     }
 
     private static List<Filter> filters(
-            ProblemQuery query, Catalog catalog, List<Company> companies, List<WellKnownList> lists) {
+            ProblemQuery query, Catalog catalog, List<Company> companies, List<CuratedProblemList> lists) {
         var topics = new TreeSet<String>();
         catalog.problems().values().forEach(problem -> topics.addAll(problem.topics()));
         query.topic().ifPresent(topics::add);

@@ -9,7 +9,7 @@ import onsite.app.web.Html;
 import onsite.app.web.Icons;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 
 /// The problem filters in a URL. Invalid parameters are ignored, so an old bookmark still opens.
@@ -33,7 +33,7 @@ public record ProblemQuery(
     public static final String RANDOM = "/random";
 
     /// The candidate's progress on a problem, in increasing order.
-    public enum State implements Identified {
+    public enum State implements KebabCaseEnum {
         NEW("Not tried", "circle-dashed"),
         TRIED("Tried", "circle-dot"),
         SOLVED("Solved", "circle-check");
@@ -60,7 +60,7 @@ public record ProblemQuery(
                 parameter.apply("topic").filter(t -> !t.isBlank()),
                 parameter.apply("difficulty").flatMap(Difficulty::of),
                 parameter.apply("category").flatMap(Category::of),
-                parameter.apply("state").flatMap(id -> Identified.of(State.class, id)),
+                parameter.apply("state").flatMap(id -> KebabCaseEnum.of(State.class, id)),
                 parameter.apply("language").flatMap(Language::of),
                 parameter.apply("company").filter(c -> !c.isBlank()),
                 parameter.apply("list").filter(l -> !l.isBlank()),

@@ -1,9 +1,9 @@
 package onsite.app.practice;
 
 import java.util.List;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntry;
+import onsite.app.store.JournalEntryKind;
 import onsite.career.story.Story;
 import onsite.exercise.interview.Question;
 
@@ -13,7 +13,7 @@ import onsite.exercise.interview.Question;
 /// @param fitting stories that were written for the question or its theme
 public record QuestionStoriesView(String question, List<StoryFeedbackView> fitting, List<StoryFeedbackView> others) {
     public static QuestionStoriesView of(Question question, Journal journal) {
-        List<Story> all = journal.entries(EntryKind.STORY).current().stream()
+        List<Story> all = journal.entries(JournalEntryKind.STORY).current().stream()
                 .map(JournalEntry::body)
                 .toList();
         return new QuestionStoriesView(

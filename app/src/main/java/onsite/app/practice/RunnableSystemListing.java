@@ -7,8 +7,8 @@ import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.Slug;
-import onsite.exercise.Teaser;
 import onsite.systems.run.SystemGuide;
 
 /// Lists the runnable systems, for lists and search only: they're never planned or rated.
@@ -20,7 +20,7 @@ public final class RunnableSystemListing {
             () -> SystemGuide.all().stream()
                     .map(RunnableSystemListing::exercise)
                     .toList(),
-            PracticeListing.SYSTEMS);
+            PracticeMenuPlacement.SYSTEMS);
 
     private RunnableSystemListing() {}
 
@@ -36,7 +36,7 @@ public final class RunnableSystemListing {
                         Duration.ofMinutes(10),
                         Optional.empty(),
                         system.summary())
-                .with(new Teaser(
+                .with(new ExerciseTeaser(
                         system.summary(),
                         ExerciseThumbnail.named(KIND + "-" + system.slug())
                                 .shapes()

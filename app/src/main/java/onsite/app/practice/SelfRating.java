@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
-import onsite.app.store.OwnExercise;
+import onsite.app.store.CustomExercise;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.PracticeEntryLog;
 import onsite.app.text.DurationFormat;
@@ -39,11 +39,11 @@ public final class SelfRating {
     /// For the templates `practice/done` and `practice/rate`.
     ///
     /// @param next supplies the recommendation after an exercise
-    public SelfRatingView view(Exercise exercise, Function<ExerciseId, Optional<NextStep>> next) {
+    public SelfRatingView view(Exercise exercise, Function<ExerciseId, Optional<Recommendation>> next) {
         Instant now = clock.instant();
-        Optional<LearnedExercise> known = history.now().of(exercise.id());
-        Optional<ReviewState> before = known.map(LearnedExercise::memory);
-        Optional<LearnedExercise> justDone =
+        Optional<ExerciseReviewState> known = history.now().of(exercise.id());
+        Optional<ReviewState> before = known.map(ExerciseReviewState::memory);
+        Optional<ExerciseReviewState> justDone =
                 known.filter(done -> done.at().plus(JUST_NOW).isAfter(now));
         return new SelfRatingView(
                 ExerciseRegistry.address(exercise.id()),
@@ -57,7 +57,7 @@ public final class SelfRating {
     }
 
     /// Such as `Done 2 times, due in 8 days`.
-    public static String state(LearnedExercise known, Instant now, ZoneId zone) {
+    public static String state(ExerciseReviewState known, Instant now, ZoneId zone) {
         Instant due = known.dueAt(zone);
         Duration left = known.memory().interval().toDays() == 0
                 ? Duration.between(now, due)
@@ -71,9 +71,9 @@ public final class SelfRating {
     public void done(Context context, Exercise exercise) {
         Rating rating = FormParams.rating(context);
         int minutes = FormParams.integer(context, "minutes");
-        if (minutes < 1 || minutes > OwnExercise.MINUTES_MAX) {
+        if (minutes < 1 || minutes > CustomExercise.MINUTES_MAX) {
             throw new HttpErrorException(
-                    422, "Too long", "An exercise takes 1 to " + OwnExercise.MINUTES_MAX + " minutes.");
+                    422, "Too long", "An exercise takes 1 to " + CustomExercise.MINUTES_MAX + " minutes.");
         }
         if (times(exercise) == FormParams.integer(context, "times")) { // sent twice counts once
             log.add(PracticeEntry.rated(exercise.id(), rating, Duration.ofMinutes(minutes), clock.instant()));
@@ -82,7 +82,7 @@ public final class SelfRating {
     }
 
     private int times(Exercise exercise) {
-        return history.now().of(exercise.id()).map(LearnedExercise::times).orElse(0);
+        return history.now().of(exercise.id()).map(ExerciseReviewState::times).orElse(0);
     }
 
     /// Undoes the latest rating.

@@ -24,7 +24,7 @@ public record SelfRatingView(
         String state,
         boolean undoable,
         boolean justDone,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         List<Grade> grades) {
 
     /// @param interval until it's due again, such as `3 days`

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import onsite.app.web.HighlightedDiff;
-import onsite.career.story.Feedback;
 import onsite.career.story.Story;
+import onsite.career.story.StoryFeedback;
 import onsite.career.story.StorySection;
 import onsite.career.story.TextSpan;
 import onsite.exercise.text.HumanFormat;
@@ -25,7 +25,7 @@ public record StoryFeedbackView(
     public record PartView(String name, String share, HighlightedDiff text, List<String> remarks) {}
 
     public static StoryFeedbackView of(Story story) {
-        Feedback feedback = Feedback.of(story);
+        StoryFeedback feedback = StoryFeedback.of(story);
         return new StoryFeedbackView(
                 story.title(),
                 Stream.of(StorySection.values())
@@ -34,7 +34,7 @@ public record StoryFeedbackView(
                 story.numbers(),
                 feedback.remarks().stream()
                         .filter(remark -> remark.part().isEmpty())
-                        .map(Feedback.Remark::text)
+                        .map(StoryFeedback.Remark::text)
                         .toList(),
                 feedback.remarks().isEmpty()
                         ? ""
@@ -42,7 +42,7 @@ public record StoryFeedbackView(
                 feedback.aloud().isZero() ? "" : "Takes about " + about(feedback.aloud()) + ". You have two minutes.");
     }
 
-    private static PartView part(Story story, Feedback feedback, StorySection part) {
+    private static PartView part(Story story, StoryFeedback feedback, StorySection part) {
         return new PartView(
                 part.label(),
                 story.part(part).isBlank()
@@ -54,10 +54,10 @@ public record StoryFeedbackView(
                 remarks(feedback, part));
     }
 
-    public static List<String> remarks(Feedback feedback, StorySection part) {
+    public static List<String> remarks(StoryFeedback feedback, StorySection part) {
         return feedback.remarks().stream()
                 .filter(remark -> remark.part().filter(part::equals).isPresent())
-                .map(Feedback.Remark::text)
+                .map(StoryFeedback.Remark::text)
                 .toList();
     }
 

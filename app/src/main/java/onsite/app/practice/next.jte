@@ -1,4 +1,4 @@
-@param onsite.app.practice.NextStep next
+@param onsite.app.practice.Recommendation next
 @param String size = ""
 @param String id = "next"
 @param boolean first = false

@@ -3,13 +3,14 @@
 /// In: card reviews, judged submissions, and finished exercises from the store. Out: each exercise's due date. None of
 /// this is stored: it's recomputed on demand.
 ///
-/// [NextSteps] is the single source of recommendations, which `next.jte` shows on every page. [QuestionStoriesView]
-/// shows the candidate's stories beside a question.
+/// [RankedRecommendations] is the single source of recommendations, which `next.jte` shows on every page.
+/// [QuestionStoriesView] shows the candidate's stories beside a question.
 ///
 /// [PracticeState] decides whether an exercise is done, [ExerciseSearch] matches and ranks search results, and
-/// [WellKnownList] defines lists such as Blind 75.
+/// [CuratedProblemList] defines lists such as Blind 75.
 ///
-/// [LearnedExercise] decides when an exercise is due, and [ClockSkewCorrection] corrects for a clock that ran ahead.
+/// [ExerciseReviewState] decides when an exercise is due, and [ClockSkewCorrection] corrects for a clock that ran
+/// ahead.
 ///
 /// A [ExerciseCollection] has the exercises of one type, and an [PracticeArea] the types that share a list.
 @NullMarked

@@ -1,4 +1,4 @@
-@param onsite.app.practice.NextStep next
+@param onsite.app.practice.Recommendation next
 @param String label
 @param String look = "primary big"
 @if(next.round().isPresent())

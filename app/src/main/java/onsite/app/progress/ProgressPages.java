@@ -22,15 +22,15 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.PerPersonCache;
 import onsite.app.context.UserContext;
-import onsite.app.mock.StageTimes;
-import onsite.app.practice.DayOfPractice;
-import onsite.app.practice.OwnDeck;
+import onsite.app.mock.MedianStageDurations;
+import onsite.app.practice.CustomCardDeck;
+import onsite.app.practice.DailyPracticeTotals;
 import onsite.app.practice.PracticeState;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.coach.loop.Discipline;
 import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.readiness.ReadinessEstimator;
 import onsite.coach.readiness.RoundReadiness;
@@ -42,17 +42,17 @@ import onsite.exercise.text.HumanFormat;
 /// The Progress page: activity, retention, mistakes and readiness.
 public final class ProgressPages implements Routes {
     private static final RoundReadiness WITHOUT_CONTENT =
-            new RoundReadiness(Discipline.CODING, 0, 0, 0, 1, 0, 0, "There are no exercises yet.", List.of());
+            new RoundReadiness(InterviewSkillArea.CODING, 0, 0, 0, 1, 0, 0, "There are no exercises yet.", List.of());
 
     private static final int WEEKS = 26;
     private static final int COMING_DAYS = 14;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d", Locale.US);
 
     private final AppContext app;
-    private final PerPersonCache<LoopReadiness> readiness;
+    private final PerPersonCache<InterviewLoopReadiness> readiness;
     private final Map<RoundType, RoundOutline> frames;
 
-    public ProgressPages(AppContext app, PerPersonCache<LoopReadiness> readiness) {
+    public ProgressPages(AppContext app, PerPersonCache<InterviewLoopReadiness> readiness) {
         this.app = app;
         this.readiness = readiness;
         this.frames = app.interview().frames();
@@ -70,16 +70,16 @@ public final class ProgressPages implements Routes {
         PracticeState remembered = user.practice().now();
         List<RoundReadiness> rounds = readiness.of(user).rounds(remembered);
         List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
-        Set<Discipline> tried = readiness.of(user).tried(remembered);
-        Set<Discipline> selfRated = readiness.of(user).selfRated(ready, remembered);
+        Set<InterviewSkillArea> tried = readiness.of(user).tried(remembered);
+        Set<InterviewSkillArea> selfRated = readiness.of(user).selfRated(ready, remembered);
         var view = new ProgressView(
                 weeks(remembered, today),
                 (int) remembered.days().tailMap(today.minusDays(27)).values().stream()
-                        .filter(DayOfPractice::isActive)
+                        .filter(DailyPracticeTotals::isActive)
                         .count(),
                 retention(remembered, today),
                 coming(user, remembered, today),
-                RecallCurve.of(remembered.recall()),
+                ForgettingCurveChart.of(remembered.recall()),
                 MistakeAnalysis.of(remembered, app.catalog()),
                 goal(user, today),
                 ReadinessEstimator.summary(ready, selfRated, tried),
@@ -88,10 +88,10 @@ public final class ProgressPages implements Routes {
                 selfRated,
                 tried,
                 ready,
-                StageTimes.of(user.practice().rounds().all(), frames),
+                MedianStageDurations.of(user.practice().rounds().all(), frames),
                 remembered.all(ExerciseId.PROBLEM).size(),
                 remembered.all(ExerciseId.CARD).size(),
-                OwnDeck.with(app.decks(), user.journal()).cards().size());
+                CustomCardDeck.with(app.decks(), user.journal()).cards().size());
         app.show(context, "progress/progress", "Progress", PageLayout.Section.PROGRESS, view);
     }
 
@@ -117,7 +117,7 @@ public final class ProgressPages implements Routes {
         return weeks;
     }
 
-    private static ProgressView.Day day(LocalDate date, DayOfPractice done, boolean future) {
+    private static ProgressView.Day day(LocalDate date, DailyPracticeTotals done, boolean future) {
         int minutes = done.isActive() ? Math.max(1, done.minutesInAll()) : 0;
         int level = minutes == 0 ? 0 : minutes < 20 ? 1 : minutes < 60 ? 2 : minutes < 120 ? 3 : 4;
         String what = Stream.of(
@@ -166,7 +166,7 @@ public final class ProgressPages implements Routes {
         InterviewLoop loop = readiness.of(user).loop();
         String name = loop.equals(InterviewLoop.TYPICAL) ? "your interview" : loop.name();
         return user.journal()
-                .entries(EntryKind.TARGET)
+                .entries(JournalEntryKind.TARGET)
                 .only()
                 .map(target -> ChronoUnit.DAYS.between(today, target.date()))
                 .filter(days -> days > 0)

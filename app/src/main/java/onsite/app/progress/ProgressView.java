@@ -3,11 +3,11 @@ package onsite.app.progress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.app.mock.StageTimes;
+import onsite.app.mock.MedianStageDurations;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
-import onsite.coach.loop.Discipline;
+import onsite.app.practice.Recommendation;
 import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
 
@@ -31,16 +31,16 @@ public record ProgressView(
         int active,
         List<Recall> retention,
         List<Coming> coming,
-        RecallCurve recall,
+        ForgettingCurveChart recall,
         List<Mistake> mistakes,
         String goal,
         List<String> summary,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         InterviewLoop loop,
-        Set<Discipline> selfRated,
-        Set<Discipline> tried,
+        Set<InterviewSkillArea> selfRated,
+        Set<InterviewSkillArea> tried,
         List<RoundReadiness> rounds,
-        List<StageTimes.OfRound> stages,
+        List<MedianStageDurations.OfRound> stages,
         int solved,
         int cards,
         int cardsThere) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import onsite.app.command.CommandContext;
-import onsite.app.practice.CardQueue;
-import onsite.app.practice.DayOfPractice;
-import onsite.app.practice.OwnDeck;
+import onsite.app.practice.CustomCardDeck;
+import onsite.app.practice.DailyPracticeTotals;
+import onsite.app.practice.DueCardQueue;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.PracticeState;
 import onsite.app.store.Store;
@@ -17,7 +17,7 @@ import onsite.app.terminal.ExitCode;
 import onsite.app.text.TextLayout;
 import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.StudyDay;
 import onsite.exercise.Category;
 import onsite.exercise.ExerciseId;
@@ -57,12 +57,12 @@ public final class StatsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Content all = context.loadContent();
+        LoadedContent all = context.loadContent();
         Catalog catalog = all.catalog();
         Decks decks = context.requireCards(all.decks());
         Stats stats;
         try (Store store = Store.open(context.home().database())) {
-            stats = of(catalog, OwnDeck.with(decks, store.journal()), context.practice(all, store.journal()));
+            stats = of(catalog, CustomCardDeck.with(decks, store.journal()), context.practice(all, store.journal()));
         }
         var out = context.terminal().out();
         if (json) {
@@ -97,12 +97,12 @@ public final class StatsCommand implements Callable<Integer> {
     private Stats of(Catalog catalog, Decks decks, PracticeHistory history) {
         PracticeState remembered = history.now();
         LocalDate today = StudyDay.of(context.clock().instant(), history.zone());
-        CardQueue queue = CardQueue.of(
+        DueCardQueue queue = DueCardQueue.of(
                 remembered, decks, history.exercises(), context.clock().instant(), history.zone());
-        DayOfPractice all = DayOfPractice.NOTHING;
+        DailyPracticeTotals all = DailyPracticeTotals.NOTHING;
         int active = 0;
         for (int i = 0; i < DAYS; i++) {
-            DayOfPractice day = remembered.on(today.minusDays(i));
+            DailyPracticeTotals day = remembered.on(today.minusDays(i));
             all = all.and(day);
             active += day.isActive() ? 1 : 0;
         }

@@ -1,4 +1,5 @@
-/// The Progress page and `onsite stats`: readiness for each round ([LoopReadiness]), time, recall and mistakes.
+/// The Progress page and `onsite stats`: readiness for each round ([InterviewLoopReadiness]), time, recall and
+/// mistakes.
 @NullMarked
 package onsite.app.progress;
 

@@ -1,5 +1,5 @@
-@import onsite.app.progress.RecallCurve
-@param RecallCurve curve
+@import onsite.app.progress.ForgettingCurveChart
+@param ForgettingCurveChart curve
 <figure class="chart">
   <figcaption>Cards you remembered, by days since the last review</figcaption>
   <ul class="legend">

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseCollection;
-import onsite.app.practice.PracticeListing;
-import onsite.app.store.EntryKind;
+import onsite.app.practice.PracticeMenuPlacement;
+import onsite.app.store.CustomExercise;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
-import onsite.app.store.Memo;
-import onsite.app.store.OwnExercise;
-import onsite.catalog.snapshot.Content;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.SingleEntryCache;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.RoundType;
@@ -24,21 +24,21 @@ public final class ExternalExercisesFeature implements Feature {
     private static final int MINUTES_MIN = 5;
 
     @Override
-    public ExerciseCollection shelf(Content content, Journal journal) {
-        JournalEntries<OwnExercise> own = journal.entries(EntryKind.OWN_EXERCISE);
-        var exercises = new Memo<List<Exercise>>();
+    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
+        JournalEntries<CustomExercise> own = journal.entries(JournalEntryKind.OWN_EXERCISE);
+        var exercises = new SingleEntryCache<List<Exercise>>();
         return new ExerciseCollection(
                 ExerciseId.OWN,
                 "Exercises on other sites",
                 () -> exercises.of(own.current(), ExternalExercisesFeature::exercises),
-                PracticeListing.CODING);
+                PracticeMenuPlacement.CODING);
     }
 
-    private static List<Exercise> exercises(List<JournalEntry<OwnExercise>> own) {
+    private static List<Exercise> exercises(List<JournalEntry<CustomExercise>> own) {
         return own.stream().map(entry -> exercise(entry.body())).toList();
     }
 
-    private static Exercise exercise(OwnExercise own) {
+    private static Exercise exercise(CustomExercise own) {
         return new Exercise(
                 ExerciseId.own(own.id()),
                 own.name(),

@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseCollection;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
 import onsite.catalog.interview.QuestionBank;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Teaser;
+import onsite.exercise.ExerciseTeaser;
 import onsite.exercise.interview.Question;
 import onsite.exercise.interview.RoundType;
 
@@ -25,7 +25,7 @@ public final class InterviewQuestionsFeature implements Feature {
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     /// Behavioral questions come first, because every company asks them.
-    private static final PracticeListing LISTING = PracticeListing.QUESTIONS
+    private static final PracticeMenuPlacement LISTING = PracticeMenuPlacement.QUESTIONS
             .inChapters(
                     question -> question.rounds().getFirst().label(),
                     Stream.concat(Stream.of(RoundType.BEHAVIORAL), Stream.of(RoundType.values()))
@@ -34,7 +34,7 @@ public final class InterviewQuestionsFeature implements Feature {
             .linking(new Tab("Your stories", "/stories"));
 
     @Override
-    public ExerciseCollection shelf(Content content, Journal journal) {
+    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
         QuestionBank all = content.interview().questions();
         List<Exercise> questions = all.questions().values().stream()
                 .map(question -> exercise(question, all.theme(question)))
@@ -59,7 +59,7 @@ public final class InterviewQuestionsFeature implements Feature {
                         expected(question.round()),
                         Optional.empty(),
                         question.asks())
-                .with(new Teaser(opening(question), ""));
+                .with(new ExerciseTeaser(opening(question), ""));
     }
 
     /// The question's opening: up to the first question mark, or the first period after 60 characters.

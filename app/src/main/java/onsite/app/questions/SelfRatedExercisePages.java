@@ -14,7 +14,7 @@ import onsite.app.web.PageLayout;
 import onsite.app.web.RequestGuard;
 import onsite.app.web.Routes;
 import onsite.catalog.interview.QuestionBank;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Question;
@@ -68,7 +68,7 @@ public final class SelfRatedExercisePages implements Routes {
                 question.flatMap(Question::code).map(code -> Markdown.render("~~~~java\n" + code + "\n~~~~")),
                 question.map(Question::followUps).orElse(List.of()),
                 question.map(Question::touches).orElse(List.of()),
-                question.filter(asked -> Discipline.of(asked.round()) == Discipline.BEHAVIORAL)
+                question.filter(asked -> InterviewSkillArea.of(asked.round()) == InterviewSkillArea.BEHAVIORAL)
                         .map(asked -> QuestionStoriesView.of(asked, user.journal())),
                 user.rating().view(exercise, user::next));
         RequestGuard.allowRecording(context);

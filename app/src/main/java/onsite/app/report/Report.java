@@ -20,7 +20,7 @@ public record Report(
         VerdictBadge badge,
         String summary,
         List<CompilerMessage> messages,
-        List<Block> blocks) {
+        List<ReportBlock> blocks) {
 
     /// Drops empty blocks, so that callers needn't check for them.
     public Report {
@@ -29,7 +29,7 @@ public record Report(
     }
 
     /// A report with the judgement's own verdict and label.
-    public static Report of(Judgement judgement, VerdictBadge badge, String summary, List<Block> blocks) {
+    public static Report of(Judgement judgement, VerdictBadge badge, String summary, List<ReportBlock> blocks) {
         List<CompilerMessage> messages =
                 judgement.verdict() == Verdict.COMPILE_ERROR ? judgement.diagnostics() : List.of();
         return new Report(judgement.verdict(), judgement.label(), badge, summary, messages, blocks);
@@ -41,15 +41,15 @@ public record Report(
                 .filter(test -> test.verdict() != Verdict.ACCEPTED)
                 .map(test -> "✗ " + test.name() + " " + test.message())
                 .toList();
-        Block evidence = failed.isEmpty() ? failure(judgement) : new Block.Items("Failed tests", failed);
+        ReportBlock evidence = failed.isEmpty() ? failure(judgement) : new ReportBlock.Items("Failed tests", failed);
         return of(judgement, VerdictBadge.of(judgement), VerdictSummary.passed(judgement, "test"), List.of(evidence));
     }
 
     /// The failure's message, unless it only repeats the compiler's.
-    public static Block failure(Judgement judgement) {
+    public static ReportBlock failure(Judgement judgement) {
         boolean repeats = judgement.verdict() == Verdict.COMPILE_ERROR
                 && !judgement.diagnostics().isEmpty();
-        return new Block.Paragraph(
+        return new ReportBlock.Paragraph(
                 repeats ? "" : judgement.failure().map(Failure::message).orElse(""));
     }
 }

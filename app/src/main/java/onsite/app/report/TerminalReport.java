@@ -35,35 +35,35 @@ public final class TerminalReport {
         return out.lines();
     }
 
-    private static void print(Block block, TerminalWriter out) {
+    private static void print(ReportBlock block, TerminalWriter out) {
         switch (block) {
-            case Block.Paragraph paragraph -> out.paragraph(paragraph.text());
-            case Block.Note note -> out.paragraph(note.text(), out.paint()::faint);
-            case Block.Output output -> {
+            case ReportBlock.Paragraph paragraph -> out.paragraph(paragraph.text());
+            case ReportBlock.Note note -> out.paragraph(note.text(), out.paint()::faint);
+            case ReportBlock.Output output -> {
                 out.paragraph("Printed");
                 out.verbatim(output.text());
             }
-            case Block.Items list -> {
+            case ReportBlock.Items list -> {
                 out.paragraph(list.title());
                 list.items().forEach(item -> out.wrap("    ", item, line -> line));
             }
-            case Block.Table table -> table(table, out);
-            case Block.Remarks review -> {
+            case ReportBlock.Table table -> table(table, out);
+            case ReportBlock.Remarks review -> {
                 out.paragraph(review.title());
-                for (Block.Remark remark : review.remarks()) {
+                for (ReportBlock.Remark remark : review.remarks()) {
                     String text = remark.title() + "\n" + remark.text();
                     out.message(new CompilerMessage(remark.file(), remark.line(), 0, false, text), Integer.MAX_VALUE);
                 }
             }
-            case Block.Diff diff -> {
+            case ReportBlock.Diff diff -> {
                 out.paragraph(diff.file() + ", " + diff.change());
                 out.diff(diff.diff());
             }
-            case Block.Figure figure -> figure.print(out);
+            case ReportBlock.Figure figure -> figure.print(out);
         }
     }
 
-    private static void table(Block.Table table, TerminalWriter out) {
+    private static void table(ReportBlock.Table table, TerminalWriter out) {
         out.paragraph(table.title());
         out.line(out.paint().faint(columns(table.header())));
         for (List<String> row : table.rows()) {

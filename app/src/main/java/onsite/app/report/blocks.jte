@@ -1,24 +1,24 @@
 @import java.util.List
 @import java.util.function.Function
-@import onsite.app.report.Block
+@import onsite.app.report.ReportBlock
 @import onsite.app.text.DisplaySanitizer
 @import onsite.app.web.Html
-@param List<Block> blocks
-@param Function<Block.Figure, Html> figures
+@param List<ReportBlock> blocks
+@param Function<ReportBlock.Figure, Html> figures
 @for(int i = 0; i < blocks.size(); i++)
-!{Block block = blocks.get(i); String heading = "evidence-" + i;}
-@if(block instanceof Block.Paragraph paragraph)
+!{ReportBlock block = blocks.get(i); String heading = "evidence-" + i;}
+@if(block instanceof ReportBlock.Paragraph paragraph)
 <p class="say">${DisplaySanitizer.of(paragraph.text())}</p>
-@elseif(block instanceof Block.Note note)
+@elseif(block instanceof ReportBlock.Note note)
 <p class="hint-line" id="${note.id()}">${DisplaySanitizer.of(note.text())}</p>
-@elseif(block instanceof Block.Output output)
+@elseif(block instanceof ReportBlock.Output output)
 @template.submissions.printed(text = DisplaySanitizer.of(output.text()))
-@elseif(block instanceof Block.Items list)
+@elseif(block instanceof ReportBlock.Items list)
 <section>
   <h2>${list.title()}</h2>
   <ul class="plain-list">@for(var item : list.items())<li>${DisplaySanitizer.of(item)}</li>@endfor</ul>
 </section>
-@elseif(block instanceof Block.Table table)
+@elseif(block instanceof ReportBlock.Table table)
 <section aria-labelledby="${heading}">
   <h2 id="${heading}">${table.title()}</h2>
   <div class="costs-frame" role="group" aria-labelledby="${heading}" tabindex="0"><table class="costs">
@@ -27,7 +27,7 @@
   </table></div>
   @if(!table.note().isEmpty())<p class="hint-line">${table.note()}</p>@endif
 </section>
-@elseif(block instanceof Block.Remarks review)
+@elseif(block instanceof ReportBlock.Remarks review)
 <section aria-labelledby="${heading}">
   <h2 id="${heading}">${review.title()}</h2>
   <ul class="notes">
@@ -40,12 +40,12 @@
     @endfor
   </ul>
 </section>
-@elseif(block instanceof Block.Diff diff)
+@elseif(block instanceof ReportBlock.Diff diff)
 <details class="more" open="${diff.open()}">
   <summary>${diff.file()} <span class="muted">${diff.change()}</span></summary>
   @template.web.diff(diff = diff.diff(), label = "Changes in " + diff.file(), caption = "Lines removed and added in " + diff.file())
 </details>
 @else
-${figures.apply((Block.Figure) block)}
+${figures.apply((ReportBlock.Figure) block)}
 @endif
 @endfor

@@ -9,11 +9,11 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import onsite.app.rounds.RoundItem.OwnTest;
+import onsite.app.rounds.RoundExerciseState.OwnTest;
 import onsite.app.store.SubmissionId;
 import onsite.catalog.InputNotation;
 import onsite.coach.mock.CodingEvidence.Tested;
-import onsite.exercise.Checker;
+import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Problem;
@@ -22,7 +22,7 @@ import onsite.exercise.Verdict;
 /// Checks the expected answers of the candidate's own tests against the reference solution's, which every test run
 /// records.
 public record CandidateTestChecker(
-        Problem problem, RoundItem item, Function<SubmissionId, Optional<Judgement>> judged) {
+        Problem problem, RoundExerciseState item, Function<SubmissionId, Optional<Judgement>> judged) {
     private static final Pattern VALUE = Pattern.compile("-?\\d+(?:\\.\\d+)?|[\\p{L}\\p{N}]+|[^\\s\\[\\],;\"']");
     private static final MathContext ROUGHLY = new MathContext(3);
 
@@ -80,7 +80,7 @@ public record CandidateTestChecker(
                 .map(MatchResult::group)
                 .filter(value -> !value.equals("null") && !value.equals("none"))
                 .map(value -> value.matches("-?\\d+\\.\\d+") ? rounded(value) : value);
-        return (problem.checker() instanceof Checker.Unordered ? values.sorted() : values).toList();
+        return (problem.checker() instanceof AnswerCheckerType.Unordered ? values.sorted() : values).toList();
     }
 
     private static String rounded(String decimal) {

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import onsite.app.rounds.MockEventCodec.Default;
-import onsite.app.rounds.RoundItem.Intent;
+import onsite.app.rounds.RoundExerciseState.Intent;
 import onsite.app.store.SessionId;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.interview.Grade;
 
 /// An event of a mock round or loop. The components are the stored fields, so don't rename them; see [MockEventCodec].
 public sealed interface MockEvent
-        permits RoundPlan, LoopPlan, MockEvent.Link, MockEvent.Begun, MockEvent.OfRound, MockEvent.OfItem {
+        permits RoundPlan, InterviewLoopPlan, MockEvent.Link, MockEvent.Begun, MockEvent.OfRound, MockEvent.OfItem {
     /// An interviewer's link, which is a session of its own.
     record Link(SessionId loop) implements MockEvent {}
 
@@ -56,7 +56,7 @@ public sealed interface MockEvent
     /// The candidate went on to a stage.
     record Stage(int item, int stage) implements OfItem {}
 
-    /// The candidate typed a message, or chose a clarifying question; see [RoundItem.Asked].
+    /// The candidate typed a message, or chose a clarifying question; see [RoundExerciseState.Asked].
     record Asked(
             int item,
             @JsonInclude(Include.NON_EMPTY) String text,

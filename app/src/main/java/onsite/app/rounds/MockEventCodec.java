@@ -36,19 +36,19 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import onsite.app.rounds.RoundItem.Intent;
+import onsite.app.rounds.RoundExerciseState.Intent;
+import onsite.app.store.MockEventLog;
+import onsite.app.store.MockEventLog.Event;
+import onsite.app.store.MockEventLog.Kind;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
-import onsite.app.store.SessionLog.Event;
-import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.RoundType;
 import org.jspecify.annotations.Nullable;
 
@@ -75,9 +75,9 @@ public final class MockEventCodec {
             RoundType.class, RoundType::of,
             Grade.class, Grade::of,
             Level.class, Level::of,
-            Phase.class, Phase::of,
+            LoopPhase.class, LoopPhase::of,
             Difficulty.class, Difficulty::of,
-            Intent.class, id -> Identified.of(Intent.class, id));
+            Intent.class, id -> KebabCaseEnum.of(Intent.class, id));
 
     private static final Map<Class<?>, Function<JsonNode, Object>> CONVERTERS = Map.of(
             boolean.class, JsonNode::asBoolean,
@@ -90,7 +90,7 @@ public final class MockEventCodec {
             .annotationIntrospector(new LenientFields())
             .addModule(new Jdk8Module())
             .addModule(new SimpleModule()
-                    .addSerializer(Identified.class, new IdWriter())
+                    .addSerializer(KebabCaseEnum.class, new IdWriter())
                     .addSerializer(SessionId.class, ToStringSerializer.instance)
                     .addSerializer(SubmissionId.class, ToStringSerializer.instance)
                     .addSerializer(ExerciseId.class, ToStringSerializer.instance)
@@ -105,7 +105,7 @@ public final class MockEventCodec {
     private static Class<? extends MockEvent> type(Kind kind) {
         return switch (kind) {
             case ROUND -> RoundPlan.class;
-            case LOOP -> LoopPlan.class;
+            case LOOP -> InterviewLoopPlan.class;
             case LINK -> MockEvent.Link.class;
             case BEGUN -> MockEvent.Begun.class;
             case STAGE -> MockEvent.Stage.class;
@@ -129,7 +129,7 @@ public final class MockEventCodec {
         };
     }
 
-    public static void append(SessionLog log, SessionId session, MockEvent event, Instant at) {
+    public static void append(MockEventLog log, SessionId session, MockEvent event, Instant at) {
         Kind kind = Stream.of(Kind.values())
                 .filter(each -> type(each).isInstance(event))
                 .findFirst()
@@ -169,9 +169,9 @@ public final class MockEventCodec {
         return chance >= 0 && chance <= 1 ? OptionalDouble.of(chance) : OptionalDouble.empty();
     }
 
-    private static final class IdWriter extends JsonSerializer<Identified> {
+    private static final class IdWriter extends JsonSerializer<KebabCaseEnum> {
         @Override
-        public void serialize(Identified value, JsonGenerator json, SerializerProvider context) throws IOException {
+        public void serialize(KebabCaseEnum value, JsonGenerator json, SerializerProvider context) throws IOException {
             json.writeString(value.id());
         }
     }

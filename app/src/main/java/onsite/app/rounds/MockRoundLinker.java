@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import onsite.app.store.MockEventLog;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 
 /// Links an interview that runs on its own page, such as a system design interview, to a mock round. Its result becomes
 /// the round's evidence.
 public final class MockRoundLinker {
-    private final SessionLog log;
+    private final MockEventLog log;
     private final Clock clock;
     private final Function<RoundPlan, SessionId> begin;
     private final Consumer<RoundState> changed;
@@ -22,7 +22,7 @@ public final class MockRoundLinker {
     /// @param begin starts a round
     /// @param changed notifies a round's viewers
     public MockRoundLinker(
-            SessionLog log, Clock clock, Function<RoundPlan, SessionId> begin, Consumer<RoundState> changed) {
+            MockEventLog log, Clock clock, Function<RoundPlan, SessionId> begin, Consumer<RoundState> changed) {
         this.log = log;
         this.clock = clock;
         this.begin = begin;
@@ -49,13 +49,13 @@ public final class MockRoundLinker {
         return round.items().stream()
                 .filter(item -> !round.ended() && item.room().isEmpty())
                 .filter(item -> item.plan().exercise().equals(exercise))
-                .map(RoundItem::index)
+                .map(RoundExerciseState::index)
                 .findFirst();
     }
 
     /// Call when the interview is over. The round moves on to its next question, or ends. Does nothing if the round
     /// doesn't exist or already has this result.
-    public void leave(String round, String address, RoundItem.Result result) {
+    public void leave(String round, String address, RoundExerciseState.Result result) {
         find(round)
                 .ifPresent(state -> state.items().stream()
                         .filter(item -> item.room().equals(address))
@@ -64,7 +64,7 @@ public final class MockRoundLinker {
                         .ifPresent(item -> leave(state, item.index(), result)));
     }
 
-    private void leave(RoundState round, int item, RoundItem.Result result) {
+    private void leave(RoundState round, int item, RoundExerciseState.Result result) {
         add(round.id(), new MockEvent.Scored(item, result.points(), result.headline(), result.vote()));
         boolean last = item + 1 == round.items().size();
         add(round.id(), last ? new MockEvent.Ended(OptionalInt.of(item)) : new MockEvent.Moved(item + 1));

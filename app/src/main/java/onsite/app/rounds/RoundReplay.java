@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.store.SessionLog.Event;
+import onsite.app.store.MockEventLog.Event;
 import onsite.coach.mock.RoundVote;
 import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RoundReplay {
     private final RoundPlan plan;
     private final Event first;
-    private final List<ItemReplay> items = new ArrayList<>();
+    private final List<RoundExerciseReplay> items = new ArrayList<>();
     private int item;
     private @Nullable Instant since;
     private @Nullable Instant endedAt;
@@ -32,7 +32,7 @@ final class RoundReplay {
         this.first = first;
         this.since = first.at();
         // Time passes even in a round without exercises.
-        plan.items().forEach(each -> items.add(new ItemReplay(each)));
+        plan.items().forEach(each -> items.add(new RoundExerciseReplay(each)));
     }
 
     static Optional<RoundState> of(List<Event> events) {
@@ -51,8 +51,8 @@ final class RoundReplay {
     }
 
     private RoundState state() {
-        List<RoundItem> built = new ArrayList<>();
-        for (ItemReplay each : items) {
+        List<RoundExerciseState> built = new ArrayList<>();
+        for (RoundExerciseReplay each : items) {
             built.add(each.built(built.size()));
         }
         return new RoundState(
@@ -93,7 +93,7 @@ final class RoundReplay {
                     items.get(ofItem.item()).take(ofItem, seq);
                 }
             }
-            case RoundPlan _, LoopPlan _, MockEvent.Link _, MockEvent.Begun _ -> {
+            case RoundPlan _, InterviewLoopPlan _, MockEvent.Link _, MockEvent.Begun _ -> {
                 // These don't occur within a round.
             }
         }

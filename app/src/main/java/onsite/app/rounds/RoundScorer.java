@@ -21,18 +21,18 @@ import onsite.app.store.SessionId;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.catalog.Catalog;
-import onsite.coach.mock.ApproachAnalysis;
+import onsite.coach.mock.ApproachKeywordAnalysis;
 import onsite.coach.mock.CodingEvidence;
 import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.CodingEvidence.Plan;
 import onsite.coach.mock.CodingScore;
-import onsite.coach.mock.ComplexityGoal;
+import onsite.coach.mock.EditorExerciseScore;
 import onsite.coach.mock.RoundResult;
 import onsite.coach.mock.RoundScore;
 import onsite.coach.mock.Scorecard;
-import onsite.coach.mock.VerdictScore;
+import onsite.coach.mock.TargetComplexity;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
@@ -99,27 +99,27 @@ public final class RoundScorer {
                 List.copyOf(round.interviewer().values()),
                 settled);
         if (round.plan().shared()) {
-            return rules.withFriend(round.items().stream().anyMatch(RoundItem::isProblem));
+            return rules.withFriend(round.items().stream().anyMatch(RoundExerciseState::isProblem));
         }
         Map<Integer, Scorecard> scores = new TreeMap<>();
-        for (RoundItem item : round.items()) {
+        for (RoundExerciseState item : round.items()) {
             score(round, item, early).ifPresent(score -> scores.put(item.index(), score));
         }
         return rules.of(scores, round.plan().isMostlyTalk());
     }
 
-    private Optional<Scorecard> score(RoundState round, RoundItem item, boolean early) {
+    private Optional<Scorecard> score(RoundState round, RoundExerciseState item, boolean early) {
         if (item.isProblem()) {
             return catalog.problem(item.exercise().slug())
                     .map(problem -> CodingScore.of(evidence(round, item, problem, early)));
         }
         return item.result()
                 .map(result -> Scorecard.reported(result.points(), result.vote(), result.headline()))
-                .or(() -> verdicts(round, item, early).map(VerdictScore::scorecard));
+                .or(() -> verdicts(round, item, early).map(EditorExerciseScore::scorecard));
     }
 
     /// The evidence for an exercise that's solved in the shared editor; empty without a verdict.
-    private Optional<VerdictScore> verdicts(RoundState round, RoundItem item, boolean early) {
+    private Optional<EditorExerciseScore> verdicts(RoundState round, RoundExerciseState item, boolean early) {
         List<StoredSubmission> all = during(round, item.exercise())
                 .filter(each ->
                         each.judgement().filter(not(HostFailure::prevented)).isPresent())
@@ -127,12 +127,12 @@ public final class RoundScorer {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        Optional<VerdictScore.Solved> solved = all.stream()
+        Optional<EditorExerciseScore.Solved> solved = all.stream()
                 .filter(each -> each.submission().exercise().equals(item.exercise()))
                 .filter(each -> each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
                 .findFirst()
                 .map(StoredSubmission::at)
-                .map(at -> new VerdictScore.Solved(
+                .map(at -> new EditorExerciseScore.Solved(
                         usedUntil(round, at),
                         !opened(Help.EDITORIAL, round, item, at).isEmpty(),
                         opened(Help.HINT, round, item, at)));
@@ -140,11 +140,12 @@ public final class RoundScorer {
                 .map(each -> each.judgement().orElseThrow().verdict())
                 .toList();
         String last = all.getLast().judgement().orElseThrow().label();
-        return Optional.of(new VerdictScore(item.plan().type(), round.plan().minutes(), early, verdicts, last, solved));
+        return Optional.of(
+                new EditorExerciseScore(item.plan().type(), round.plan().minutes(), early, verdicts, last, solved));
     }
 
     /// The indexes of the help that the candidate opened on the exercise's own page, just before or during the round.
-    private List<Integer> opened(Help kind, RoundState round, RoundItem item, Instant until) {
+    private List<Integer> opened(Help kind, RoundState round, RoundExerciseState item, Instant until) {
         return journal.hints().steps(HintLog.name(item.exercise())).stream()
                 .filter(step -> step.at().isAfter(round.startedAt().minus(FRESH))
                         && !step.at().isAfter(until))
@@ -173,7 +174,7 @@ public final class RoundScorer {
                 .sorted(Comparator.comparing(StoredSubmission::at));
     }
 
-    private boolean isSettled(RoundState round, RoundItem item) {
+    private boolean isSettled(RoundState round, RoundExerciseState item) {
         Instant lately = clock.instant().minus(JUDGING_MAX);
         return round.endedAt().filter(lately::isAfter).isPresent()
                 || during(round, item.exercise())
@@ -182,7 +183,7 @@ public final class RoundScorer {
                                 .isPresent());
     }
 
-    private CodingEvidence evidence(RoundState round, RoundItem item, Problem problem, boolean early) {
+    private CodingEvidence evidence(RoundState round, RoundExerciseState item, Problem problem, boolean early) {
         Instant solved = item.submissions().stream()
                 .flatMap(sent -> journal.history().find(sent.id()).stream())
                 .map(StoredSubmission::at)
@@ -196,7 +197,7 @@ public final class RoundScorer {
         item.hints().forEach(hint -> hints.add(item.at(hint.seq())));
         return new CodingEvidence(
                 problem.difficulty(),
-                ComplexityGoal.of(problem),
+                TargetComplexity.of(problem),
                 round.used(clock.instant()),
                 early,
                 item.askedFirst(),
@@ -204,9 +205,9 @@ public final class RoundScorer {
                 item.approaches().stream()
                         .map(each -> new Plan(
                                 item.at(each.seq()),
-                                item.isClear(each) || new ApproachAnalysis(each.text()).isClear(),
+                                item.isClear(each) || new ApproachKeywordAnalysis(each.text()).isClear(),
                                 item.isClear(each),
-                                Growth.of(each.costs().time())))
+                                ComplexityClass.of(each.costs().time())))
                         .toList(),
                 attempts(item),
                 hints,
@@ -214,7 +215,7 @@ public final class RoundScorer {
     }
 
     /// The submissions that have a verdict. Judge errors don't count against the candidate.
-    public List<Attempt> attempts(RoundItem item) {
+    public List<Attempt> attempts(RoundExerciseState item) {
         return item.submissions().stream()
                 .flatMap(sent -> judgement(sent.id())
                         .filter(each -> each.verdict() != Verdict.JUDGE_ERROR)

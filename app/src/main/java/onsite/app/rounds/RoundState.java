@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.store.MockEventLog.Event;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog.Event;
 import onsite.coach.memory.Rating;
 import onsite.coach.mock.RoundVote;
 import onsite.coach.mock.Scorecard;
@@ -26,7 +26,7 @@ public record RoundState(
         RoundPlan plan,
         Instant startedAt,
         int item,
-        List<RoundItem> items,
+        List<RoundExerciseState> items,
         Optional<Instant> runningSince,
         Optional<Instant> endedAt,
         Optional<Grade> guess,
@@ -68,12 +68,12 @@ public record RoundState(
         return ended() ? "Ended" : paused() ? "Paused" : "In progress";
     }
 
-    public Optional<RoundItem> current() {
+    public Optional<RoundExerciseState> current() {
         return item < items.size() ? Optional.of(items.get(item)) : Optional.empty();
     }
 
     /// The exercise after the current one.
-    public Optional<RoundItem> following() {
+    public Optional<RoundExerciseState> following() {
         return item + 1 < items.size() ? Optional.of(items.get(item + 1)) : Optional.empty();
     }
 
@@ -101,7 +101,7 @@ public record RoundState(
     /// them. Problems and interviews on their own pages record their own.
     public List<PracticeEntry> done() {
         Instant at = endedAt.orElse(startedAt);
-        boolean held = !interviewer.isEmpty() || items.stream().anyMatch(RoundItem::isAttempted);
+        boolean held = !interviewer.isEmpty() || items.stream().anyMatch(RoundExerciseState::isAttempted);
         Optional<Rating> rating = given().isEmpty() || isEarly(at) || !held
                 ? Optional.empty()
                 : Optional.of(rating(RoundVote.of(given().values())));
@@ -123,7 +123,7 @@ public record RoundState(
 
     /// Time spent in a stage of an exercise.
     public Duration used(int atItem, int stage, Instant now) {
-        RoundItem there = items.get(atItem);
+        RoundExerciseState there = items.get(atItem);
         long millis = there.millisByStage().getOrDefault(stage, 0L);
         boolean running = atItem == item && stage == there.stage();
         return Duration.ofMillis(millis).plus(running ? running(now) : Duration.ZERO);
@@ -131,7 +131,7 @@ public record RoundState(
 
     /// Time spent in the whole round, excluding pauses.
     public Duration used(Instant now) {
-        return items.stream().map(RoundItem::used).reduce(running(now), Duration::plus);
+        return items.stream().map(RoundExerciseState::used).reduce(running(now), Duration::plus);
     }
 
     private Duration running(Instant now) {

@@ -2,7 +2,7 @@ package onsite.app.rounds;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.store.SessionLog.Event;
+import onsite.app.store.MockEventLog.Event;
 
 /// Validates the session events of exports and imports.
 public final class SessionEventValidator {
@@ -22,7 +22,7 @@ public final class SessionEventValidator {
                                 + RoundPlan.MINUTES_MAX
                                 + " 'minutes'");
             case LOOP ->
-                LoopState.of(List.of(event)).isPresent()
+                InterviewLoopState.of(List.of(event)).isPresent()
                         ? first(event)
                         : Optional.of("the 'body' doesn't describe a loop of rounds");
             case LINK -> MockEventCodec.read(event).isPresent() ? first(event) : Optional.of("'loop' must name a loop");

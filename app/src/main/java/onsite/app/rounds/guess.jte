@@ -1,7 +1,7 @@
-@import onsite.app.rounds.ResultGuessView
+@import onsite.app.rounds.VoteGuessView
 @import onsite.app.web.PageLayout
 @param PageLayout chrome
-@param ResultGuessView view
+@param VoteGuessView view
 @param gg.jte.Content more = null
 @template.web.layout(chrome = chrome, script = "review.js", content = @`
 <div class="page beside debrief"><section aria-labelledby="guess">

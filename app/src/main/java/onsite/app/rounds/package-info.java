@@ -5,7 +5,7 @@
 /// too, so a mock interview stays the same when the content changes. Corrupt events are skipped, so a round can always
 /// be shown.
 ///
-/// After any interview, `guess.jte` asks the candidate to guess the result ([ResultGuessView]), and `debrief.jte` shows
+/// After any interview, `guess.jte` asks the candidate to guess the result ([VoteGuessView]), and `debrief.jte` shows
 /// the measurements ([DebriefView]). Its slots take the panel with the next step (`next`), a picture of the weakest
 /// moment (`moment`), and details, each in a `fold.jte` (`more`). Free text earns no points, so `compared.jte` shows it
 /// beside a strong answer.

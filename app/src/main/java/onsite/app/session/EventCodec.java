@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import onsite.app.store.ConversationLog.StoredConversation;
+import onsite.app.store.SessionEventLog.StoredSession;
 import onsite.app.text.RecordJson;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Maps the records of a sealed interface to stored string fields, and back. The names of those records and of their
 /// components are therefore part of the data format.
@@ -70,9 +70,9 @@ public final class EventCodec<V> {
     }
 
     /// Skips unknown and malformed events, which an edited export can contain.
-    public List<Timed<V>> read(StoredConversation stored) {
-        return stored.said().stream()
-                .flatMap(each -> read(each.fields()).map(event -> new Timed<>(event, each.at())).stream())
+    public List<TimedEvent<V>> read(StoredSession stored) {
+        return stored.events().stream()
+                .flatMap(each -> read(each.fields()).map(event -> new TimedEvent<>(event, each.at())).stream())
                 .toList();
     }
 
@@ -160,7 +160,7 @@ public final class EventCodec<V> {
         }
         if (type.isEnum()) {
             return Stream.of(type.getEnumConstants())
-                    .filter(each -> ((Identified) each).id().equals(text))
+                    .filter(each -> ((KebabCaseEnum) each).id().equals(text))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no " + type.getSimpleName()));
         }
@@ -196,7 +196,7 @@ public final class EventCodec<V> {
             case Integer number -> number.toString();
             case List<?> words ->
                 String.join(" ", words.stream().map(String::valueOf).toList());
-            case Identified each -> each.id();
+            case KebabCaseEnum each -> each.id();
             default -> scalar(value.getClass()).text(value);
         };
     }

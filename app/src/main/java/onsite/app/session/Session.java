@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.store.SubmissionId;
 import onsite.coach.session.SessionState;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 
 /// A snapshot of one stored session.
 ///
 /// @param version the number of stored events, including those that couldn't be read
 /// @param events not empty
 public record Session<V, S extends SessionState>(
-        SessionStore<V, S> store, SubmissionId id, int version, List<Timed<V>> events, S state) {
+        SessionStore<V, S> store, SubmissionId id, int version, List<TimedEvent<V>> events, S state) {
     public String address() {
         return store.address(id);
     }
@@ -23,8 +23,8 @@ public record Session<V, S extends SessionState>(
 
     /// The state that these further events would lead to. Stores nothing.
     public S after(List<V> more) {
-        Stream<Timed<V>> timed =
-                more.stream().map(event -> new Timed<>(event, store.clock().instant()));
+        Stream<TimedEvent<V>> timed =
+                more.stream().map(event -> new TimedEvent<>(event, store.clock().instant()));
         return store.format()
                 .replay()
                 .apply(Stream.concat(events.stream(), timed).toList())

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.rounds.MockRoundLinker;
-import onsite.app.rounds.ResultGuessView;
 import onsite.app.rounds.RoundPlan;
+import onsite.app.rounds.VoteGuessView;
 import onsite.app.session.SessionType.GuessStep;
 import onsite.app.session.SessionType.StartPage;
 import onsite.app.store.SubmissionId;
@@ -142,7 +142,7 @@ public final class SessionRunner<V, S extends SessionState> implements Routes {
         if (!state.isOver()) {
             type.showRoom(request, user, session);
         } else if (guess.isPresent()) {
-            var view = ResultGuessView.hiring(
+            var view = VoteGuessView.hiring(
                     guess.get().subject().apply(state),
                     session.address() + guess.get().path());
             app.show(

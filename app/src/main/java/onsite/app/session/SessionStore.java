@@ -7,18 +7,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.MockRoundLinker;
-import onsite.app.rounds.RoundItem;
-import onsite.app.store.ConversationLog;
-import onsite.app.store.ConversationLog.SessionEvent;
-import onsite.app.store.ConversationLog.StoredConversation;
-import onsite.app.store.EntryKind;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.store.Journal;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.PracticeEntry;
+import onsite.app.store.SessionEventLog;
+import onsite.app.store.SessionEventLog.StoredEvent;
+import onsite.app.store.SessionEventLog.StoredSession;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.HttpErrorException;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.ExerciseId;
 
 /// One person's sessions of one exercise.
@@ -31,12 +31,12 @@ public record SessionStore<V, S extends SessionState>(
     /// @param replay gets at least one event; empty if they're about another exercise
     public record Format<V, S>(
             ExerciseId exercise,
-            EntryKind<EntryKind.Fields> entries,
+            JournalEntryKind<JournalEntryKind.Fields> entries,
             EventCodec<V> codec,
-            Function<List<Timed<V>>, Optional<S>> replay) {}
+            Function<List<TimedEvent<V>>, Optional<S>> replay) {}
 
-    private ConversationLog log() {
-        return journal.conversations(format.entries());
+    private SessionEventLog log() {
+        return journal.sessionEvents(format.entries());
     }
 
     String address(SubmissionId id) {
@@ -44,12 +44,12 @@ public record SessionStore<V, S extends SessionState>(
     }
 
     public Session<V, S> begin(SubmissionId id, List<V> first) {
-        log().begin(new StoredConversation(id, first.stream().map(this::stored).toList()));
+        log().begin(new StoredSession(id, first.stream().map(this::stored).toList()));
         return get(id.text());
     }
 
-    private SessionEvent stored(V event) {
-        return new SessionEvent(format.codec().write(event), clock.instant());
+    private StoredEvent stored(V event) {
+        return new StoredEvent(format.codec().write(event), clock.instant());
     }
 
     public Optional<Session<V, S>> find(SubmissionId id) {
@@ -68,12 +68,12 @@ public record SessionStore<V, S extends SessionState>(
         return log().latest(Integer.MAX_VALUE).stream().flatMap(each -> replay(each).stream());
     }
 
-    private Optional<Session<V, S>> replay(StoredConversation stored) {
-        List<Timed<V>> events = format.codec().read(stored);
+    private Optional<Session<V, S>> replay(StoredSession stored) {
+        List<TimedEvent<V>> events = format.codec().read(stored);
         return Optional.of(events)
                 .filter(_ -> !events.isEmpty())
                 .flatMap(format.replay())
-                .map(state -> new Session<>(this, stored.id(), stored.said().size(), events, state));
+                .map(state -> new Session<>(this, stored.id(), stored.events().size(), events, state));
     }
 
     /// If the events end the session, their transaction also stores its vote and rating.
@@ -98,7 +98,7 @@ public record SessionStore<V, S extends SessionState>(
         mockRounds.ifPresent(rounds -> rounds.leave(
                 session.state().mockRound(),
                 session.address(),
-                new RoundItem.Result(result.points(), result.vote(), String.join(" ", result.headline()))));
+                new RoundExerciseState.Result(result.points(), result.vote(), String.join(" ", result.headline()))));
         if (result.vote().isPresent()) {
             ExerciseId exercise = format.exercise();
             PracticeEntry entry = result.reason().isEmpty()

@@ -8,7 +8,7 @@ import onsite.app.command.CommandContext;
 import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.DiskFullException;
 import onsite.app.store.ExportArchive;
-import onsite.app.store.ReadableStore;
+import onsite.app.store.ReadOnlyStoreOpener;
 import onsite.app.store.Store;
 import onsite.app.terminal.AtomicFile;
 import onsite.app.terminal.BadInputException;
@@ -30,7 +30,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path database = context.home().database();
-        try (ReadableStore readable = ReadableStore.ofDatabase(database)) {
+        try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofDatabase(database)) {
             readable.losses()
                     .ifPresent(losses -> RecoverCommand.print(
                             database, losses, context.terminal().err()));

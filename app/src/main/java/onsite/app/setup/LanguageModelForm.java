@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.app.models.ModelServer;
+import onsite.app.models.LlmEndpoint;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 
@@ -13,10 +13,10 @@ import onsite.app.web.FormParams;
 ///
 /// @param server empty if no model is configured
 /// @param tested the result of the connection test; may be empty
-public record LanguageModelForm(Optional<ModelServer> server, Form form, String tested) {
+public record LanguageModelForm(Optional<LlmEndpoint> server, Form form, String tested) {
     private static final int LENGTH_MAX = 2_000;
 
-    static LanguageModelForm of(Optional<ModelServer> server, String tested) {
+    static LanguageModelForm of(Optional<LlmEndpoint> server, String tested) {
         Map<String, String> values = server.map(
                         it -> Map.of("address", it.address().toString(), "model", it.model()))
                 .orElse(Map.of());
@@ -26,24 +26,24 @@ public record LanguageModelForm(Optional<ModelServer> server, Form form, String 
     /// Parses the submitted form; the server is empty if it has errors.
     ///
     /// @param before its key is kept if the field is empty, but never sent to another address
-    static LanguageModelForm read(Context context, Optional<ModelServer> before) {
+    static LanguageModelForm read(Context context, Optional<LlmEndpoint> before) {
         var form = new Form(FormParams.typed(context, List.of("address", "model"), LENGTH_MAX));
         form.require("address", "Enter your server's address, such as http://localhost:11434/v1.");
         form.require("model", "Enter the name that your server uses for the model.");
         Optional<URI> address = form.read(
                 "address",
-                ModelServer::address,
+                LlmEndpoint::address,
                 "Start with http:// or https://, and leave out passwords and parameters.");
         String typed = FormParams.field(context, "key");
-        if (typed.length() > LENGTH_MAX || !ModelServer.isKey(typed)) {
+        if (typed.length() > LENGTH_MAX || !LlmEndpoint.isKey(typed)) {
             form.complain("key", "A key has no spaces or special letters, so paste it again.");
         }
         String kept = before.filter(old -> address.equals(Optional.of(old.address())))
-                .map(ModelServer::key)
+                .map(LlmEndpoint::key)
                 .orElse("");
         String key = typed.isEmpty() ? kept : typed;
         return new LanguageModelForm(
-                address.filter(_ -> !form.hasComplaints()).map(it -> new ModelServer(it, form.value("model"), key)),
+                address.filter(_ -> !form.hasComplaints()).map(it -> new LlmEndpoint(it, form.value("model"), key)),
                 form,
                 "");
     }

@@ -3,9 +3,9 @@ package onsite.app.setup;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import onsite.listening.models.Model;
 import onsite.listening.models.ModelException;
 import onsite.listening.models.ModelStore;
+import onsite.listening.models.PretrainedModel;
 
 /// Installs the models in the background, so that no page waits for a download. Thread-safe.
 final class ModelInstaller {
@@ -41,7 +41,7 @@ final class ModelInstaller {
     }
 
     private void installAll(ModelStore.Source source) throws ModelException {
-        for (Model model : Model.values()) {
+        for (PretrainedModel model : PretrainedModel.values()) {
             models.install(model, source, bytes::addAndGet);
         }
     }
@@ -56,11 +56,11 @@ final class ModelInstaller {
         }
     }
 
-    ModelsView view(ModelHub hub) {
+    ModelsView view(ModelDownloader hub) {
         // Read the flag first, so that a finished installation shows its complete result.
         boolean stillRunning = running.get();
         return new ModelsView(
-                Stream.of(Model.values())
+                Stream.of(PretrainedModel.values())
                         .map(model -> ModelsView.Row.of(model, models))
                         .toList(),
                 hub.name(),

@@ -6,9 +6,9 @@ import onsite.app.command.CommandContext;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
 import onsite.app.text.TextLayout;
-import onsite.listening.models.Model;
 import onsite.listening.models.ModelException;
 import onsite.listening.models.ModelStore;
+import onsite.listening.models.PretrainedModel;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +26,7 @@ public final class ModelsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ModelStore models = context.models();
-        for (Model model : Model.values()) {
+        for (PretrainedModel model : PretrainedModel.values()) {
             var row = ModelsView.Row.of(model, models);
             println(TextLayout.padded(model.id(), LABEL) + row.state() + ". " + row.about());
         }
@@ -52,8 +52,8 @@ public final class ModelsCommand implements Callable<Integer> {
         @Override
         public Integer call() {
             ModelStore models = context.models();
-            ModelStore.Source source = from == null ? ModelHub.of(context.environment()) : ModelStore.from(from);
-            for (Model model : Model.values()) {
+            ModelStore.Source source = from == null ? ModelDownloader.of(context.environment()) : ModelStore.from(from);
+            for (PretrainedModel model : PretrainedModel.values()) {
                 try {
                     models.install(model, source, _ -> {});
                 } catch (ModelException e) {

@@ -1,8 +1,8 @@
 package onsite.app.setup;
 
 import java.util.List;
-import onsite.listening.models.Model;
 import onsite.listening.models.ModelStore;
+import onsite.listening.models.PretrainedModel;
 
 /// The local models, and their installation progress.
 ///
@@ -13,9 +13,9 @@ public record ModelsView(List<Row> rows, String hub, boolean running, long bytes
 
     /// @param about what it does, or what's missing without it
     public record Row(String name, boolean installed, long bytes, String about) {
-        static Row of(Model model, ModelStore models) {
+        static Row of(PretrainedModel model, ModelStore models) {
             boolean there = models.find(model).isPresent()
-                    && (model != Model.MEANING || models.loadError().isEmpty());
+                    && (model != PretrainedModel.MEANING || models.loadError().isEmpty());
             return switch (model) {
                 case MEANING ->
                     new Row(

@@ -16,13 +16,13 @@ import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.Backups;
 import onsite.app.store.DataFolder;
 import onsite.app.store.DiskFullException;
-import onsite.app.store.EntryKind;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.ImportResult;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
-import onsite.app.store.ReadableStore;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.ReadOnlyStoreOpener;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInputException;
 import onsite.app.terminal.ExitCode;
@@ -35,8 +35,12 @@ import picocli.CommandLine.Parameters;
 @Command(name = "restore", description = "Brings back what's missing from a backup. Keeps what you've done since.")
 public final class RestoreCommand implements Callable<Integer> {
     /// The kinds of entries that a restore undeletes. Transcripts stay erased.
-    private static final List<EntryKind<?>> DELETABLE =
-            List.of(EntryKind.STORY, EntryKind.OFFER, EntryKind.DATA_POINT, EntryKind.OWN_EXERCISE, EntryKind.WIN);
+    private static final List<JournalEntryKind<?>> DELETABLE = List.of(
+            JournalEntryKind.STORY,
+            JournalEntryKind.OFFER,
+            JournalEntryKind.DATA_POINT,
+            JournalEntryKind.OWN_EXERCISE,
+            JournalEntryKind.WIN);
 
     private final CommandContext context;
 
@@ -55,13 +59,13 @@ public final class RestoreCommand implements Callable<Integer> {
         Path database = context.home().database();
         Path file = backup(database);
         PrintStream out = context.terminal().out();
-        try (ReadableStore backup = ReadableStore.ofBackup(file)) {
+        try (ReadOnlyStoreOpener backup = ReadOnlyStoreOpener.ofBackup(file)) {
             backup.losses().ifPresent(losses -> RecoverCommand.print(file, losses, out));
             RecoverCommand.recover(context);
             try (Store store = Store.open(database)) {
                 int added = add(backup.store(), store, file);
                 int undeleted = 0;
-                for (EntryKind<?> kind : DELETABLE) {
+                for (JournalEntryKind<?> kind : DELETABLE) {
                     undeleted += undelete(kind, backup.store().journal(), store.journal());
                 }
                 out.println(words(file, added, undeleted));
@@ -110,7 +114,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private <T> int undelete(EntryKind<T> kind, Journal backup, Journal journal) {
+    private <T> int undelete(JournalEntryKind<T> kind, Journal backup, Journal journal) {
         JournalEntries<T> here = journal.entries(kind);
         List<String> deleted = backup.entries(kind).current().stream()
                 .map(JournalEntry::id)

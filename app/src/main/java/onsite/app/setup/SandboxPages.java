@@ -3,14 +3,14 @@ package onsite.app.setup;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
-import onsite.app.submissions.SandboxWaiver;
+import onsite.app.submissions.UnsandboxedRunConsent;
 import onsite.app.terminal.BadInputException;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.RouteAccess;
 import onsite.app.web.Routes;
 
 /// Routes to allow or forbid running code without a sandbox. Every page shows the prompt, in `layout.jte`.
-public record SandboxPages(SandboxWaiver waiver) implements Routes {
+public record SandboxPages(UnsandboxedRunConsent waiver) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.post("/setup/sandbox/waive", context -> answer(context, waiver::give), RouteAccess.OWN_COMPUTER);
@@ -22,7 +22,7 @@ public record SandboxPages(SandboxWaiver waiver) implements Routes {
             throw new HttpErrorException(
                     409,
                     "Allowed at the start",
-                    "Onsite was started with " + SandboxWaiver.VARIABLE + "=yes. Restart it without that.");
+                    "Onsite was started with " + UnsandboxedRunConsent.VARIABLE + "=yes. Restart it without that.");
         }
         waiver.withdraw();
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.app.context.AppContext;
 import onsite.app.models.LanguageModelClient;
-import onsite.app.models.ModelServer;
+import onsite.app.models.LlmEndpoint;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
 import onsite.app.web.PageLayout;
@@ -30,10 +30,10 @@ public final class SetupPages implements Routes {
     private final Supplier<JudgeEnvironment> environment;
     private final AppContext app;
     private final Path home;
-    private final ModelHub hub;
+    private final ModelDownloader hub;
     private final ModelInstaller installer;
 
-    public SetupPages(AppContext app, Supplier<JudgeEnvironment> environment, Path home, ModelHub hub) {
+    public SetupPages(AppContext app, Supplier<JudgeEnvironment> environment, Path home, ModelDownloader hub) {
         this.app = app;
         this.environment = environment;
         this.home = home;
@@ -94,7 +94,7 @@ public final class SetupPages implements Routes {
         show(context, form, choice(""));
     }
 
-    private Optional<ModelServer> server() {
+    private Optional<LlmEndpoint> server() {
         return app.ownModel().get().map(LanguageModelClient::server);
     }
 

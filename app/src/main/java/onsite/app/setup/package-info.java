@@ -1,6 +1,6 @@
-/// The Setup page and `onsite doctor`, which show what's installed; also backup, export and import. [ModelHub]
+/// The Setup page and `onsite doctor`, which show what's installed; also backup, export and import. [ModelDownloader]
 /// downloads the models for `onsite models fetch` and Setup, where candidates also configure their own language model.
-/// [SandboxPages] records the permission to run code without a sandbox, and [AddressCommand] prints the server's URL
+/// [SandboxPages] records the permission to run code without a sandbox, and [ServerUrlCommand] prints the server's URL
 /// with its token.
 @NullMarked
 package onsite.app.setup;

@@ -17,16 +17,16 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.rounds.MockEvent;
 import onsite.app.rounds.MockEventCodec;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundState;
 import onsite.app.session.EventCodec;
 import onsite.app.speaking.RecordedSession.Event;
 import onsite.app.speaking.RecordedSession.Leg;
 import onsite.app.speaking.RecordedSession.Part;
-import onsite.app.store.EntryKind;
 import onsite.app.store.JournalEntry;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.MockEventLog;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.store.Transcript;
@@ -41,12 +41,12 @@ import onsite.listening.hearing.TimeRange;
 /// Reads an [RecordedSession] from a person's journal. A subject is the id of a round, or of a story or a
 /// question, such as `question:led-a-project`.
 record RecordedSessionLoader(AppContext app, UserContext user) {
-    private static final Set<SessionLog.Kind> CLOCK = Set.of(
-            SessionLog.Kind.ROUND,
-            SessionLog.Kind.PAUSED,
-            SessionLog.Kind.RESUMED,
-            SessionLog.Kind.ITEM,
-            SessionLog.Kind.ENDED);
+    private static final Set<MockEventLog.Kind> CLOCK = Set.of(
+            MockEventLog.Kind.ROUND,
+            MockEventLog.Kind.PAUSED,
+            MockEventLog.Kind.RESUMED,
+            MockEventLog.Kind.ITEM,
+            MockEventLog.Kind.ENDED);
 
     Optional<RoundState> round(String subject) {
         return SessionId.of(subject)
@@ -80,7 +80,10 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
 
     private Optional<Story> story(ExerciseId id) {
         return id.is(ExerciseRegistry.STORY)
-                ? user.journal().entries(EntryKind.STORY).find(id.slug().text()).map(JournalEntry::body)
+                ? user.journal()
+                        .entries(JournalEntryKind.STORY)
+                        .find(id.slug().text())
+                        .map(JournalEntry::body)
                 : Optional.empty();
     }
 
@@ -98,8 +101,8 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     }
 
     RecordedSession of(RoundState round) {
-        List<SessionLog.Event> log = user.journal().sessions().of(round.id());
-        List<SessionLog.Event> turns =
+        List<MockEventLog.Event> log = user.journal().sessions().of(round.id());
+        List<MockEventLog.Event> turns =
                 log.stream().filter(event -> CLOCK.contains(event.kind())).toList();
         List<Leg> legs = new ArrayList<>();
         Map<Integer, List<TimeRange>> times = new HashMap<>();
@@ -130,7 +133,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
         return new RecordedSession(name(round), round.address(), false, legs, parts, events);
     }
 
-    private RecordedSession.Type type(RoundItem item) {
+    private RecordedSession.Type type(RoundExerciseState item) {
         ExerciseId id = item.plan().exercise();
         if (id.is(ExerciseId.PROBLEM)) {
             return item.plan().type() == RoundType.CODING ? RecordedSession.Type.CODING : RecordedSession.Type.WORK;
@@ -149,7 +152,7 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
         return story ? RecordedSession.Type.STORY : RecordedSession.Type.ANSWER;
     }
 
-    private Optional<Event> event(SessionLog.Event event, List<Leg> legs, List<Part> parts) {
+    private Optional<Event> event(MockEventLog.Event event, List<Leg> legs, List<Part> parts) {
         long at = onClock(event.at(), legs);
         return MockEventCodec.read(event).flatMap(read -> switch (read) {
             case MockEvent.Approach _ -> Optional.of(new Event(at, "You typed your approach.", ""));
@@ -182,9 +185,9 @@ record RecordedSessionLoader(AppContext app, UserContext user) {
     }
 
     /// The steps of a system design interview, whose address ends with its id.
-    private Stream<Event> inOwnRoom(RoundItem item, List<Leg> legs) {
+    private Stream<Event> inOwnRoom(RoundExerciseState item, List<Leg> legs) {
         return SubmissionId.of(item.room().substring(item.room().lastIndexOf('/') + 1))
-                .flatMap(user.journal().conversations(EntryKind.DESIGN_INTERVIEW)::find)
+                .flatMap(user.journal().sessionEvents(JournalEntryKind.DESIGN_INTERVIEW)::find)
                 .stream()
                 .flatMap(talk -> EventCodec.of(DesignStep.class, "do").read(talk).stream())
                 .map(step -> new Event(onClock(step.at(), legs), words(step.event()), ""));

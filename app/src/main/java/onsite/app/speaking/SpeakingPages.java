@@ -13,13 +13,13 @@ import java.util.Optional;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.rounds.RoundState;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.RequestBody;
 import onsite.app.web.Routes;
-import onsite.listening.hearing.Recording;
+import onsite.listening.hearing.AudioBuffer;
 import onsite.listening.hearing.SpeechToText;
-import onsite.listening.models.Model;
+import onsite.listening.models.PretrainedModel;
 
 /// Receives audio from the browser, and registers the transcript pages.
 public final class SpeakingPages implements Routes {
@@ -30,9 +30,9 @@ public final class SpeakingPages implements Routes {
     private static final Duration OVERTIME_MAX = Duration.ofHours(1);
 
     private final AppContext app;
-    private final Recordings recordings;
+    private final AudioBuffers recordings;
 
-    public SpeakingPages(AppContext app, Recordings recordings) {
+    public SpeakingPages(AppContext app, AudioBuffers recordings) {
         this.app = app;
         this.recordings = recordings;
     }
@@ -45,7 +45,7 @@ public final class SpeakingPages implements Routes {
     }
 
     static Optional<Path> model(AppContext app) {
-        return app.models().find(Model.HEARING);
+        return app.models().find(PretrainedModel.HEARING);
     }
 
     private void controls(Context context) {
@@ -59,15 +59,15 @@ public final class SpeakingPages implements Routes {
     /// The body has the samples, and the query has `at`, the time of the first one. Each `mark` is
     /// `typed`, `code` for the first line of code, `fresh` if a rehearsal begins, or `last`.
     private void sound(Context context) {
-        Person person = app.people().apply(context);
+        PersonId person = app.people().apply(context);
         String subject = context.pathParam("subject");
         List<String> marks = context.queryParams("mark");
         byte[] samples = RequestBody.bytes(context, RequestBody.BYTES_MAX);
-        if (samples.length % Recording.BYTES_PER_MILLI != 0) {
+        if (samples.length % AudioBuffer.BYTES_PER_MILLI != 0) {
             throw new HttpErrorException(
                     422, "Invalid audio", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
         }
-        var chunk = new Recordings.AudioChunk(at(context), samples, marks.contains("typed"), marks.contains("code"));
+        var chunk = new AudioBuffers.AudioChunk(at(context), samples, marks.contains("typed"), marks.contains("code"));
         if (marks.contains("fresh")) {
             recordings.complete(person, subject);
         }

@@ -2,7 +2,7 @@ package onsite.app.speaking;
 
 import java.time.Duration;
 import java.util.Optional;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
 import onsite.listening.hearing.Utterance;
 
@@ -17,7 +17,7 @@ public record SpeechFinding(Optional<Long> at, String title, String detail, Stri
     private static final int QUOTE_MAX = 220;
 
     /// In order of priority for the headline.
-    public enum Tone implements Identified {
+    public enum Tone implements KebabCaseEnum {
         BAD,
         LATE,
         GOOD,

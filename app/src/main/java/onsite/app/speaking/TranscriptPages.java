@@ -23,7 +23,7 @@ import onsite.listening.models.Embedder;
 
 /// Routes for transcripts and their feedback, as a page and as part of a debrief. All recordings of a round belong
 /// together. Each rehearsal is separate, and `?at=` selects one.
-record TranscriptPages(AppContext app, Recordings recordings) implements Routes {
+record TranscriptPages(AppContext app, AudioBuffers recordings) implements Routes {
     private static final String PATH = "/transcripts";
 
     @Override

@@ -1,8 +1,8 @@
 /// Records a mock round or a story, transcribes it, and gives feedback on what was said.
 ///
-/// In: audio from the browser, twice a second, with markers for typing ([SpeakingPages]). [Recordings] buffers it until
-/// it's complete, has `onsite.listening.hearing` transcribe it, and deletes it. Out: a transcript in the journal, and
-/// pages.
+/// In: audio from the browser, twice a second, with markers for typing ([SpeakingPages]). [AudioBuffers] buffers it
+/// until it's complete, has `onsite.listening.hearing` transcribe it, and deletes it. Out: a transcript in the journal,
+/// and pages.
 ///
 /// An [RecordedSession] is the recorded round or rehearsal, with its timeline and events. [AlignedTranscript] aligns
 /// transcripts with that timeline. [CodingSpeechAnalyzer], [DesignSpeechAnalyzer], [StorySpeechAnalyzer] and

@@ -3,8 +3,8 @@ package onsite.app.squash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.report.Block;
 import onsite.app.report.Report;
+import onsite.app.report.ReportBlock;
 import onsite.app.submissions.VerdictBadge;
 import onsite.app.submissions.VerdictSummary;
 import onsite.exercise.Judgement;
@@ -17,23 +17,23 @@ import onsite.exercise.Verdict;
 record SquashReport(Judgement judgement, boolean all) {
 
     Report build() {
-        var blocks = new ArrayList<Block>();
-        blocks.add(new Block.Paragraph(finding()));
+        var blocks = new ArrayList<ReportBlock>();
+        blocks.add(new ReportBlock.Paragraph(finding()));
         if (!judgement.cases().isEmpty()) {
-            blocks.add(new TestsFigure(judgement.cases(), all));
+            blocks.add(new TestResultsFigure(judgement.cases(), all));
         }
         if (all || judgement.verdict() != Verdict.ACCEPTED) {
             return report(VerdictBadge.of(judgement), VerdictSummary.passed(judgement, "test"), blocks);
         }
         return judgement.cases().stream().allMatch(test -> test.expected().isEmpty())
-                ? report(TestsFigure.RAN, "", blocks)
+                ? report(TestResultsFigure.RAN, "", blocks)
                 : report(
                         VerdictBadge.of(Verdict.ACCEPTED, "Your tests pass"),
                         "Submit to run the hidden tests.",
                         blocks);
     }
 
-    private Report report(VerdictBadge badge, String summary, List<Block> blocks) {
+    private Report report(VerdictBadge badge, String summary, List<ReportBlock> blocks) {
         return new Report(judgement.verdict(), badge.label(), badge, summary, judgement.diagnostics(), blocks);
     }
 

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.context.TerminalExercise;
-import onsite.app.editor.CodeTask;
+import onsite.app.context.CliAdapter;
+import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.codebase.squash.BugSquash;
 import onsite.codebase.squash.SquashCatalog;
 import onsite.codebase.squash.SquashCheck;
@@ -32,8 +32,8 @@ public final class SquashType implements ExerciseType<BugSquash> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.INCIDENTS.inChapters(
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.INCIDENTS.inChapters(
                 each -> NAME + " in " + each.languages().getFirst().label(), List.of());
     }
 
@@ -49,7 +49,7 @@ public final class SquashType implements ExerciseType<BugSquash> {
     }
 
     @Override
-    public Exercise describe(BugSquash squash, Content content) {
+    public Exercise describe(BugSquash squash, LoadedContent content) {
         BugSquash.About about = squash.about();
         return new Exercise(
                         squash.id(),
@@ -74,8 +74,8 @@ public final class SquashType implements ExerciseType<BugSquash> {
     }
 
     @Override
-    public Optional<CodeTask<BugSquash>> code() {
-        return Optional.of(new SquashTask());
+    public Optional<EditorAdapter<BugSquash>> code() {
+        return Optional.of(new SquashEditorAdapter());
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class SquashType implements ExerciseType<BugSquash> {
     }
 
     @Override
-    public Optional<TerminalExercise> inTerminal(Slug slug, Path content) {
-        return SquashCatalog.read(content, slug, new Diagnostics()).map(TerminalSquash::new);
+    public Optional<CliAdapter> inTerminal(Slug slug, Path content) {
+        return SquashCatalog.read(content, slug, new Diagnostics()).map(SquashCliAdapter::new);
     }
 }

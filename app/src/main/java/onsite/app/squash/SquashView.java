@@ -3,7 +3,7 @@ package onsite.app.squash;
 import java.util.List;
 import onsite.app.web.Html;
 import onsite.app.web.Markdown;
-import onsite.codebase.TextTest;
+import onsite.codebase.StdioTestCase;
 import onsite.codebase.diff.MultiFileDiff;
 import onsite.codebase.squash.BugSquash;
 
@@ -26,7 +26,7 @@ public record SquashView(BugSquash squash) {
     }
 
     public String exampleInput() {
-        return TextTest.parse(squash.examples()).getFirst().input().stripTrailing();
+        return StdioTestCase.parse(squash.examples()).getFirst().input().stripTrailing();
     }
 
     public List<Repair> repairs(boolean right) {

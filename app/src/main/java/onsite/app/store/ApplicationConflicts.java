@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.store.ApplicationStore.StoredChange;
-import onsite.app.store.EntryMerge.Conflict;
-import onsite.app.store.EntryMerge.Row;
+import onsite.app.store.ImportEntryMerger.Conflict;
+import onsite.app.store.ImportEntryMerger.Row;
 import onsite.app.text.RecordJson;
 import onsite.career.application.Application;
 
@@ -21,7 +21,7 @@ import onsite.career.application.Application;
 /// Each change is a separate entry that holds the whole application, so no two entries clash, and the latest one would
 /// silently hide the other side's edits.
 final class ApplicationConflicts {
-    private static final String KIND = EntryKind.APPLICATION.word();
+    private static final String KIND = JournalEntryKind.APPLICATION.word();
 
     private record Step(String id, StoredChange entered) {}
 
@@ -83,7 +83,7 @@ final class ApplicationConflicts {
                 .collect(Collectors.groupingBy(Row::id, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .flatMap(versions -> step(EntryMerge.newest(versions)))
+                .flatMap(versions -> step(ImportEntryMerger.newest(versions)))
                 .sorted(Comparator.comparing(step -> step.entered().at()))
                 .toList();
     }
@@ -92,7 +92,7 @@ final class ApplicationConflicts {
         try {
             return row.body() == null
                     ? Stream.empty()
-                    : Stream.of(new Step(row.id(), EntryKind.APPLICATION.read(row.body())));
+                    : Stream.of(new Step(row.id(), JournalEntryKind.APPLICATION.read(row.body())));
         } catch (IllegalArgumentException _) { // the journal's row is damaged
             return Stream.empty();
         }
@@ -107,6 +107,6 @@ final class ApplicationConflicts {
         Instant at = Instant.ofEpochMilli(millis);
         Application after = RecordJson.read(String.valueOf(state.body()), Application.class);
         var step = new StoredChange(after, Optional.empty(), at, Optional.empty());
-        return new Row(KIND, ApplicationStore.id(state.id(), at), EntryKind.APPLICATION.write(step), millis);
+        return new Row(KIND, ApplicationStore.id(state.id(), at), JournalEntryKind.APPLICATION.write(step), millis);
     }
 }

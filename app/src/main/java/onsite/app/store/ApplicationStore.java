@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import onsite.app.store.EntryMerge.Row;
+import onsite.app.store.ImportEntryMerger.Row;
 import onsite.career.application.Application;
 import onsite.career.application.ApplicationBoard;
-import onsite.career.application.CalendarEventNumbers;
+import onsite.career.application.ApplicationStage;
+import onsite.career.application.CalendarEventIds;
 import onsite.career.application.EmailType;
-import onsite.career.application.Stage;
 import onsite.career.application.TrackedApplication;
 import onsite.career.application.TrackedApplication.Change;
 
@@ -31,20 +31,20 @@ public final class ApplicationStore {
     public static final int NOTES_MAX = 100_000;
 
     private final Store store;
-    private final Person person;
+    private final PersonId person;
     private final JournalEntries<StoredChange> changes;
 
     ApplicationStore(Store store, Journal journal) {
         this.store = store;
         this.person = journal.person();
-        this.changes = journal.entries(EntryKind.APPLICATION);
+        this.changes = journal.entries(JournalEntryKind.APPLICATION);
     }
 
     /// @param after the application's state after the change
     /// @param sent the email that the person sent
     /// @param at identifies the change within its application
     /// @param on the day on which it happened, if they corrected it
-    /// @param events the [CalendarEventNumbers] of its dates; empty if they go by position
+    /// @param events the [CalendarEventIds] of its dates; empty if they go by position
     record StoredChange(
             Application after,
             Optional<EmailType> sent,
@@ -60,7 +60,7 @@ public final class ApplicationStore {
             return events.map(all ->
                             all.stream().filter(Objects::nonNull).distinct().toList())
                     .filter(all -> all.size() == after.dates().size())
-                    .orElseGet(() -> CalendarEventNumbers.byPosition(after));
+                    .orElseGet(() -> CalendarEventIds.byPosition(after));
         }
     }
 
@@ -97,7 +97,7 @@ public final class ApplicationStore {
 
     /// Cached until something changes, so that pages share its follow-ups.
     public ApplicationBoard board(ZoneId zone, LocalDate today) {
-        return changes.cached(List.of(zone, "board"), Memo<ApplicationBoard>::new)
+        return changes.cached(List.of(zone, "board"), SingleEntryCache<ApplicationBoard>::new)
                 .get(today, () -> new ApplicationBoard(all(zone), today));
     }
 
@@ -140,7 +140,7 @@ public final class ApplicationStore {
                     .filter(now::isBefore)
                     .orElse(now);
             Optional<List<Integer>> events =
-                    last.map(each -> CalendarEventNumbers.after(each.after().dates(), each.numbers(), after.dates()));
+                    last.map(each -> CalendarEventIds.after(each.after().dates(), each.numbers(), after.dates()));
             changes.put(id(id, at), new StoredChange(after, sent, at, Optional.empty(), events), at);
         });
     }
@@ -157,7 +157,8 @@ public final class ApplicationStore {
     public record ImportedApplication(Application application, LocalDate on, Optional<LocalDate> since) {
         /// Its state on the day it was sent.
         private Application sent() {
-            Stage first = application.stage() == Stage.SAVED ? Stage.SAVED : Stage.APPLIED;
+            ApplicationStage first =
+                    application.stage() == ApplicationStage.SAVED ? ApplicationStage.SAVED : ApplicationStage.APPLIED;
             return application.at(first).with(application.dates());
         }
 
@@ -229,8 +230,8 @@ public final class ApplicationStore {
     /// Empty unless the row is a change of an application.
     private static Optional<Application> after(Row row) {
         return Optional.ofNullable(row.body())
-                .filter(_ -> row.kind().equals(EntryKind.APPLICATION.word()))
-                .map(body -> EntryKind.APPLICATION.read(body).after());
+                .filter(_ -> row.kind().equals(JournalEntryKind.APPLICATION.word()))
+                .map(body -> JournalEntryKind.APPLICATION.read(body).after());
     }
 
     private static List<Row> rows(SubmissionId id, ImportedApplication listed, Instant now) {
@@ -241,8 +242,8 @@ public final class ApplicationStore {
     }
 
     private static Row row(SubmissionId id, Application after, Optional<LocalDate> on, Instant at) {
-        String body = EntryKind.APPLICATION.write(new StoredChange(after, Optional.empty(), at, on));
-        return new Row(EntryKind.APPLICATION.word(), id(id, at), body, at.toEpochMilli());
+        String body = JournalEntryKind.APPLICATION.write(new StoredChange(after, Optional.empty(), at, on));
+        return new Row(JournalEntryKind.APPLICATION.word(), id(id, at), body, at.toEpochMilli());
     }
 
     /// Corrects the day on which a change happened.

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import onsite.app.store.EntryMerge.Row;
+import onsite.app.store.ImportEntryMerger.Row;
 import onsite.exercise.ExerciseId;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -139,12 +139,12 @@ final class ArchiveImporter {
     }
 
     private void copyEntries() {
-        var merge = new EntryMerge(
+        var merge = new ImportEntryMerger(
                 store.read(handle -> BatchWriter.entries(handle, to.person(), 0)),
-                from.read(other -> BatchWriter.entries(other, Person.LOCAL, 0)));
+                from.read(other -> BatchWriter.entries(other, PersonId.LOCAL, 0)));
         List<Row> rows = new ArrayList<>(merge.missing());
         rows.forEach(row -> addedEntries.merge(word(row), 1, Integer::sum));
-        for (EntryMerge.Conflict conflict : merge.conflicts()) {
+        for (ImportEntryMerger.Conflict conflict : merge.conflicts()) {
             Row there = conflict.there();
             var difference = ImportConflict.of(
                     number(),
@@ -171,7 +171,7 @@ final class ArchiveImporter {
         if (!meanwhile.contains(row)) {
             batch.insert(statements, row);
         }
-        if (row.kind().equals(EntryKind.TRANSCRIPT.word())) {
+        if (row.kind().equals(JournalEntryKind.TRANSCRIPT.word())) {
             TranscriptStore.eraseReplaced(handle, to.person());
         }
     }
@@ -180,7 +180,7 @@ final class ArchiveImporter {
     private static String word(Row row) {
         return row.body() == null
                 ? "removed"
-                : !row.kind().equals(EntryKind.DONE.word()) || !row.id().contains("@")
+                : !row.kind().equals(JournalEntryKind.DONE.word()) || !row.id().contains("@")
                         ? row.kind()
                         : row.id().startsWith(ExerciseId.CARD + ":") ? "card" : "rated";
     }

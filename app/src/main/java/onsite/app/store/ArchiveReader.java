@@ -40,14 +40,14 @@ final class ArchiveReader implements AutoCloseable {
     private int version;
 
     /// Empty if the database gets the judgements themselves.
-    private Optional<JudgementOffsets> spans;
+    private Optional<ExportJudgementIndex> spans;
 
     /// The line on which each entry begins.
     private final List<Integer> lines = new ArrayList<>();
 
     /// @param name of the document, for error messages
     /// @param spans to leave the judgements in the document, if its version allows that
-    ArchiveReader(String name, ArchiveRowValidator check, Optional<JudgementOffsets> spans) {
+    ArchiveReader(String name, ArchiveRowValidator check, Optional<ExportJudgementIndex> spans) {
         this.spans = spans;
         this.name = name;
         this.check = check;
@@ -68,7 +68,7 @@ final class ArchiveReader implements AutoCloseable {
                     "%s has version %s, but this Onsite reads versions up to %s. Update Onsite, and import it again."
                             .formatted(name, version, Migrations.NEWEST));
         }
-        spans = spans.filter(_ -> version >= JudgementOffsets.SINCE);
+        spans = spans.filter(_ -> version >= ExportJudgementIndex.SINCE);
         if (!Migrations.run(source, tables)) {
             throw damaged(": no Onsite exports version " + version);
         }
@@ -96,7 +96,7 @@ final class ArchiveReader implements AutoCloseable {
 
     private void check(Handle handle, ArchiveTable part) {
         int[] index = {0};
-        part.query(handle, Person.LOCAL)
+        part.query(handle, PersonId.LOCAL)
                 .map((RowView row) -> {
                     Optional<String> damage = check.damage(part, row);
                     if (damage.isPresent()) {

@@ -13,13 +13,13 @@ import org.jdbi.v3.core.result.RowView;
 /// Validates rows: an import rejects invalid ones, and an export skips them so that it can be imported again. A row is
 /// valid if its record's constructor accepts it.
 final class ArchiveRowValidator {
-    private final Function<SessionLog.Event, Optional<String>> complaint;
+    private final Function<MockEventLog.Event, Optional<String>> complaint;
 
     /// The number of events of each session.
     private final Map<SessionId, Integer> events = new HashMap<>();
 
     /// @param complaint validates a session event
-    ArchiveRowValidator(Function<SessionLog.Event, Optional<String>> complaint) {
+    ArchiveRowValidator(Function<MockEventLog.Event, Optional<String>> complaint) {
         this.complaint = complaint;
     }
 
@@ -30,7 +30,7 @@ final class ArchiveRowValidator {
             row.getColumn("at", Instant.class);
             part.check(row);
             return part.columns().contains("kind")
-                            && row.getColumn("kind", String.class).equals(EntryKind.SESSION.word())
+                            && row.getColumn("kind", String.class).equals(JournalEntryKind.SESSION.word())
                     ? event(row)
                     : Optional.empty();
         } catch (IllegalArgumentException
@@ -44,10 +44,10 @@ final class ArchiveRowValidator {
 
     private Optional<String> event(RowView row) {
         var session = new SessionId(row.getColumn("id", String.class));
-        SessionLog.Happened happened = EntryKind.SESSION.read(row.getColumn("body", String.class));
+        MockEventLog.Happened happened = JournalEntryKind.SESSION.read(row.getColumn("body", String.class));
         int seq = events.getOrDefault(session, 0);
         Optional<String> wrong =
-                complaint.apply(new SessionLog.Event(session, seq, happened.kind(), happened.body(), Instant.EPOCH));
+                complaint.apply(new MockEventLog.Event(session, seq, happened.kind(), happened.body(), Instant.EPOCH));
         if (wrong.isEmpty()) {
             events.put(session, seq + 1);
         }

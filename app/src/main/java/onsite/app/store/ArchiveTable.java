@@ -25,7 +25,7 @@ record ArchiveTable(String name, List<String> columns, String rows, Consumer<Row
                     "entries",
                     List.of("kind", "id", "body", "at"),
                     "entries where person = :person order by n",
-                    row -> EntryKind.of(row.getColumn("kind", String.class))
+                    row -> JournalEntryKind.of(row.getColumn("kind", String.class))
                             .check(row.getColumn("body", String.class))),
             new ArchiveTable(
                     "submissions",
@@ -77,7 +77,7 @@ record ArchiveTable(String name, List<String> columns, String rows, Consumer<Row
                 || ColumnCodecs.json(json).isContainerNode();
     }
 
-    Query query(Handle handle, Person person) {
+    Query query(Handle handle, PersonId person) {
         return handle.createQuery("select " + String.join(", ", columns) + " from " + rows)
                 .bind("person", person.n())
                 .setFetchSize(1000);

@@ -33,7 +33,7 @@ public final class AssignmentProgressQueries {
     }
 
     /// Key for one person and one exercise or stage.
-    public record Work(Person person, ExerciseId exercise) {}
+    public record Work(PersonId person, ExerciseId exercise) {}
 
     /// A submission, or a run on the samples or on custom input.
     ///
@@ -44,8 +44,8 @@ public final class AssignmentProgressQueries {
     /// A built-in test that a run failed, without the program's output.
     public record FailedTest(String name, Optional<String> input, Optional<String> expected) {}
 
-    public List<Person> people() {
-        return list("select n from people where n " + whose, query -> query, row -> new Person(row.getLong(1)));
+    public List<PersonId> people() {
+        return list("select n from people where n " + whose, query -> query, row -> new PersonId(row.getLong(1)));
     }
 
     /// The time of the first accepted submission, per person and exercise.
@@ -128,14 +128,14 @@ public final class AssignmentProgressQueries {
         if (exercises.isEmpty()) {
             return Set.of();
         }
-        record Cause(Person person, String id) {}
+        record Cause(PersonId person, String id) {}
         Map<Cause, Optional<PracticeEntry>> latest = new HashMap<>();
         // Entry ids begin with the exercise's id. A kind is only letters, so it's safe in SQL.
         String kinds = exercises.stream()
                 .map(id -> "id like '" + id.kind() + ":%'")
                 .distinct()
                 .collect(Collectors.joining(" or ", "(", ")"));
-        entries(EntryKind.DONE, kinds, (person, row) -> latest.put(new Cause(person, row.id()), row.body()));
+        entries(JournalEntryKind.DONE, kinds, (person, row) -> latest.put(new Cause(person, row.id()), row.body()));
         return latest.entrySet().stream()
                 .flatMap(each -> each
                         .getValue()
@@ -147,10 +147,10 @@ public final class AssignmentProgressQueries {
     }
 
     /// Each person's current interview target.
-    public Map<Person, StoredTarget> targets() {
-        Map<Person, StoredTarget> targets = new HashMap<>();
+    public Map<PersonId, StoredInterviewTarget> targets() {
+        Map<PersonId, StoredInterviewTarget> targets = new HashMap<>();
         entries(
-                EntryKind.TARGET,
+                JournalEntryKind.TARGET,
                 "id = ''",
                 (person, row) -> row.body().ifPresent(target -> targets.put(person, target)));
         return targets;
@@ -158,20 +158,20 @@ public final class AssignmentProgressQueries {
 
     /// Mock loop progress events by person and session: a loop was generated, or a round began, ended or was
     /// resumed.
-    public Map<Person, Map<SessionId, List<SessionLog.Event>>> loopEvents(Instant since) {
-        Set<SessionLog.Kind> wanted =
-                Set.of(SessionLog.Kind.LOOP, SessionLog.Kind.BEGUN, SessionLog.Kind.ENDED, SessionLog.Kind.RESUMED);
+    public Map<PersonId, Map<SessionId, List<MockEventLog.Event>>> loopEvents(Instant since) {
+        Set<MockEventLog.Kind> wanted = Set.of(
+                MockEventLog.Kind.LOOP, MockEventLog.Kind.BEGUN, MockEventLog.Kind.ENDED, MockEventLog.Kind.RESUMED);
         String mayBeWanted = wanted.stream()
                 .map(kind -> "body like '%" + RecordJson.write(kind) + "%'")
                 .collect(Collectors.joining(" or ", "(", ")"));
-        Map<Person, Map<SessionId, List<SessionLog.Event>>> events = new HashMap<>();
-        entries(EntryKind.SESSION, "at >= " + since.toEpochMilli() + " and " + mayBeWanted, (person, row) -> {
-            Optional<SessionLog.Happened> happened = row.body().filter(each -> wanted.contains(each.kind()));
+        Map<PersonId, Map<SessionId, List<MockEventLog.Event>>> events = new HashMap<>();
+        entries(JournalEntryKind.SESSION, "at >= " + since.toEpochMilli() + " and " + mayBeWanted, (person, row) -> {
+            Optional<MockEventLog.Happened> happened = row.body().filter(each -> wanted.contains(each.kind()));
             Optional<SessionId> id = SessionId.of(row.id());
             if (happened.isPresent() && id.isPresent()) {
-                List<SessionLog.Event> session = events.computeIfAbsent(person, _ -> new LinkedHashMap<>())
+                List<MockEventLog.Event> session = events.computeIfAbsent(person, _ -> new LinkedHashMap<>())
                         .computeIfAbsent(id.get(), _ -> new ArrayList<>());
-                session.add(new SessionLog.Event(
+                session.add(new MockEventLog.Event(
                         id.get(),
                         session.size(),
                         happened.get().kind(),
@@ -183,7 +183,8 @@ public final class AssignmentProgressQueries {
     }
 
     /// Streams matching entries, oldest first.
-    private <T> void entries(EntryKind<T> kind, String condition, BiConsumer<Person, JournalEntries.Row<T>> taker) {
+    private <T> void entries(
+            JournalEntryKind<T> kind, String condition, BiConsumer<PersonId, JournalEntries.Row<T>> taker) {
         list(
                         "select person, id, body, at from entries where person "
                                 + whose
@@ -192,7 +193,7 @@ public final class AssignmentProgressQueries {
                                 + " order by at, n",
                         query -> query.bind("kind", kind.word()),
                         row -> Map.entry(
-                                new Person(row.getLong(1)),
+                                new PersonId(row.getLong(1)),
                                 new JournalEntries.Row<>(
                                         row.getString(2),
                                         Optional.ofNullable(row.getString(3)).map(kind::read),
@@ -215,6 +216,6 @@ public final class AssignmentProgressQueries {
     /// Looks the id up, because parsing it for every row takes longer than the query.
     private static Work work(long person, String exercise, Map<String, ExerciseId> ids) {
         return new Work(
-                new Person(person), Optional.ofNullable(ids.get(exercise)).orElseThrow());
+                new PersonId(person), Optional.ofNullable(ids.get(exercise)).orElseThrow());
     }
 }

@@ -77,14 +77,14 @@ public final class AssignmentStore {
     }
 
     /// Whether a person agreed to share their progress; empty if they haven't answered.
-    public Optional<Boolean> consent(Person person) {
+    public Optional<Boolean> consent(PersonId person) {
         return store.read(handle -> handle.select("select shares from consents where person = ?", person.n())
                 .mapTo(Integer.class)
                 .findOne()
                 .map(shares -> shares == 1));
     }
 
-    public void setConsent(Person person, boolean shares, Instant at) {
+    public void setConsent(PersonId person, boolean shares, Instant at) {
         store.write(
                 handle -> handle.createUpdate("insert into consents (person, shares, at) values (:person, :shares, :at)"
                                 + " on conflict (person) do update"
@@ -101,7 +101,7 @@ public final class AssignmentStore {
     }
 
     /// One person's view of what [#shared] would show about them.
-    public AssignmentProgressQueries own(Person person) {
+    public AssignmentProgressQueries own(PersonId person) {
         return new AssignmentProgressQueries(store, "= " + person.n());
     }
 }

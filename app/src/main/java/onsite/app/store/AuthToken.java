@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param person its owner; for an invitation, the sender, or empty if it came from the command line
 /// @param role the role that an invitation grants
 /// @param note its creator's description
-public record AuthToken(long n, Optional<Person> person, Role role, String note, Instant at, Instant expires) {
+public record AuthToken(long n, Optional<PersonId> person, Role role, String note, Instant at, Instant expires) {
 
     public enum Kind {
         INVITATION(14),

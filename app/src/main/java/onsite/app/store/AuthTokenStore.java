@@ -25,16 +25,16 @@ public final class AuthTokenStore {
     }
 
     /// @return the secret, which nobody can look up later
-    public String issue(AuthToken.Kind kind, Person person, String note, Instant now) {
+    public String issue(AuthToken.Kind kind, PersonId person, String note, Instant now) {
         return issue(kind, Optional.of(person), Role.MEMBER, note, now);
     }
 
     /// @return the secret of an invitation
-    public String invite(Optional<Person> sender, Role role, String note, Instant now) {
+    public String invite(Optional<PersonId> sender, Role role, String note, Instant now) {
         return issue(AuthToken.Kind.INVITATION, sender, role, note, now);
     }
 
-    private String issue(AuthToken.Kind kind, Optional<Person> person, Role role, String note, Instant now) {
+    private String issue(AuthToken.Kind kind, Optional<PersonId> person, Role role, String note, Instant now) {
         byte[] bytes = new byte[SECRET_BYTES];
         RANDOM.nextBytes(bytes);
         String secret = HexFormat.of().formatHex(bytes);
@@ -44,7 +44,7 @@ public final class AuthTokenStore {
                             + " values (:hash, :kind, :person, :role, :note, :at, :expires)")
                     .bind("hash", hash(secret))
                     .bind("kind", kind.word())
-                    .bind("person", person.map(Person::n).orElse(null))
+                    .bind("person", person.map(PersonId::n).orElse(null))
                     .bind("role", role.word())
                     .bind("note", note)
                     .bind("at", now)
@@ -65,7 +65,7 @@ public final class AuthTokenStore {
     }
 
     /// Newest first.
-    public List<AuthToken> of(Person person, AuthToken.Kind kind, Instant now) {
+    public List<AuthToken> of(PersonId person, AuthToken.Kind kind, Instant now) {
         return valid(kind, now, "person = ?", person.n());
     }
 
@@ -87,7 +87,7 @@ public final class AuthTokenStore {
     private static AuthToken ticket(ResultSet row, StatementContext unused) throws SQLException {
         return new AuthToken(
                 row.getLong("n"),
-                Optional.of(row.getLong("person")).filter(n -> n != 0).map(Person::new),
+                Optional.of(row.getLong("person")).filter(n -> n != 0).map(PersonId::new),
                 Role.of(row.getString("role")).orElseThrow(),
                 row.getString("note"),
                 Instant.ofEpochMilli(row.getLong("at")),
@@ -99,7 +99,7 @@ public final class AuthTokenStore {
         return store.write(handle -> handle.execute("delete from tickets where n = ?", ticket.n())) > 0;
     }
 
-    public void withdrawAll(Person person, AuthToken.Kind kind) {
+    public void withdrawAll(PersonId person, AuthToken.Kind kind) {
         store.write(
                 handle -> handle.execute("delete from tickets where person = ? and kind = ?", person.n(), kind.word()));
     }

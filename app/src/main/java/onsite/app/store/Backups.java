@@ -136,8 +136,8 @@ public final class Backups {
         copy(store.source(), target, now.toInstant(), copy -> {
             try (Statement statement = copy.createStatement()) {
                 statement.execute("pragma secure_delete = on");
-                statement.execute(
-                        "delete from entries where body is not null and kind = '" + EntryKind.TRANSCRIPT.word() + "'");
+                statement.execute("delete from entries where body is not null and kind = '"
+                        + JournalEntryKind.TRANSCRIPT.word() + "'");
             }
             return true;
         });

@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import onsite.app.store.EntryMerge.Row;
+import onsite.app.store.ImportEntryMerger.Row;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ final class BatchWriter {
     private record Pending(int characters, BiConsumer<Handle, StatementCache> change) {}
 
     private final Store store;
-    private final Person person;
+    private final PersonId person;
     private final Consumer<Row> meanwhile;
     private final Queue<Pending> pending = new ArrayDeque<>();
     private long characters;
@@ -47,7 +47,7 @@ final class BatchWriter {
     ///
     /// @param meanwhile receives the entries that others add concurrently for this person, such as a second import
     ///     of the same file, before the next change is written
-    BatchWriter(Store store, Person person, Consumer<Row> meanwhile) {
+    BatchWriter(Store store, PersonId person, Consumer<Row> meanwhile) {
         this.store = store;
         this.person = person;
         this.meanwhile = meanwhile;
@@ -117,7 +117,7 @@ final class BatchWriter {
     }
 
     /// A person's entries after the one with this number, in the order in which they were added.
-    static List<Row> entries(Handle handle, Person person, long after) {
+    static List<Row> entries(Handle handle, PersonId person, long after) {
         return handle.select(
                         "select kind, id, body, at from entries where person + 0 = ? and n > ? order by n",
                         person.n(),

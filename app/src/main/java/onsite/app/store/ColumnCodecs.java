@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.text.DisplaySanitizer;
 import onsite.app.text.RecordJson;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.Language;
 import onsite.exercise.TestScope;
 import org.jdbi.v3.core.Jdbi;
@@ -98,13 +98,13 @@ final class ColumnCodecs {
                         + DisplaySanitizer.quoted(id)));
     }
 
-    static @Nullable String growth(Optional<Growth> growth) {
-        return growth.map(Growth::notation).orElse(null);
+    static @Nullable String growth(Optional<ComplexityClass> growth) {
+        return growth.map(ComplexityClass::notation).orElse(null);
     }
 
-    static Optional<Growth> readGrowth(@Nullable String notation) {
+    static Optional<ComplexityClass> readGrowth(@Nullable String notation) {
         return Optional.ofNullable(notation)
-                .map(text -> Growth.of(text)
+                .map(text -> ComplexityClass.of(text)
                         .orElseThrow(() -> new StoreException("'" + text + "' is not a class of growth.")));
     }
 

@@ -18,7 +18,7 @@ public final class DatabasePubSub {
     private final Store store;
     private final Optional<DatabaseUrl> shared;
     private final List<SignalSubscription> all = new CopyOnWriteArrayList<>();
-    private Optional<ListenConnection> line = Optional.empty();
+    private Optional<PostgresListenConnection> line = Optional.empty();
 
     DatabasePubSub(Store store, Optional<DatabaseUrl> shared) {
         this.store = store;
@@ -51,7 +51,7 @@ public final class DatabasePubSub {
         String signal = topic + " " + text;
         store.read(handle -> {
             if (shared.isPresent()) {
-                handle.select("select pg_notify(?, ?)", ListenConnection.CHANNEL, signal)
+                handle.select("select pg_notify(?, ?)", PostgresListenConnection.CHANNEL, signal)
                         .mapToMap()
                         .list();
             } else if (handle.isInTransaction()) {
@@ -72,7 +72,8 @@ public final class DatabasePubSub {
         var subscription = new SignalSubscription(topic, heard, catchUp);
         all.add(subscription);
         if (line.isEmpty()) {
-            line = shared.map(url -> ListenConnection.open(url, this::deliver, this::catchUp, store::suspectOutage));
+            line = shared.map(
+                    url -> PostgresListenConnection.open(url, this::deliver, this::catchUp, store::suspectOutage));
         }
         return subscription;
     }
@@ -100,6 +101,6 @@ public final class DatabasePubSub {
     }
 
     synchronized void close() {
-        line.ifPresent(ListenConnection::close);
+        line.ifPresent(PostgresListenConnection::close);
     }
 }

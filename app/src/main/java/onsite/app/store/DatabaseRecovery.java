@@ -26,7 +26,7 @@ public record DatabaseRecovery(DataLossReport losses, Path damaged, Path list) {
         Path fresh = Path.of(database + ".recovered-" + ProcessHandle.current().pid());
         try {
             List<Long> before = changes(database);
-            DataLossReport losses = RowSalvager.copy(database, fresh);
+            DataLossReport losses = CorruptDatabaseSalvager.copy(database, fresh);
             Path damaged = new Backups(database).damaged(now);
             Path list = Files.write(Path.of(damaged + ".lost.txt"), losses.lost());
             if (!changes(database).equals(before)) {

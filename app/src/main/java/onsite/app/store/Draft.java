@@ -2,7 +2,7 @@ package onsite.app.store;
 
 import java.time.Instant;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 
 /// The current text of an editor.
 ///
@@ -10,7 +10,7 @@ import onsite.exercise.Growth;
 /// @param at shown to people, but never used to decide which text is newer
 public record Draft(DraftKey editor, long version, Text text, Origin origin, Instant at) {
     /// @param statedTime the time complexity that the candidate states
-    public record Text(String source, Optional<Growth> statedTime) {
+    public record Text(String source, Optional<ComplexityClass> statedTime) {
         public static Text of(String source) {
             return new Text(source, Optional.empty());
         }

@@ -31,9 +31,9 @@ public final class DraftStore {
     private static final String EARLIER = "from drafts " + OF_EDITOR + "and version is null ";
 
     private final Store store;
-    private final Person person;
+    private final PersonId person;
 
-    DraftStore(Store store, Person person) {
+    DraftStore(Store store, PersonId person) {
         this.store = store;
         this.person = person;
     }

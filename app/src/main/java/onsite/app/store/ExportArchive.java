@@ -67,11 +67,11 @@ public final class ExportArchive {
 
     private final Store store;
     private final Journal journal;
-    private final Function<SessionLog.Event, Optional<String>> complaint;
+    private final Function<MockEventLog.Event, Optional<String>> complaint;
 
     /// @param journal of the person whose data it is
     /// @param complaint validates a session event, because the store doesn't know what events mean
-    public ExportArchive(Store store, Journal journal, Function<SessionLog.Event, Optional<String>> complaint) {
+    public ExportArchive(Store store, Journal journal, Function<MockEventLog.Event, Optional<String>> complaint) {
         this.store = store;
         this.journal = journal;
         this.complaint = complaint;
@@ -212,14 +212,18 @@ public final class ExportArchive {
             Path path, RandomAccessFile file, String name, Predicate<ImportConflict> take, Instant now)
             throws IOException {
         try {
-            return read(path, Optional.of(new JudgementOffsets(file)), name, take, now);
-        } catch (JudgementOffsets.Unusual e) { // nothing has been written yet
+            return read(path, Optional.of(new ExportJudgementIndex(file)), name, take, now);
+        } catch (ExportJudgementIndex.Unusual e) { // nothing has been written yet
             return read(path, Optional.empty(), name, take, now);
         }
     }
 
     private ImportResult read(
-            Path file, Optional<JudgementOffsets> spans, String name, Predicate<ImportConflict> replace, Instant now)
+            Path file,
+            Optional<ExportJudgementIndex> spans,
+            String name,
+            Predicate<ImportConflict> replace,
+            Instant now)
             throws IOException {
         try (var reader = new ArchiveReader(name, new ArchiveRowValidator(complaint), spans)) {
             // The version can come last, so the document is read twice.

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 
 /// Records the clarifying questions, hints and editorials that a person used for an exercise. Repeats count once.
@@ -18,7 +18,7 @@ public final class HintLog {
 
     HintLog(Store store, Journal journal) {
         this.store = store;
-        this.steps = journal.entries(EntryKind.HELP);
+        this.steps = journal.entries(JournalEntryKind.HELP);
     }
 
     /// The name of an exercise in this log: a problem's slug, or one such as `object-parking-lot`.
@@ -27,7 +27,7 @@ public final class HintLog {
     }
 
     /// The kind of help.
-    public enum Help implements Identified {
+    public enum Help implements KebabCaseEnum {
         /// A clarifying question; the item is its zero-based index.
         ASKED,
         /// A hint; the item is its zero-based index.

@@ -13,12 +13,12 @@ final class IdOwnershipCheck {
 
     /// @param from the export
     /// @throws StoreException if another person in `store` has one of its ids
-    static void refuse(Store from, Store store, Person person) {
-        if (person.equals(Person.LOCAL)) {
+    static void refuse(Store from, Store store, PersonId person) {
+        if (person.equals(PersonId.LOCAL)) {
             return; // who is alone
         }
         for (String rows :
-                List.of("submissions where 1 = 1", "entries where kind = '" + EntryKind.SESSION.word() + "'")) {
+                List.of("submissions where 1 = 1", "entries where kind = '" + JournalEntryKind.SESSION.word() + "'")) {
             List<String> ids = from.read(handle -> handle.select("select distinct id from " + rows)
                     .mapTo(String.class)
                     .list());
@@ -31,7 +31,7 @@ final class IdOwnershipCheck {
         }
     }
 
-    private static boolean isTaken(Store store, Person person, String rows, List<String> ids) {
+    private static boolean isTaken(Store store, PersonId person, String rows, List<String> ids) {
         String query = "select count(*) from %s and person in (select n from people where n <> %d) and id in (%s)"
                 .formatted(rows, person.n(), String.join(", ", Collections.nCopies(ids.size(), "?")));
         return store.read(handle ->

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /// The single entry point to all of one person's stored data.
 public final class Journal {
     /// Queries each kind separately, so that the index can answer without a scan.
-    private static final String NEWEST = EntryKind.all().stream()
+    private static final String NEWEST = JournalEntryKind.all().stream()
             .map(kind -> "('" + kind.word() + "')")
             .collect(Collectors.joining(
                     ", ",
@@ -15,18 +15,18 @@ public final class Journal {
                             + " e.person = :person and e.kind = k.kind)), 0) from kinds k"));
 
     private final Store store;
-    private final Person person;
+    private final PersonId person;
 
-    Journal(Store store, Person person) {
+    Journal(Store store, PersonId person) {
         this.store = store;
         this.person = person;
     }
 
-    public Person person() {
+    public PersonId person() {
         return person;
     }
 
-    public <T> JournalEntries<T> entries(EntryKind<T> kind) {
+    public <T> JournalEntries<T> entries(JournalEntryKind<T> kind) {
         return new JournalEntries<>(store, person, kind);
     }
 
@@ -42,13 +42,13 @@ public final class Journal {
         return new HintLog(store, this);
     }
 
-    public SessionLog sessions() {
-        return new SessionLog(store, this);
+    public MockEventLog sessions() {
+        return new MockEventLog(store, this);
     }
 
-    /// @param kind [EntryKind#NEGOTIATION] or [EntryKind#DESIGN_INTERVIEW]
-    public ConversationLog conversations(EntryKind<EntryKind.Fields> kind) {
-        return new ConversationLog(store, entries(kind));
+    /// @param kind [JournalEntryKind#NEGOTIATION] or [JournalEntryKind#DESIGN_INTERVIEW]
+    public SessionEventLog sessionEvents(JournalEntryKind<JournalEntryKind.Fields> kind) {
+        return new SessionEventLog(store, entries(kind));
     }
 
     public TranscriptStore transcripts() {
@@ -71,7 +71,7 @@ public final class Journal {
         return new DraftStore(store, person);
     }
 
-    /// The sequence number of this person's newest entry, from any process. A key for a [Memo].
+    /// The sequence number of this person's newest entry, from any process. A key for a [SingleEntryCache].
     public long newest() {
         return store.cache().get(List.of(person, "entries"), this::readNewest);
     }

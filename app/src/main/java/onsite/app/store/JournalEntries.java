@@ -31,10 +31,10 @@ public final class JournalEntries<T> {
     private static final String IN_ORDER = "order by at, n";
 
     private final Store store;
-    private final Person person;
-    private final EntryKind<T> kind;
+    private final PersonId person;
+    private final JournalEntryKind<T> kind;
 
-    JournalEntries(Store store, Person person, EntryKind<T> kind) {
+    JournalEntries(Store store, PersonId person, JournalEntryKind<T> kind) {
         this.store = store;
         this.person = person;
         this.kind = kind;
@@ -191,7 +191,7 @@ public final class JournalEntries<T> {
             String json = kind.write(body);
             batch.add(json.length(), (_, statements) -> {
                 if (used.add(id)) {
-                    batch.insert(statements, new EntryMerge.Row(kind.word(), id, json, at.toEpochMilli()));
+                    batch.insert(statements, new ImportEntryMerger.Row(kind.word(), id, json, at.toEpochMilli()));
                     added.add(body);
                 }
             });

@@ -37,7 +37,7 @@ public final class JudgeJobQueue {
 
     private static final String STRANDED = "not exists (select 1 from machines m where m.edition = jobs.edition"
             + " and jobs.language = any (string_to_array(m.languages, ' ')) and "
-            + MachineRegistry.ALIVE
+            + ServerHeartbeatRegistry.ALIVE
             + ")";
 
     private final Store store;
@@ -162,7 +162,7 @@ public final class JudgeJobQueue {
         store.write(
                 handle -> handle.createUpdate("update jobs set edition = :edition where not picked and edition not in"
                                 + " (select edition from machines m where "
-                                + MachineRegistry.ALIVE
+                                + ServerHeartbeatRegistry.ALIVE
                                 + ")")
                         .bind("edition", edition)
                         .execute());

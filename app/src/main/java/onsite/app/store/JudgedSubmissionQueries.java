@@ -18,9 +18,9 @@ public final class JudgedSubmissionQueries {
             "exists (select 1 from entries e where e.person = :person and e.kind = 'done' and e.id = s.id)";
 
     private final Store store;
-    private final Person person;
+    private final PersonId person;
 
-    JudgedSubmissionQueries(Store store, Person person) {
+    JudgedSubmissionQueries(Store store, PersonId person) {
         this.store = store;
         this.person = person;
     }
@@ -41,7 +41,7 @@ public final class JudgedSubmissionQueries {
 
     private long countJudgements() {
         // Single-user mode can skip the join, which is slow after years of practice.
-        String query = person.equals(Person.LOCAL)
+        String query = person.equals(PersonId.LOCAL)
                 ? "select count(*) - (select count(*) from judgements where explained = 0)" + " from judgements"
                 : "select count(*)" + JUDGED.replace(":person", String.valueOf(person.n())) + " and j.explained = 1";
         return store.read(handle -> handle.createQuery(query).mapTo(Long.class).one());

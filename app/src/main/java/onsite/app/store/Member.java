@@ -7,4 +7,4 @@ import java.util.Optional;
 ///
 /// @param name the display name; not unique
 /// @param email for signing in; empty if they use single sign-on
-public record Member(Person person, String name, Role role, Optional<String> email, Instant joined) {}
+public record Member(PersonId person, String name, Role role, Optional<String> email, Instant joined) {}

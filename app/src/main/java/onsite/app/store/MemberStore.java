@@ -21,7 +21,7 @@ public final class MemberStore {
         return where("1 = 1 order by lower(name), person");
     }
 
-    public Optional<Member> find(Person person) {
+    public Optional<Member> find(PersonId person) {
         return where("person = ?", person.n()).stream().findFirst();
     }
 
@@ -53,7 +53,7 @@ public final class MemberStore {
 
     private static Member member(ResultSet row, StatementContext unused) throws SQLException {
         return new Member(
-                new Person(row.getLong("person")),
+                new PersonId(row.getLong("person")),
                 row.getString("name"),
                 Role.of(row.getString("role")).orElseThrow(),
                 Optional.ofNullable(row.getString("email")),
@@ -63,7 +63,7 @@ public final class MemberStore {
     /// Adds a person with an empty journal, who has no way to sign in yet.
     public Member add(String name, Role role, Instant now) {
         return store.write(handle -> {
-            Person person = store.person(UUID.randomUUID().toString(), now);
+            PersonId person = store.person(UUID.randomUUID().toString(), now);
             handle.execute(
                     "insert into members (person, name, role, at) values (?, ?, ?, ?)",
                     person.n(),
@@ -75,36 +75,36 @@ public final class MemberStore {
     }
 
     /// The hash of a member's password.
-    public Optional<String> password(Person person) {
+    public Optional<String> password(PersonId person) {
         return store.read(handle -> handle.select("select password from members where person = ?", person.n())
                 .mapTo(String.class)
                 .findOne());
     }
 
-    public void setPassword(Person person, String email, String hash) {
+    public void setPassword(PersonId person, String email, String hash) {
         change("update members set email = ?, password = ? where person = ?", email, hash, person.n());
     }
 
-    public void setSubject(Person person, String issuer, String subject) {
+    public void setSubject(PersonId person, String issuer, String subject) {
         change("update members set issuer = ?, subject = ? where person = ?", issuer, subject, person.n());
     }
 
-    public void setEmail(Person person, String email) {
+    public void setEmail(PersonId person, String email) {
         change("update members set email = ? where person = ?", email, person.n());
     }
 
-    public void setName(Person person, String name) {
+    public void setName(PersonId person, String name) {
         change("update members set name = ? where person = ?", name, person.n());
     }
 
-    public void setRole(Person person, Role role) {
+    public void setRole(PersonId person, Role role) {
         change("update members set role = ? where person = ?", role.word(), person.n());
     }
 
     /// Erases the account, the journal, and dependent rows. The person's id is never reused.
-    public void remove(Person person) {
+    public void remove(PersonId person) {
         store.inTransaction(() -> {
-            new RoundLinkStore(store).deleteAll(person);
+            new RoundInviteLinkStore(store).deleteAll(person);
             change(
                     "delete from judgements where submission in" + " (select id from submissions where person = ?)",
                     person.n());

@@ -43,7 +43,7 @@ final class NewerVersionCheck {
     }
 
     private static Optional<String> sign(Handle handle, long person, String word) {
-        if (EntryKind.all().stream().noneMatch(kind -> kind.word().equals(word))) {
+        if (JournalEntryKind.all().stream().noneMatch(kind -> kind.word().equals(word))) {
             return Optional.of("it has entries of the unknown kind " + DisplaySanitizer.quoted(word));
         }
         return handle
@@ -56,13 +56,13 @@ final class NewerVersionCheck {
                 .map((row, _) -> row.getString(1))
                 .list()
                 .stream()
-                .flatMap(body -> unknownField(EntryKind.of(word), body).stream())
+                .flatMap(body -> unknownField(JournalEntryKind.of(word), body).stream())
                 .findFirst()
                 .map(field ->
                         "its %s entries have the unknown field %s".formatted(word, DisplaySanitizer.quoted(field)));
     }
 
-    private static Optional<String> unknownField(EntryKind<?> kind, String body) {
+    private static Optional<String> unknownField(JournalEntryKind<?> kind, String body) {
         try {
             kind.check(body);
             return Optional.empty();

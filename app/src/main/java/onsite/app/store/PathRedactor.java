@@ -55,15 +55,16 @@ final class PathRedactor {
     ///
     /// @param body JSON
     static String outOfEntry(String kind, String body) {
-        if (!kind.equals(EntryKind.ASSISTED.word())) {
+        if (!kind.equals(JournalEntryKind.ASSISTED.word())) {
             return body;
         }
-        Map<String, String> fields = new HashMap<>(EntryKind.ASSISTED.read(body).fields());
+        Map<String, String> fields =
+                new HashMap<>(JournalEntryKind.ASSISTED.read(body).fields());
         String folder = fields.getOrDefault(FOLDER, "");
         if (!folder.startsWith("/")) {
             return body;
         }
         fields.put(FOLDER, shortened(folder));
-        return EntryKind.ASSISTED.write(new EntryKind.Fields(fields));
+        return JournalEntryKind.ASSISTED.write(new JournalEntryKind.Fields(fields));
     }
 }

@@ -79,7 +79,7 @@ record PostgreSql(DatabaseUrl url, boolean migrates) implements DatabaseDialect 
     }
 
     /// Locks this person's drafts until the transaction ends.
-    static void lockDrafts(Handle handle, Person person) {
+    static void lockDrafts(Handle handle, PersonId person) {
         lock(handle, -person.n());
     }
 

@@ -18,8 +18,8 @@ public final class PracticeEntryLog {
 
     PracticeEntryLog(Store store, Journal journal) {
         this.store = store;
-        this.done = journal.entries(EntryKind.DONE);
-        this.corrections = journal.entries(EntryKind.CORRECTION);
+        this.done = journal.entries(JournalEntryKind.DONE);
+        this.corrections = journal.entries(JournalEntryKind.CORRECTION);
     }
 
     /// The rating that the person chose for a submission.

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class QueryCache {
     private final Supplier<OptionalLong> commits;
     private final BooleanSupplier isWriting;
-    private final Map<Object, Memo<Object>> memos = new ConcurrentHashMap<>();
+    private final Map<Object, SingleEntryCache<Object>> memos = new ConcurrentHashMap<>();
 
     /// @param commits changes with every commit of any process; empty if the database can't tell
     /// @param isWriting whether this thread is in a transaction, and may see uncommitted rows
@@ -38,7 +38,7 @@ final class QueryCache {
         return (T) memo(name).get(key, query::get);
     }
 
-    private Memo<Object> memo(Object name) {
-        return memos.computeIfAbsent(name, _ -> new Memo<>());
+    private SingleEntryCache<Object> memo(Object name) {
+        return memos.computeIfAbsent(name, _ -> new SingleEntryCache<>());
     }
 }

@@ -164,15 +164,15 @@ public final class Store implements AutoCloseable {
 
     /// The local user's journal.
     public Journal journal() {
-        return journal(Person.LOCAL);
+        return journal(PersonId.LOCAL);
     }
 
-    public Journal journal(Person person) {
+    public Journal journal(PersonId person) {
         return new Journal(this, person);
     }
 
     /// Finds a person by name, or adds them.
-    public Person person(String name, Instant now) {
+    public PersonId person(String name, Instant now) {
         return write(handle -> {
             handle.createUpdate("insert into people (name, at) values (:name, :at)" + " on conflict (name) do nothing")
                     .bind("name", name)
@@ -181,7 +181,7 @@ public final class Store implements AutoCloseable {
             return handle.createQuery("select n from people where name = :name")
                     .bind("name", name)
                     .mapTo(Long.class)
-                    .map(Person::new)
+                    .map(PersonId::new)
                     .one();
         });
     }
@@ -199,14 +199,14 @@ public final class Store implements AutoCloseable {
     }
 
     /// Finds the owner of an interview session or link.
-    public Optional<Person> owner(SessionId session) {
+    public Optional<PersonId> owner(SessionId session) {
         return read(handle -> handle.createQuery("select p.n from people p where exists (select 1 from entries e"
                         + " where e.person = p.n and e.kind = :kind and e.id = :id)")
-                .bind("kind", EntryKind.SESSION.word())
+                .bind("kind", JournalEntryKind.SESSION.word())
                 .bind("id", session.text())
                 .mapTo(Long.class)
                 .findFirst()
-                .map(Person::new));
+                .map(PersonId::new));
     }
 
     /// Everyone's submissions, for the judge.
@@ -219,8 +219,8 @@ public final class Store implements AutoCloseable {
         return new JudgeJobQueue(this);
     }
 
-    public MachineRegistry machines() {
-        return new MachineRegistry(this);
+    public ServerHeartbeatRegistry machines() {
+        return new ServerHeartbeatRegistry(this);
     }
 
     <T> T read(Function<Handle, T> query) {
@@ -275,7 +275,7 @@ public final class Store implements AutoCloseable {
 
     /// Like [#write], for a change to this person's drafts only. Drafts are most of a group's writes, and their
     /// order matters only per person. So on PostgreSQL, they bypass the global write lock.
-    <T> T writeDrafts(Person person, Function<Handle, T> change) {
+    <T> T writeDrafts(PersonId person, Function<Handle, T> change) {
         if (dialect instanceof Sqlite) {
             return write(change);
         }

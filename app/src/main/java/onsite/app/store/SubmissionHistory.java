@@ -19,9 +19,9 @@ public final class SubmissionHistory {
     private static final String BEFORE = "and s.n < (select n from submissions where id = :before) ";
 
     private final Store store;
-    private final Person person;
+    private final PersonId person;
 
-    SubmissionHistory(Store store, Person person) {
+    SubmissionHistory(Store store, PersonId person) {
         this.store = store;
         this.person = person;
     }
@@ -68,7 +68,7 @@ public final class SubmissionHistory {
     /// Changes with every submission of this person, and when one is accepted.
     private Object progress() {
         // Single-user mode can skip the join, which is slow after years of practice.
-        String query = person.equals(Person.LOCAL)
+        String query = person.equals(PersonId.LOCAL)
                 ? "select (select max(n) from submissions) as submitted, count(*) as accepted"
                         + " from judgements where verdict = :accepted"
                 : "select max(s.n) as submitted, count(j.submission) as accepted from submissions s"

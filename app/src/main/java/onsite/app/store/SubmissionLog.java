@@ -43,13 +43,13 @@ public final class SubmissionLog {
     }
 
     /// Also records the person's time zone: they may travel before Onsite rates the submission.
-    public void acceptHere(Person person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
+    public void acceptHere(PersonId person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
         store.journal(person).zones().note(ZoneId.systemDefault(), at);
         accept(person, id, submission, scope, at);
     }
 
     /// The submission is durable when this returns.
-    public void accept(Person person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
+    public void accept(PersonId person, SubmissionId id, Submission submission, TestScope scope, Instant at) {
         store.write(handle -> handle.createUpdate(
                         "insert into submissions (person, id, exercise, language, files, stated_time, scope, inputs, at)"
                                 + " values (:person, :id, :exercise, :language, :files, :stated, :scope, :inputs, :at)")
@@ -120,12 +120,12 @@ public final class SubmissionLog {
 
     /// Whether it was submitted in a mock round's editor.
     public boolean isOfRound(SubmissionId id) {
-        record Sender(Person person, Instant at) {}
+        record Sender(PersonId person, Instant at) {}
         return store.read(handle -> LenientRowReader.first(
                         handle.createQuery("select person, at from submissions where id = :id")
                                 .bind("id", id),
                         row -> new Sender(
-                                new Person(row.getColumn("person", Long.class)), row.getColumn("at", Instant.class))))
+                                new PersonId(row.getColumn("person", Long.class)), row.getColumn("at", Instant.class))))
                 .filter(sender -> store.journal(sender.person()).sessions().hasSubmission(id, sender.at()))
                 .isPresent();
     }

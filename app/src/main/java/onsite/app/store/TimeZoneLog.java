@@ -13,10 +13,10 @@ import onsite.coach.memory.StudyDay;
 
 /// The time zones that a person has practiced in, so that travel doesn't change past days.
 public final class TimeZoneLog {
-    private final JournalEntries<EntryKind.Text> entries;
+    private final JournalEntries<JournalEntryKind.Text> entries;
 
     TimeZoneLog(Journal journal) {
-        this.entries = journal.entries(EntryKind.ZONE);
+        this.entries = journal.entries(JournalEntryKind.ZONE);
     }
 
     /// @param zones by the time of arrival
@@ -39,14 +39,14 @@ public final class TimeZoneLog {
     public void note(ZoneId here, Instant now) {
         Map.Entry<Instant, ZoneId> stay = zones().floorEntry(now);
         if (stay == null || !stay.getValue().normalized().equals(here.normalized())) {
-            entries.put(now.toEpochMilli() + "/" + here.getId(), new EntryKind.Text(here.getId()), now);
+            entries.put(now.toEpochMilli() + "/" + here.getId(), new JournalEntryKind.Text(here.getId()), now);
         }
     }
 
     private NavigableMap<Instant, ZoneId> zones() {
         return entries.cached("zones", () -> {
             NavigableMap<Instant, ZoneId> zones = new TreeMap<>();
-            for (JournalEntry<EntryKind.Text> entry : entries.current()) {
+            for (JournalEntry<JournalEntryKind.Text> entry : entries.current()) {
                 parse(entry.body().text()).ifPresent(zone -> zones.put(entry.at(), zone));
             }
             return Collections.unmodifiableNavigableMap(zones);

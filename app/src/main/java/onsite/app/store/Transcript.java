@@ -2,7 +2,7 @@ package onsite.app.store;
 
 import java.time.Instant;
 import java.util.List;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.listening.hearing.SpeechTranscript;
 import onsite.listening.hearing.TimeRange;
 
@@ -19,7 +19,7 @@ public record Transcript(
         List<TimeRange> typed,
         List<Long> firstCode) {
 
-    public enum State implements Identified {
+    public enum State implements KebabCaseEnum {
         /// It's being recorded or transcribed, or Onsite was stopped meanwhile.
         OPEN,
         FAILED,

@@ -16,7 +16,7 @@ public final class TranscriptStore {
     TranscriptStore(Store store, Journal journal) {
         this.store = store;
         this.journal = journal;
-        this.entries = journal.entries(EntryKind.TRANSCRIPT);
+        this.entries = journal.entries(JournalEntryKind.TRANSCRIPT);
     }
 
     /// @param subject what it's about, such as the id of a round
@@ -59,13 +59,13 @@ public final class TranscriptStore {
         return subject + "/" + began.toEpochMilli();
     }
 
-    static int eraseReplaced(Handle handle, Person person) {
+    static int eraseReplaced(Handle handle, PersonId person) {
         return handle.createUpdate("delete from entries where person = :person and kind = :kind and exists"
                         + " (select 1 from entries later where later.person = :person"
                         + " and later.kind = :kind and later.id = entries.id"
                         + " and later.at > entries.at)")
                 .bind("person", person.n())
-                .bind("kind", EntryKind.TRANSCRIPT.word())
+                .bind("kind", JournalEntryKind.TRANSCRIPT.word())
                 .execute();
     }
 }

@@ -8,7 +8,7 @@ import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.StoryFeedbackView;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestGuard;
@@ -54,8 +54,11 @@ final class RehearsalPages implements Routes {
         UserContext user = app.user(context);
         Exercise exercise = exercise(user, context);
         String id = exercise.id().slug().text();
-        Story story =
-                user.journal().entries(EntryKind.STORY).find(id).orElseThrow().body();
+        Story story = user.journal()
+                .entries(JournalEntryKind.STORY)
+                .find(id)
+                .orElseThrow()
+                .body();
         StoryTopics topics = StoryTopics.of(app.interview(), user);
         List<StoryTopics.Prompt> prompts = topics.prompts(story);
         Optional<StoryTopics.Prompt> prompt = Optional.ofNullable(context.queryParam("question"))

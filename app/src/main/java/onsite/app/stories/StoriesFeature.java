@@ -8,15 +8,15 @@ import onsite.app.context.AppContext;
 import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeListing;
-import onsite.app.store.EntryKind;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.store.Journal;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
-import onsite.app.store.Memo;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.SingleEntryCache;
 import onsite.app.web.Routes;
 import onsite.career.story.Story;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -29,15 +29,15 @@ public final class StoriesFeature implements Feature {
     private static final Duration REHEARSAL = Duration.ofMinutes(5);
 
     @Override
-    public ExerciseCollection shelf(Content content, Journal journal) {
+    public ExerciseCollection shelf(LoadedContent content, Journal journal) {
         Map<Slug, Question> questions = content.interview().questions().questions();
-        JournalEntries<Story> stories = journal.entries(EntryKind.STORY);
-        var exercises = new Memo<List<Exercise>>();
+        JournalEntries<Story> stories = journal.entries(JournalEntryKind.STORY);
+        var exercises = new SingleEntryCache<List<Exercise>>();
         return new ExerciseCollection(
                 ExerciseRegistry.STORY,
                 "Your stories",
                 () -> exercises.of(stories.current(), all -> exercises(all, questions)),
-                PracticeListing.QUESTIONS);
+                PracticeMenuPlacement.QUESTIONS);
     }
 
     @Override

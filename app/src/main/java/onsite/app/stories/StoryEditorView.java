@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.practice.StoryFeedbackView;
-import onsite.career.story.Feedback;
 import onsite.career.story.Story;
+import onsite.career.story.StoryFeedback;
 import onsite.career.story.StorySection;
 import onsite.exercise.interview.Question;
 
@@ -40,6 +40,6 @@ public record StoryEditorView(
 
     /// The feedback on one section of a saved story.
     public List<String> remarks(StorySection part) {
-        return isNew ? List.of() : StoryFeedbackView.remarks(Feedback.of(story), part);
+        return isNew ? List.of() : StoryFeedbackView.remarks(StoryFeedback.of(story), part);
     }
 }

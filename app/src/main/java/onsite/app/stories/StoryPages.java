@@ -16,18 +16,18 @@ import onsite.app.context.UserContext;
 import onsite.app.practice.PracticeState;
 import onsite.app.practice.SelfRating;
 import onsite.app.practice.StoryFeedbackView;
-import onsite.app.store.EntryKind;
 import onsite.app.store.JournalEntries;
 import onsite.app.store.JournalEntry;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.Routes;
-import onsite.career.story.Coverage;
-import onsite.career.story.Coverage.Topic;
 import onsite.career.story.Story;
 import onsite.career.story.StorySection;
+import onsite.career.story.StoryTopicCoverage;
+import onsite.career.story.StoryTopicCoverage.Topic;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
 
@@ -60,8 +60,8 @@ final class StoryPages implements Routes {
                 .filter(saved -> Slug.isSlug(saved.id()))
                 .toList();
         StoryTopics topics = StoryTopics.of(app.interview(), user);
-        var coverage =
-                new Coverage(topics.all(), all.stream().map(JournalEntry::body).toList());
+        var coverage = new StoryTopicCoverage(
+                topics.all(), all.stream().map(JournalEntry::body).toList());
         Optional<Story> overused = coverage.overused();
         PracticeState remembered = user.practice().now();
         List<StoriesView.Told> told =
@@ -103,7 +103,7 @@ final class StoryPages implements Routes {
                 .isPresent();
     }
 
-    private StoriesView.Told told(JournalEntry<Story> saved, Coverage coverage, PracticeState remembered) {
+    private StoriesView.Told told(JournalEntry<Story> saved, StoryTopicCoverage coverage, PracticeState remembered) {
         return new StoriesView.Told(
                 saved.id(),
                 saved.body().title(),
@@ -275,6 +275,6 @@ final class StoryPages implements Routes {
     }
 
     private static JournalEntries<Story> stories(UserContext user) {
-        return user.journal().entries(EntryKind.STORY);
+        return user.journal().entries(JournalEntryKind.STORY);
     }
 }

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.context.UserContext;
-import onsite.app.store.EntryKind;
-import onsite.app.store.StoredTarget;
-import onsite.career.story.Coverage.Topic;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.career.story.Story;
+import onsite.career.story.StoryTopicCoverage.Topic;
 import onsite.catalog.interview.InterviewContent;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Question;
+import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Theme;
 
 /// The topics that candidates need stories for: their company's principles, and the questions that every company asks.
 ///
@@ -41,9 +41,9 @@ public record StoryTopics(InterviewContent content, Optional<Company> company, O
 
     static StoryTopics of(InterviewContent content, UserContext user) {
         Optional<Company> target = user.journal()
-                .entries(EntryKind.TARGET)
+                .entries(JournalEntryKind.TARGET)
                 .only()
-                .flatMap(StoredTarget::company)
+                .flatMap(StoredInterviewTarget::company)
                 .flatMap(content::company);
         return new StoryTopics(
                 content,
@@ -52,7 +52,7 @@ public record StoryTopics(InterviewContent content, Optional<Company> company, O
                 target);
     }
 
-    private static List<Theme> principles(InterviewContent content, Company company) {
+    private static List<QuestionTheme> principles(InterviewContent content, Company company) {
         return content.questions().themes().stream()
                 .filter(theme -> theme.round() == RoundType.BEHAVIORAL)
                 .filter(theme -> !COMMON.contains(theme.id()))

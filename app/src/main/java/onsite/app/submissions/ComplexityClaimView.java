@@ -5,7 +5,7 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.text.ComplexityDescriber;
 import onsite.app.web.Html;
 import onsite.app.web.Icons;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -53,7 +53,7 @@ public record ComplexityClaimView(
                 tone);
     }
 
-    private static ComplexityClaimView uncompared(Growth stated) {
+    private static ComplexityClaimView uncompared(ComplexityClass stated) {
         return new ComplexityClaimView(
                 HumanFormat.growth(stated), "", ComplexityDescriber.PRETTY.uncompared(stated), "", "", "v-wait");
     }

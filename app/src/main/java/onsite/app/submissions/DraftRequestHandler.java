@@ -24,8 +24,8 @@ import onsite.app.store.SubmissionHistory;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.JsonResponses;
 import onsite.app.web.RequestBody;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
@@ -108,7 +108,7 @@ public final class DraftRequestHandler {
                             + Submission.SOURCE_BYTES_MAX / 1024
                             + " KB, the most that Onsite saves or judges.");
         }
-        return new Text(source, RequestLookup.stated(body));
+        return new Text(source, RequestParameterResolver.stated(body));
     }
 
     /// Sends the current draft.
@@ -136,7 +136,7 @@ public final class DraftRequestHandler {
                 stored.judgement().map(Judgement::verdict).ifPresent(verdict -> {
                     // An editor saves a single file as is, and several joined with their names.
                     verdicts.putIfAbsent(submission.files().firstEntry().getValue(), verdict);
-                    verdicts.putIfAbsent(EditorCode.join(submission.files()), verdict);
+                    verdicts.putIfAbsent(InitialEditorCode.join(submission.files()), verdict);
                 });
             }
         }
@@ -152,7 +152,7 @@ public final class DraftRequestHandler {
 
     private static ObjectNode json(Text text, Instant at) {
         ObjectNode json = JsonResponses.object().put("source", text.source()).put("at", at.toString());
-        text.statedTime().map(Growth::notation).ifPresent(n -> json.put("complexity", n));
+        text.statedTime().map(ComplexityClass::notation).ifPresent(n -> json.put("complexity", n));
         return json;
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
@@ -25,7 +25,7 @@ final class JudgingEvents implements JudgingListener {
     private static final int STEPS_SHOWN = 16;
 
     private final SubmissionId id;
-    private final Optional<Person> person;
+    private final Optional<PersonId> person;
     private final List<SubmissionEvent> events = new ArrayList<>();
     private final List<Consumer<SubmissionEvent>> listeners = new ArrayList<>();
     private final CompletableFuture<SubmissionEvent> end = new CompletableFuture<>();
@@ -40,7 +40,7 @@ final class JudgingEvents implements JudgingListener {
     /// @param person the submitter; empty for a submission recovered after a crash
     /// @param started called once, when the submission leaves the queue
     /// @param keep stores a verdict before it's announced; returns false if that fails
-    JudgingEvents(SubmissionId id, Optional<Person> person, Runnable started, Predicate<Judgement> keep) {
+    JudgingEvents(SubmissionId id, Optional<PersonId> person, Runnable started, Predicate<Judgement> keep) {
         this.id = id;
         this.person = person;
         this.started = started;
@@ -99,7 +99,7 @@ final class JudgingEvents implements JudgingListener {
         return person.map(JudgingEvents::owner).orElse("");
     }
 
-    static String owner(Person person) {
+    static String owner(PersonId person) {
         return "" + person.n();
     }
 

@@ -1,7 +1,7 @@
 package onsite.app.submissions;
 
 import java.util.Optional;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.ExerciseId;
@@ -10,7 +10,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 
 /// The queue of submissions awaiting a verdict: in memory for a single user, or in PostgreSQL for a group. Thread-safe.
-sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQueue {
+sealed interface JudgingQueue extends AutoCloseable permits InMemoryJudgingQueue, DatabaseJudgingQueue {
     /// Admission control; call it before adding.
     ///
     /// @throws onsite.app.web.HttpErrorException if the queue isn't accepting submissions
@@ -19,7 +19,7 @@ sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQue
     /// Stores the submission, which guarantees that it will get a verdict.
     ///
     /// @throws onsite.app.web.HttpErrorException if this user has too many waiting
-    void add(Person person, SubmissionId id, Submission submission, TestScope scope);
+    void add(PersonId person, SubmissionId id, Submission submission, TestScope scope);
 
     /// Enqueues a stored submission that has no verdict.
     ///
@@ -36,7 +36,7 @@ sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQue
 
     /// Warms up the judge for a saved draft. Returns immediately. Does nothing in a group, because any worker may
     /// get the submission.
-    default void prepare(Person person, Submission draft) {}
+    default void prepare(PersonId person, Submission draft) {}
 
     /// Resumes the submissions that a stopped server left unjudged.
     void recover();

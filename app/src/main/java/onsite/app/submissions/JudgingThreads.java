@@ -80,7 +80,7 @@ final class JudgingThreads implements AutoCloseable {
         Optional<Judgement> judgement = Optional.empty();
         try {
             judgement =
-                    Optional.of(new StallRetryingGrader(grader, Clock.systemUTC()).grade(submission, scope, judging));
+                    Optional.of(new PauseRetryingGrader(grader, Clock.systemUTC()).grade(submission, scope, judging));
         } catch (InterruptedException e) {
             log.info("submission {} was interrupted", judging.id());
         } catch (RuntimeException e) {

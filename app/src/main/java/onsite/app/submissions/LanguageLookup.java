@@ -2,7 +2,7 @@ package onsite.app.submissions;
 
 import java.util.function.Function;
 import onsite.catalog.text.ErrorText;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
 import onsite.workshop.language.Toolchain;
@@ -19,10 +19,10 @@ public final class LanguageLookup {
                         ErrorText.quoted(id) + " isn't a language that Onsite supports. Use java, python or go."));
     }
 
-    public static Growth complexity(String notation, Function<String, RuntimeException> refusal) {
-        return Growth.of(notation)
+    public static ComplexityClass complexity(String notation, Function<String, RuntimeException> refusal) {
+        return ComplexityClass.of(notation)
                 .orElseThrow(() -> refusal.apply("%s isn't a complexity that Onsite knows. Use one of %s."
-                        .formatted(ErrorText.quoted(notation), Growth.notations())));
+                        .formatted(ErrorText.quoted(notation), ComplexityClass.notations())));
     }
 
     public static void require(Toolchain toolchain, Language language, Function<String, RuntimeException> refusal) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import onsite.app.store.JudgingLocks;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.store.SubmissionLog;
@@ -38,7 +38,7 @@ final class PendingJudgements implements AutoCloseable {
     }
 
     /// Stores and claims a submission.
-    void add(Person person, SubmissionId id, Submission submission, TestScope scope) {
+    void add(PersonId person, SubmissionId id, Submission submission, TestScope scope) {
         claims.claim(id); // before anybody can find it
         submissions.acceptHere(person, id, submission, scope, clock.instant());
     }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.app.practice.CompilerMessageView;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.text.DisplaySanitizer;
@@ -42,7 +42,7 @@ public final class ResultViewBuilder {
     private final Clock clock;
     private final ZoneId zone;
     private final Predicate<SubmissionId> awaited;
-    private final Optional<Function<ExerciseId, Optional<NextStep>>> next;
+    private final Optional<Function<ExerciseId, Optional<Recommendation>>> next;
     private final Function<Slug, List<Problem>> variations;
 
     /// @param awaited whether a submission without a verdict is going to get one
@@ -54,7 +54,7 @@ public final class ResultViewBuilder {
             Clock clock,
             ZoneId zone,
             Predicate<SubmissionId> awaited,
-            Optional<Function<ExerciseId, Optional<NextStep>>> next,
+            Optional<Function<ExerciseId, Optional<Recommendation>>> next,
             Function<Slug, List<Problem>> variations) {
         this.clock = clock;
         this.zone = zone;
@@ -67,7 +67,7 @@ public final class ResultViewBuilder {
     ///
     /// @param variations looks up a solved problem's follow-ups
     public ResultViewBuilder with(
-            Function<ExerciseId, Optional<NextStep>> next, Function<Slug, List<Problem>> variations) {
+            Function<ExerciseId, Optional<Recommendation>> next, Function<Slug, List<Problem>> variations) {
         return new ResultViewBuilder(clock, zone, awaited, Optional.of(next), variations);
     }
 
@@ -108,10 +108,10 @@ public final class ResultViewBuilder {
                 all ? ComplexityClaimView.of(stored) : Optional.empty(),
                 judged.flatMap(Judgement::complexity)
                         .filter(complexity -> !complexity.points().isEmpty())
-                        .map(GrowthChart::of),
+                        .map(ComplexityChart::of),
                 judged.flatMap(Judgement::complexity)
                         .flatMap(MeasuredComplexity::memory)
-                        .map(GrowthChart::of),
+                        .map(ComplexityChart::of),
                 all ? cases : List.of(),
                 all ? printed(cases, failure) : "",
                 stored.judged()
@@ -129,7 +129,7 @@ public final class ResultViewBuilder {
     }
 
     /// The recommendation after an exercise; empty in mock rounds.
-    public Optional<NextStep> next(ExerciseId done) {
+    public Optional<Recommendation> next(ExerciseId done) {
         return next.flatMap(after -> after.apply(done));
     }
 

@@ -20,8 +20,8 @@ import onsite.judge.Judge;
 import onsite.workshop.JudgeEnvironment;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.language.Toolchain;
+import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.HostFailure;
-import onsite.workshop.sandbox.HostPrograms;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// They start on a background thread, so that no page waits for toolchain detection and worker warm-up. A caller that
 /// needs them blocks, and retries if the last start failed. Without a sandbox, they're unavailable until the user has
-/// given a [SandboxWaiver]. Thread-safe.
+/// given an [UnsandboxedRunConsent]. Thread-safe.
 public final class SharedProgramRunner implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SharedProgramRunner.class);
 
@@ -38,20 +38,21 @@ public final class SharedProgramRunner implements AutoCloseable {
     private final CompletableFuture<Boolean> closing = new CompletableFuture<>();
     private final AtomicBoolean begun = new AtomicBoolean();
     private final Supplier<ProgramRunner> opener;
-    private final SandboxWaiver waiver;
+    private final UnsandboxedRunConsent waiver;
     private final Consumer<List<String>> question;
 
     private record Opened(ProgramRunner programRunner, Judge judge) {}
 
     /// For the server, whose pages ask for the waiver.
-    public SharedProgramRunner(Supplier<ProgramRunner> opener, SandboxWaiver waiver) {
+    public SharedProgramRunner(Supplier<ProgramRunner> opener, UnsandboxedRunConsent waiver) {
         this(opener, waiver, _ -> {
             throw refusal();
         });
     }
 
     /// @param question prompts the user with the reasons why there's no sandbox; throws unless they agree
-    public SharedProgramRunner(Supplier<ProgramRunner> opener, SandboxWaiver waiver, Consumer<List<String>> question) {
+    public SharedProgramRunner(
+            Supplier<ProgramRunner> opener, UnsandboxedRunConsent waiver, Consumer<List<String>> question) {
         this.opener = opener;
         this.waiver = waiver;
         this.question = question;
@@ -64,7 +65,7 @@ public final class SharedProgramRunner implements AutoCloseable {
                 "No sandbox",
                 "Onsite ran nothing, because there's no sandbox here. Allow it at the top of any"
                         + " page, or start Onsite with "
-                        + SandboxWaiver.VARIABLE
+                        + UnsandboxedRunConsent.VARIABLE
                         + "=yes. A group's server always needs a sandbox.");
     }
 
@@ -164,7 +165,7 @@ public final class SharedProgramRunner implements AutoCloseable {
         return (!isOpen() && opening.handle((_, failure) -> failure != null).join()) || isolates() || waiver.isGiven();
     }
 
-    public SandboxWaiver waiver() {
+    public UnsandboxedRunConsent waiver() {
         return waiver;
     }
 
@@ -189,7 +190,7 @@ public final class SharedProgramRunner implements AutoCloseable {
     /// The sandbox status for pages. Nonblocking: until the program runner has started, it assumes that an
     /// installed bubblewrap works. No code runs on that assumption.
     public SandboxStatus protection() {
-        if (isOpen() ? isolates() : HostPrograms.find("bwrap").isPresent()) {
+        if (isOpen() ? isolates() : ExecutableFinder.find("bwrap").isPresent()) {
             return SandboxStatus.SANDBOX;
         }
         return waiver.isGiven() ? SandboxStatus.WAIVED : SandboxStatus.ASKING;

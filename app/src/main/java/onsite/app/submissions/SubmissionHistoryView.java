@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.store.StoredSubmission;
 import onsite.app.web.FormattedTime;
 import onsite.exercise.ExerciseId;
@@ -16,7 +16,7 @@ import onsite.exercise.ExerciseId;
 /// @param older the URL of the next page, if there are more
 /// @param next the next step; empty on the page of one exercise
 public record SubmissionHistoryView(
-        Optional<Named> exercise, List<Row> rows, Optional<String> older, Optional<NextStep> next) {
+        Optional<Named> exercise, List<Row> rows, Optional<String> older, Optional<Recommendation> next) {
 
     public record Named(String address, String name) {}
 

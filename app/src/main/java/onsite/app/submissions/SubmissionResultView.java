@@ -3,7 +3,7 @@ package onsite.app.submissions;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.practice.CompilerMessageView;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.web.HighlightedDiff;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Problem;
@@ -39,11 +39,11 @@ public record SubmissionResultView(
         List<Evidence> evidence,
         List<Case> cases,
         Optional<ComplexityClaimView> statement,
-        Optional<GrowthChart> growth,
-        Optional<GrowthChart> memory,
+        Optional<ComplexityChart> growth,
+        Optional<ComplexityChart> memory,
         List<CaseResult> timed,
         String printed,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         List<Problem> variations,
         String address,
         boolean hinted) {

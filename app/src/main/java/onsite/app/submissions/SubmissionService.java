@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import onsite.app.store.JudgingLocks;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
@@ -58,7 +58,7 @@ public final class SubmissionService implements AutoCloseable {
                 graders,
                 mayRun,
                 kept,
-                new LocalQueue(graders, mayRun, kept, new PendingJudgements(kept, claims, clock), metrics),
+                new InMemoryJudgingQueue(graders, mayRun, kept, new PendingJudgements(kept, claims, clock), metrics),
                 metrics,
                 clock,
                 random);
@@ -81,7 +81,7 @@ public final class SubmissionService implements AutoCloseable {
                 graders,
                 mayRun,
                 store.submissions(),
-                new GroupQueue(store, edition, metrics, clock),
+                new DatabaseJudgingQueue(store, edition, metrics, clock),
                 metrics,
                 clock,
                 random);
@@ -117,7 +117,7 @@ public final class SubmissionService implements AutoCloseable {
     }
 
     /// Compiles a saved draft of a problem, in case it's submitted next. Returns immediately.
-    public void prepare(Person person, Slug problem, Language language, String source) {
+    public void prepare(PersonId person, Slug problem, Language language, String source) {
         Submission draft;
         try {
             draft = Submission.of(problem, language, source);
@@ -132,7 +132,7 @@ public final class SubmissionService implements AutoCloseable {
     /// @param person who submitted it
     /// @return its id; it's now guaranteed a judgement, even if the process dies
     /// @throws HttpErrorException if too many are waiting, the exercise is unknown, or Onsite is shutting down
-    public SubmissionId submit(Person person, Submission submission, TestScope scope) {
+    public SubmissionId submit(PersonId person, Submission submission, TestScope scope) {
         var _ = known(submission.exercise());
         queue.admit();
         SubmissionId id = nextId();
@@ -170,7 +170,7 @@ public final class SubmissionService implements AutoCloseable {
     private Subscription judge(
             SubmissionId id, Submission submission, Grader grader, Consumer<SubmissionEvent> listener) {
         unstored.admit();
-        var judging = new JudgingEvents(id, Optional.of(Person.LOCAL), metrics.waitingStarted(), verdict -> true);
+        var judging = new JudgingEvents(id, Optional.of(PersonId.LOCAL), metrics.waitingStarted(), verdict -> true);
         judging.markAwaited();
         judging.listen(listener);
         unstored.start(

@@ -21,7 +21,7 @@ public record VerdictOnlyGrader(Grader grader) implements Grader {
     @Override
     public Judgement grade(Submission submission, TestScope scope, JudgingListener progress)
             throws InterruptedException {
-        var stopping = new FilteredProgress(progress, verdict -> {
+        var stopping = new VerdictFilteringListener(progress, verdict -> {
             throw new Stop(verdict);
         });
         try {

@@ -2,7 +2,7 @@
 @import java.util.List
 @import java.util.Optional
 @import onsite.app.practice.CompilerMessageView
-@import onsite.app.practice.NextStep
+@import onsite.app.practice.Recommendation
 @import onsite.app.submissions.VerdictBadge
 @import onsite.app.web.Icons
 @param String id
@@ -11,7 +11,7 @@
 @param boolean pending
 @param String gist
 @param List<CompilerMessageView> messages
-@param Optional<NextStep> next
+@param Optional<Recommendation> next
 @param gg.jte.Content evidence
 @param String explaining = ""
 @param String scope = "all"

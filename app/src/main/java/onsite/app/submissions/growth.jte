@@ -1,5 +1,5 @@
-@import onsite.app.submissions.GrowthChart
-@param GrowthChart chart
+@import onsite.app.submissions.ComplexityChart
+@param ComplexityChart chart
 <figure class="chart">
   <figcaption>${chart.sentence()}</figcaption>
   @if(!chart.dots().isEmpty())

@@ -7,7 +7,7 @@
 /// A submission survives a crash, because it's stored before it's acknowledged. [SubmissionService] resumes interrupted
 /// judging after the next start, or another server on the same data folder does.
 ///
-/// In a group, submissions are queued in PostgreSQL instead, and workers judge them ([GroupQueue]).
+/// In a group, submissions are queued in PostgreSQL instead, and workers judge them ([DatabaseJudgingQueue]).
 ///
 /// Each exercise type has its own [onsite.exercise.Grader]. All of them return a [onsite.exercise.Judgement]: whatever
 /// the exercise, code compiles or doesn't, passes some tests, and has a first failure. So every type gets events,

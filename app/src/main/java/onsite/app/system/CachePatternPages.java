@@ -29,9 +29,9 @@ public final class CachePatternPages implements Routes {
             CachePattern pattern, String code, Optional<PatternResult> result, Optional<CachePattern> next) {}
 
     private final AppContext app;
-    private final LiveSystems systems;
+    private final LiveSystemRegistry systems;
 
-    public CachePatternPages(AppContext app, LiveSystems systems) {
+    public CachePatternPages(AppContext app, LiveSystemRegistry systems) {
         this.app = app;
         this.systems = systems;
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.drawing.Drawing;
-import onsite.app.drawing.Picture;
-import onsite.app.drawing.Picture.Shape;
+import onsite.app.drawing.DiagramSequence;
+import onsite.app.drawing.SvgPicture;
+import onsite.app.drawing.SvgPicture.Shape;
 import onsite.systems.run.SystemGuide;
 import onsite.systems.run.SystemGuide.Fault;
 
@@ -71,7 +71,7 @@ public record SystemDiagram(List<List<Part>> layers) {
     }
 
     /// @param down whether requests go down instead of to the right, for narrow screens
-    public Drawing draw(boolean down) {
+    public DiagramSequence draw(boolean down) {
         int most = layers.stream().mapToInt(List::size).max().orElse(0);
         int length = layers.size() * (down ? HEIGHT : WIDTH) + (layers.size() - 1) * BETWEEN;
         int breadth = most * (down ? WIDTH : HEIGHT) + (most - 1) * BESIDE;
@@ -93,8 +93,8 @@ public record SystemDiagram(List<List<Part>> layers) {
                 add(layers.get(i).get(j), box(i, j, breadth, down), shapes);
             }
         }
-        return new Drawing(List.of(new Drawing.Step(
-                new Picture(
+        return new DiagramSequence(List.of(new DiagramSequence.Step(
+                new SvgPicture(
                         (down ? breadth : length) + 2 * EDGE,
                         (down ? length : breadth) + 2 * EDGE,
                         description(),

@@ -33,9 +33,9 @@ public final class SystemPages implements Routes {
     private static final long HEARTBEAT_MILLIS = 15_000;
 
     private final AppContext app;
-    private final LiveSystems systems;
+    private final LiveSystemRegistry systems;
 
-    public SystemPages(AppContext app, LiveSystems systems) {
+    public SystemPages(AppContext app, LiveSystemRegistry systems) {
         this.app = app;
         this.systems = systems;
     }
@@ -64,7 +64,7 @@ public final class SystemPages implements Routes {
                 guide,
                 systems.current(guide.slug()).map(LiveSystemView::of),
                 systems.inUse().map(LiveSystem::guide),
-                SourceWalkthroughBuilder.of(systems.current(guide.slug())
+                CodeWalkthroughBuilder.of(systems.current(guide.slug())
                         .map(live -> guide.on(URI.create(live.address()).getPort()))
                         .orElse(guide)),
                 user.practice()

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.app.context.UserContext;
 import onsite.app.drawing.DesignCanvas;
-import onsite.app.practice.NextStep;
+import onsite.app.practice.Recommendation;
 import onsite.app.rounds.DebriefView;
 import onsite.app.rounds.DebriefView.Link;
 import onsite.app.session.Session;
 import onsite.coach.session.ScoreRow;
-import onsite.design.DeepDive;
+import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignEvent;
 import onsite.design.DesignInterview;
 import onsite.design.DesignScorecard;
@@ -39,7 +39,7 @@ public record DesignDebrief(
         DebriefView shared,
         Optional<String> onward,
         Optional<String> fix,
-        Optional<NextStep> next,
+        Optional<Recommendation> next,
         Optional<DesignCanvas> picture,
         List<Compared> words,
         DesignSession over,
@@ -61,10 +61,11 @@ public record DesignDebrief(
     static DesignDebrief of(Session<DesignEvent, DesignSession> session, UserContext user, Optional<String> onward) {
         DesignSession over = session.state();
         DesignScorecard marks = DesignScorecard.of(over);
-        Optional<DeepDive> dive = marks.weakest().flatMap(Flaw::dive);
+        Optional<DeepDiveQuestion> dive = marks.weakest().flatMap(Flaw::dive);
         Optional<SimulationOutcome> outcome =
                 dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
-        Optional<String> fix = Optional.of(dive.map(DeepDive::id).orElse("")).filter(_ -> needsRepair(over, marks));
+        Optional<String> fix =
+                Optional.of(dive.map(DeepDiveQuestion::id).orElse("")).filter(_ -> needsRepair(over, marks));
         return new DesignDebrief(
                 session.address(),
                 shared(over, marks),
@@ -128,7 +129,7 @@ public record DesignDebrief(
         }
         words.add(new Compared("API", over.written("api"), interview.api()));
         words.add(new Compared("Tables and keys", over.written("data"), interview.data()));
-        for (DeepDive dive : interview.deepDives(over.level())) {
+        for (DeepDiveQuestion dive : interview.deepDives(over.level())) {
             if (dive.event().isEmpty()) {
                 words.add(new Compared(over.scale().fill(dive.ask()), over.answer(dive), List.of(dive.strong())));
             }

@@ -22,7 +22,7 @@ import onsite.app.systemdesign.DiagramFormEdits.Edited;
 import onsite.app.web.FormParams;
 import onsite.app.web.HttpErrorException;
 import onsite.design.CandidateDesign;
-import onsite.design.DeepDive;
+import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignEvent;
 import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
@@ -30,7 +30,7 @@ import onsite.design.DesignSimulator;
 import onsite.design.ScaleRandomizer;
 import onsite.design.SimulationOutcome;
 import onsite.design.WalkthroughQuiz;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// POST routes for the candidate's actions in a design interview.
 record DesignInterviewActions(AppContext app, SerialRunner simulations) {
@@ -72,7 +72,7 @@ record DesignInterviewActions(AppContext app, SerialRunner simulations) {
     }
 
     private String remark(Context context, Session<DesignEvent, DesignSession> session) {
-        new DesignModelInterviewer(app, app.user(context), session).reply();
+        new DesignLlmInterviewer(app, app.user(context), session).reply();
         return "";
     }
 
@@ -130,7 +130,7 @@ record DesignInterviewActions(AppContext app, SerialRunner simulations) {
 
     /// Moves to another step. An invalid design stays in the editor, which shows the errors.
     private String go(Context context, Session<DesignEvent, DesignSession> session) {
-        DesignPhase step = Identified.of(DesignPhase.class, FormParams.text(context, "step", 20))
+        DesignPhase step = KebabCaseEnum.of(DesignPhase.class, FormParams.text(context, "step", 20))
                 .orElseThrow(() -> new HttpErrorException(422, "No such step", "Choose a step."));
         Optional<Session<DesignEvent, DesignSession>> ready =
                 step == DesignPhase.DEEP_DIVE && session.state().step() == DesignPhase.DESIGN
@@ -142,12 +142,12 @@ record DesignInterviewActions(AppContext app, SerialRunner simulations) {
 
     /// Simulates the deep dive's event on the candidate's design, and records their predictions.
     private String run(Context context, Session<DesignEvent, DesignSession> session) {
-        DeepDive dive = session.state()
+        DeepDiveQuestion dive = session.state()
                 .current()
                 .filter(each -> each.event().isPresent())
                 .orElseThrow(() -> new HttpErrorException(422, "Nothing to run", "This question has no run."));
         var fields = new HashMap<String, String>();
-        for (DeepDive.Prediction each : dive.predict()) {
+        for (DeepDiveQuestion.Prediction each : dive.predict()) {
             fields.put(each.measure().id(), text(context, each.measure().id()).strip());
         }
         if (run(session, Optional.of(dive), fields).isEmpty()) {
@@ -158,7 +158,9 @@ record DesignInterviewActions(AppContext app, SerialRunner simulations) {
 
     /// @return empty if the design is invalid
     private Optional<Session<DesignEvent, DesignSession>> run(
-            Session<DesignEvent, DesignSession> session, Optional<DeepDive> dive, Map<String, String> predicted) {
+            Session<DesignEvent, DesignSession> session,
+            Optional<DeepDiveQuestion> dive,
+            Map<String, String> predicted) {
         DesignSession now = session.state();
         Optional<CandidateDesign> drawn = now.drawn((_, _) -> {});
         if (drawn.isEmpty()) {
@@ -168,7 +170,7 @@ record DesignInterviewActions(AppContext app, SerialRunner simulations) {
         var trial = new DesignSimulator(now.interview(), now.scale(), drawing);
         SimulationOutcome outcome =
                 simulations.inTurn(() -> dive.map(trial::run).orElseGet(trial::peak));
-        String id = dive.map(DeepDive::id).orElse("");
+        String id = dive.map(DeepDiveQuestion::id).orElse("");
         return Optional.of(session.append(new DesignEvent.Run(id, outcome, drawing.hint(dive), predicted)));
     }
 

@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import onsite.design.DeepDive;
+import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignEvent;
 import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
-import onsite.design.HiddenFact;
+import onsite.design.HiddenRequirement;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.listening.questions.KeywordMatcher;
 import onsite.listening.questions.QuestionMatcher;
-import onsite.listening.questions.StatementQuotes;
+import onsite.listening.questions.StatementSentenceAnswers;
 
 /// Matches a candidate's free-text message to the interview's facts and scripted replies.
 public final class DesignMessageMatcher {
@@ -47,9 +47,9 @@ public final class DesignMessageMatcher {
         boolean meaning = questionMatcher.hasEmbeddings();
         Map<Integer, Question> questions = questions(interviewing, meaning);
         Meant meant = meant(text, meaning ? QUESTIONS : CLAUSES, questions, questionMatcher::match);
-        List<HiddenFact> facts = interviewing.interview().facts(interviewing.level());
+        List<HiddenRequirement> facts = interviewing.interview().facts(interviewing.level());
         String quote = meant.sure().stream()
-                .filter(StatementQuotes::isQuote)
+                .filter(StatementSentenceAnswers::isQuote)
                 .findFirst()
                 .map(questions::get)
                 .map(Question::answer)
@@ -57,25 +57,25 @@ public final class DesignMessageMatcher {
         return new DesignEvent.Say(text, ids(meant.sure(), facts), ids(meant.maybe(), facts), quote);
     }
 
-    /// The facts in order, and the [StatementQuotes] of the problem.
+    /// The facts in order, and the [StatementSentenceAnswers] of the problem.
     ///
     /// @param answers whether to include them, which only helps the embedding model
     public static Map<Integer, Question> questions(DesignSession interviewing, boolean answers) {
         var questions = new TreeMap<Integer, Question>();
-        for (HiddenFact fact : interviewing.interview().facts(interviewing.level())) {
+        for (HiddenRequirement fact : interviewing.interview().facts(interviewing.level())) {
             String answer = answers ? interviewing.scale().fill(fact.answer()) : "";
             questions.put(questions.size(), question(fact.asks(), answer));
         }
-        questions.putAll(StatementQuotes.of(interviewing.interview().problem()));
+        questions.putAll(StatementSentenceAnswers.of(interviewing.interview().problem()));
         return questions;
     }
 
     /// Matches by keywords alone, because the model's weights are tuned for questions.
     private static String reply(String text, DesignSession interviewing) {
-        List<DeepDive.Reply> replies = interviewing
+        List<DeepDiveQuestion.Reply> replies = interviewing
                 .current()
                 .map(interviewing::fitted)
-                .map(DeepDive::replies)
+                .map(DeepDiveQuestion::replies)
                 .orElse(List.of());
         var said = new TreeMap<Integer, Question>();
         replies.forEach(reply -> said.put(said.size(), question(reply.to(), "")));
@@ -118,9 +118,9 @@ public final class DesignMessageMatcher {
         return new Meant(sure, sure.isEmpty() ? maybe : Set.of());
     }
 
-    private static List<String> ids(Set<Integer> numbers, List<HiddenFact> facts) {
+    private static List<String> ids(Set<Integer> numbers, List<HiddenRequirement> facts) {
         return numbers.stream()
-                .filter(number -> !StatementQuotes.isQuote(number))
+                .filter(number -> !StatementSentenceAnswers.isQuote(number))
                 .sorted()
                 .map(number -> facts.get(number).id())
                 .toList();

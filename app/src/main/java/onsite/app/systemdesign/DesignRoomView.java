@@ -2,9 +2,9 @@ package onsite.app.systemdesign;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.app.models.InterviewerRemarks;
+import onsite.app.models.LlmInterviewerRemarks;
 import onsite.design.CalculationStep;
-import onsite.design.DeepDive;
+import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
 
@@ -22,11 +22,11 @@ public record DesignRoomView(
         long usedSeconds,
         List<String> confirmed,
         List<Sum> sums,
-        DesignBoardView board,
+        DiagramEditorView board,
         Optional<Dive> dive,
         boolean more,
-        List<InterviewerRemarks.Remark> remarks,
-        Optional<InterviewerRemarks.PendingRemark> awaited) {
+        List<LlmInterviewerRemarks.Remark> remarks,
+        Optional<LlmInterviewerRemarks.PendingRemark> awaited) {
 
     /// A step of the interview, and how long it should take.
     public record Stage(DesignPhase step, int minutes, boolean current, boolean done) {}
@@ -40,7 +40,7 @@ public record DesignRoomView(
 
     /// @param answered whether the candidate has answered a question that has no run
     /// @param result of the latest run; empty before the first
-    public record Dive(DeepDive dive, String ask, boolean answered, Optional<SimulationResultView> result) {}
+    public record Dive(DeepDiveQuestion dive, String ask, boolean answered, Optional<SimulationResultView> result) {}
 
     public DesignRoomView {
         stages = List.copyOf(stages);

@@ -12,19 +12,19 @@ import onsite.app.context.UserContext;
 import onsite.app.drawing.DesignCanvas;
 import onsite.app.session.Session;
 import onsite.design.CalculationStep;
-import onsite.design.DeepDive;
+import onsite.design.DeepDiveQuestion;
 import onsite.design.DesignEvent;
 import onsite.design.DesignPhase;
 import onsite.design.DesignSession;
 import onsite.design.DesignSession.DiveRun;
 import onsite.design.Estimate;
 import onsite.design.MetricFormat;
-import onsite.design.Predictions;
+import onsite.design.PredictionComparison;
 import onsite.design.Quantity;
 import onsite.design.ServiceObjective;
 import onsite.design.ServiceObjectives;
 import onsite.design.SimulationOutcome;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 
@@ -40,7 +40,7 @@ final class DesignRoomViewBuilder {
             Session<DesignEvent, DesignSession> session, AppContext app, UserContext user, String at, boolean more) {
         DesignSession now = session.state();
         app.understanding().prepare();
-        var model = new DesignModelInterviewer(app, user, session);
+        var model = new DesignLlmInterviewer(app, user, session);
         return new DesignRoomView(
                 session.address(),
                 now,
@@ -50,7 +50,7 @@ final class DesignRoomViewBuilder {
                         .map(fact -> now.scale().fill(fact.confirmed()))
                         .toList(),
                 sums(now),
-                DesignBoardView.of(now, at),
+                DiagramEditorView.of(now, at),
                 now.current()
                         .map(dive -> new DesignRoomView.Dive(
                                 dive,
@@ -100,7 +100,7 @@ final class DesignRoomViewBuilder {
         return sums;
     }
 
-    private static SimulationResultView result(DeepDive dive, DiveRun run, DesignSession now) {
+    private static SimulationResultView result(DeepDiveQuestion dive, DiveRun run, DesignSession now) {
         SimulationOutcome outcome = run.outcome();
         boolean failed = now.failed(run);
         String clause = MetricFormat.clause(dive, outcome, now.interview().objectives(), now.scale());
@@ -119,20 +119,20 @@ final class DesignRoomViewBuilder {
                 summary,
                 ThroughputChart.of(outcome),
                 DesignCanvas.of(now.drawing(), "", outcome.busy()),
-                Stream.of(DeepDive.Measure.values())
+                Stream.of(DeepDiveQuestion.Measure.values())
                         .flatMap(measure -> row(measure, dive, run, now).stream())
                         .toList());
     }
 
     /// One measurement, beside the candidate's prediction and the objective.
     private static Optional<SimulationResultView.Row> row(
-            DeepDive.Measure measure, DeepDive dive, DiveRun run, DesignSession now) {
+            DeepDiveQuestion.Measure measure, DeepDiveQuestion dive, DiveRun run, DesignSession now) {
         ServiceObjectives goals = now.interview().objectives();
-        Optional<DeepDive.Prediction> prediction = dive.predict().stream()
+        Optional<DeepDiveQuestion.Prediction> prediction = dive.predict().stream()
                 .filter(each -> each.measure() == measure)
                 .findFirst();
         // A hung component leaves no delay to measure.
-        Optional<ServiceObjective.Measure> goal = Identified.of(ServiceObjective.Measure.class, measure.id())
+        Optional<ServiceObjective.Measure> goal = KebabCaseEnum.of(ServiceObjective.Measure.class, measure.id())
                 .filter(each -> !dive.isGrowth() && goals.of(each).isPresent())
                 .filter(each -> each != ServiceObjective.Measure.FRESHNESS
                         || run.outcome().freshness() > 0);
@@ -140,7 +140,9 @@ final class DesignRoomViewBuilder {
                 .filter(_ -> prediction.isPresent() || goal.isPresent())
                 .map(measured -> new SimulationResultView.Row(
                         measure.label(),
-                        prediction.map(each -> Predictions.typed(each, run)).orElse(""),
+                        prediction
+                                .map(each -> PredictionComparison.typed(each, run))
+                                .orElse(""),
                         measured,
                         goal.flatMap(goals::of)
                                 .map(each -> "Under " + each.under().replaceFirst("(?<=\\d)(?=m?s$)", " "))

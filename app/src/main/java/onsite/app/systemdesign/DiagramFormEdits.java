@@ -8,7 +8,7 @@ import onsite.app.web.HttpErrorException;
 import onsite.design.DiagramEditor;
 import onsite.design.DiagramShapes;
 import onsite.design.PaletteComponent;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Applies the diagram's form submissions to its YAML text.
 final class DiagramFormEdits {
@@ -34,7 +34,7 @@ final class DiagramFormEdits {
 
     /// @throws IllegalArgumentException with a sentence if the text can't be edited
     static Edited add(Context context, String text, boolean isSketch) {
-        PaletteComponent part = Identified.of(PaletteComponent.class, FormParams.text(context, "part", NAME_MAX))
+        PaletteComponent part = KebabCaseEnum.of(PaletteComponent.class, FormParams.text(context, "part", NAME_MAX))
                 .orElseThrow(() -> new HttpErrorException(422, "No such part", "Choose a part from the list."));
         Optional<String> caller = Optional.of(text(context, "caller")).filter(DiagramShapes.names(text)::contains);
         DiagramEditor.Added added = DiagramEditor.add(text, part, caller, text(context, "for"), isSketch);

@@ -63,10 +63,10 @@ public final class SimulateCommand implements Callable<Integer> {
         if (json) {
             terminal.out().println(new ObjectMapper().writeValueAsString(SimulationJson.of(run, remedy)));
         } else {
-            SimulationFormatter.of(run, terminal.paint()).forEach(terminal.out()::println);
+            SimulationTerminalFormatter.of(run, terminal.paint()).forEach(terminal.out()::println);
             if (explain && !run.meetsObjectives()) {
                 terminal.out().println();
-                SimulationFormatter.of(architecture, remedy).forEach(terminal.out()::println);
+                SimulationTerminalFormatter.of(architecture, remedy).forEach(terminal.out()::println);
             }
         }
         return run.meetsObjectives() || !SimulationFindings.hasObjective(run.architecture())

@@ -1,15 +1,15 @@
 package onsite.app.systemdesign;
 
-import static onsite.app.systemdesign.SimulationFormat.rate;
-import static onsite.app.systemdesign.SimulationFormat.share;
-import static onsite.app.systemdesign.SimulationFormat.time;
+import static onsite.app.systemdesign.SimulationUnitFormat.rate;
+import static onsite.app.systemdesign.SimulationUnitFormat.share;
+import static onsite.app.systemdesign.SimulationUnitFormat.time;
 
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
-import onsite.simulation.advice.BalancedGroup;
 import onsite.simulation.advice.Bottleneck;
-import onsite.simulation.advice.Headroom;
+import onsite.simulation.advice.CapacityHeadroom;
+import onsite.simulation.advice.LoadBalancedGroup;
 import onsite.simulation.advice.SlowestComponent;
 import onsite.simulation.run.ComponentStats;
 import onsite.simulation.run.ObjectiveViolation;
@@ -33,7 +33,7 @@ final class SimulationExplainer {
             return refused(bottleneck);
         }
         return run.meetsObjectives()
-                ? Headroom.of(run).map(SimulationExplainer::headroom).orElse(busiest(bottleneck.group()))
+                ? CapacityHeadroom.of(run).map(SimulationExplainer::headroom).orElse(busiest(bottleneck.group()))
                 : busiest(bottleneck.group());
     }
 
@@ -93,14 +93,14 @@ final class SimulationExplainer {
                         part.waiting() > part.working() ? ", mostly waiting for a server" : "");
     }
 
-    private static String busiest(BalancedGroup group) {
+    private static String busiest(LoadBalancedGroup group) {
         return (group.names().size() == 1
                         ? "The busiest part is %s, at %s."
                         : "The busiest parts are %s, at %s together.")
                 .formatted(group.name(), share(group.busy()));
     }
 
-    private static String headroom(Headroom room) {
+    private static String headroom(CapacityHeadroom room) {
         return String.format(
                 Locale.ROOT,
                 "%s %s %s busy, and would max out at %.1f times the load.",

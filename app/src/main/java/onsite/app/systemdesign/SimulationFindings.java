@@ -1,10 +1,10 @@
 package onsite.app.systemdesign;
 
-import static onsite.app.systemdesign.SimulationFormat.clock;
-import static onsite.app.systemdesign.SimulationFormat.digits;
-import static onsite.app.systemdesign.SimulationFormat.dollars;
-import static onsite.app.systemdesign.SimulationFormat.share;
-import static onsite.app.systemdesign.SimulationFormat.time;
+import static onsite.app.systemdesign.SimulationUnitFormat.clock;
+import static onsite.app.systemdesign.SimulationUnitFormat.digits;
+import static onsite.app.systemdesign.SimulationUnitFormat.dollars;
+import static onsite.app.systemdesign.SimulationUnitFormat.share;
+import static onsite.app.systemdesign.SimulationUnitFormat.time;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.run.ComponentStats;
-import onsite.simulation.run.Estimate;
+import onsite.simulation.run.ConfidenceInterval;
 import onsite.simulation.run.ResponseStats;
 import onsite.simulation.run.SimulationResult;
 import onsite.simulation.theory.QueueingNetworkAnalyzer;
@@ -76,12 +76,12 @@ record SimulationJson(
 
     private static LatencyJson latency(ResponseStats answers) {
         var confidence = new LinkedHashMap<String, List<Double>>();
-        Estimate mean = answers.meanLatency();
+        ConfidenceInterval mean = answers.meanLatency();
         confidence.put("mean", interval(mean));
         double[] values = new double[3];
         int[] percentiles = {50, 95, 99};
         for (int i = 0; i < values.length; i++) {
-            Estimate measured = answers.latency(percentiles[i]);
+            ConfidenceInterval measured = answers.latency(percentiles[i]);
             values[i] = measured.value();
             confidence.put("p" + percentiles[i], interval(measured));
         }
@@ -89,7 +89,7 @@ record SimulationJson(
     }
 
     /// Empty for a run that ended too early.
-    private static List<Double> interval(Estimate measured) {
+    private static List<Double> interval(ConfidenceInterval measured) {
         return Double.isInfinite(measured.high()) ? List.of() : List.of(Math.max(0, measured.low()), measured.high());
     }
 

@@ -96,8 +96,8 @@ final class SimulatorRoutes implements Routes {
 
     private void show(Context context, String text, String action) {
         var mistakes = new ArrayList<String>();
-        Optional<Architecture> design =
-                ArchitectureFile.read(text, (line, sentence) -> mistakes.add(DesignBoardView.mistake(line, sentence)));
+        Optional<Architecture> design = ArchitectureFile.read(
+                text, (line, sentence) -> mistakes.add(DiagramEditorView.mistake(line, sentence)));
         Optional<Architecture> runnable = design.map(SimulatorRoutes::shortened);
         if (runnable.filter(it -> visits(it) > VISITS_MAX).isPresent()) {
             mistakes.add("This run is too long for the browser. Shorten it, as in run: {warmup: 5s, duration: 30s},"

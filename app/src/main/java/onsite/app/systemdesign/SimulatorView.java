@@ -52,9 +52,9 @@ public record SimulatorView(
             if (run.meetsObjectives()) {
                 findings.addFirst("In %s, it served %s with a p99 of %s."
                         .formatted(
-                                SimulationFormat.time(run.architecture().duration()),
-                                SimulationFormat.rate(all.throughput()),
-                                SimulationFormat.time(all.latency(99).value())));
+                                SimulationUnitFormat.time(run.architecture().duration()),
+                                SimulationUnitFormat.rate(all.throughput()),
+                                SimulationUnitFormat.time(all.latency(99).value())));
             }
             double arrivals = bottleneck.visits().arrivalRate();
             if (!run.misses().isEmpty()
@@ -62,7 +62,8 @@ public record SimulatorView(
                     && bottleneck.component().servers() > 0
                     && arrivals > bottleneck.capacity()) {
                 String cause = "It gets %s, but can only serve %s."
-                        .formatted(SimulationFormat.rate(arrivals), SimulationFormat.rate(bottleneck.capacity()));
+                        .formatted(
+                                SimulationUnitFormat.rate(arrivals), SimulationUnitFormat.rate(bottleneck.capacity()));
                 findings.removeLast(); // the same cause, in other words
                 String headline = MetricFormat.label(bottleneck.component().name()) + " can't keep up";
                 return new Result(false, headline, List.of(cause), findings, busy, advice);
@@ -93,6 +94,8 @@ public record SimulatorView(
 
     /// Empty unless every price is known.
     public String cost() {
-        return design.flatMap(Architecture::cost).map(SimulationFormat::dollars).orElse("");
+        return design.flatMap(Architecture::cost)
+                .map(SimulationUnitFormat::dollars)
+                .orElse("");
     }
 }

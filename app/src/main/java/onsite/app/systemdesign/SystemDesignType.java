@@ -11,17 +11,17 @@ import onsite.app.context.AppContext;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.session.SessionType;
 import onsite.app.store.SerialRunner;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
 import onsite.catalog.interview.QuestionBank;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.design.DesignInterview;
 import onsite.design.DesignInterviewCatalog;
-import onsite.design.SampleDesignCheck;
+import onsite.design.SampleDesignVerifier;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -41,8 +41,10 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.SYSTEMS.inChapter("Design one").linking(new Tab("Simulator", SimulatorRoutes.PATH));
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.SYSTEMS
+                .inChapter("Design one")
+                .linking(new Tab("Simulator", SimulatorRoutes.PATH));
     }
 
     @Override
@@ -58,7 +60,7 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
 
     /// Takes the theme from the interview question about the same system.
     @Override
-    public Exercise describe(DesignInterview interview, Content content) {
+    public Exercise describe(DesignInterview interview, LoadedContent content) {
         QuestionBank questions = content.interview().questions();
         Optional<Question> question = Optional.ofNullable(questions.questions().get(interview.slug()))
                 .filter(each -> each.round() == RoundType.DESIGN);
@@ -77,13 +79,13 @@ public final class SystemDesignType implements ExerciseType<DesignInterview> {
 
     @Override
     public Verifier<DesignInterview> verifier(Path content, SharedProgramRunner shared) {
-        return (interview, _) ->
-                new Found(SampleDesignCheck.complaints(interview), List.of(SampleDesignCheck.contents(interview)));
+        return (interview, _) -> new Found(
+                SampleDesignVerifier.complaints(interview), List.of(SampleDesignVerifier.contents(interview)));
     }
 
     @Override
     public Optional<SessionType<?, ?>> session(AppContext app, Function<Slug, DesignInterview> interviews) {
-        return Optional.of(new DesignSessions(app, interviews, simulations));
+        return Optional.of(new DesignSessionType(app, interviews, simulations));
     }
 
     @Override

@@ -1,8 +1,8 @@
 @import onsite.app.web.Icons
-@import onsite.app.systemdesign.DesignBoardView
+@import onsite.app.systemdesign.DiagramEditorView
 @import onsite.design.MetricFormat
 @import onsite.design.PaletteComponent
-@param DesignBoardView board
+@param DiagramEditorView board
 @param String address
 <div id="canvas">
   <div class="palette">

@@ -1,7 +1,7 @@
-@import onsite.app.systemdesign.DesignBoardView
+@import onsite.app.systemdesign.DiagramEditorView
 @import onsite.app.web.Icons
 @import onsite.design.MetricFormat
-@param DesignBoardView board
+@param DiagramEditorView board
 @param String address
 <details class="more" id="calls" open="${board.selected().isPresent() && board.isCaller()}" hidden="${board.selected().isEmpty()}"><summary>Connect or remove</summary>
   @if(board.selected().isPresent())

@@ -1,6 +1,6 @@
-@import onsite.app.systemdesign.DesignBoardView
+@import onsite.app.systemdesign.DiagramEditorView
 @import onsite.design.MetricFormat
-@param DesignBoardView board
+@param DiagramEditorView board
 @param String address
 !{var shape = board.selected().get();}
 <section class="editing" id="editing" tabindex="-1" aria-label="${MetricFormat.label(shape.name())}">

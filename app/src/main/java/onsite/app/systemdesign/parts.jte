@@ -1,6 +1,6 @@
 @import java.util.List
-@import onsite.app.systemdesign.DesignBoardView
-@param List<DesignBoardView.Price> prices
+@import onsite.app.systemdesign.DiagramEditorView
+@param List<DiagramEditorView.Price> prices
 <details class="more" id="parts"><summary>Speeds and prices</summary>
   <table class="dense">
     <thead><tr><th scope="col">Kind</th><th scope="col">Per request</th><th scope="col">Per machine</th><th scope="col">Per month</th></tr></thead>

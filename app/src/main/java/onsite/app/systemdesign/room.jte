@@ -1,7 +1,7 @@
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @import onsite.app.systemdesign.DesignRoomView
-@import onsite.design.DeepDive
+@import onsite.design.DeepDiveQuestion
 @import onsite.design.MetricFormat
 @import onsite.design.DesignPhase
 @param PageLayout chrome
@@ -92,7 +92,7 @@
       @else
       <h2>${dive.ask()}</h2>
       @if(dive.dive().event().isPresent())
-      <p class="lead">Predict it first. Then Onsite runs your design.@if(dive.dive().predicts(DeepDive.Measure.ERRORS) && dive.dive().predicts(DeepDive.Measure.LATENCY)) The p99 only counts requests that succeed.@endif</p>
+      <p class="lead">Predict it first. Then Onsite runs your design.@if(dive.dive().predicts(DeepDiveQuestion.Measure.ERRORS) && dive.dive().predicts(DeepDiveQuestion.Measure.LATENCY)) The p99 only counts requests that succeed.@endif</p>
       <div class="two">
       <form method="post" action="${view.address()}/run" class="stack predicting" data-wait="Running your design…">
         @for(var each : dive.dive().predict())

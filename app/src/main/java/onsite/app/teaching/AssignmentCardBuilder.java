@@ -11,19 +11,19 @@ import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.store.AssignmentProgressQueries.Run;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.SubmissionId;
-import onsite.app.teaching.AssignedView.Action;
-import onsite.app.teaching.AssignedView.Card;
-import onsite.app.teaching.AssignedView.Row;
 import onsite.app.teaching.AssignmentStatus.State;
+import onsite.app.teaching.MemberAssignmentsView.Action;
+import onsite.app.teaching.MemberAssignmentsView.Card;
+import onsite.app.teaching.MemberAssignmentsView.Row;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
 /// Builds one member's assignment cards: their progress, and their next action.
 final class AssignmentCardBuilder {
     private final CourseAssignments course;
-    private final Person person;
+    private final PersonId person;
     private final AssignmentProgressQueries work;
     private final AssignmentProgress standings;
     private final Function<ExerciseId, Optional<Exercise>> exercises;

@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import onsite.app.context.AppContext;
 import onsite.app.context.UserContext;
 import onsite.app.store.Assignment;
-import onsite.app.store.EntryKind;
 import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Member;
 import onsite.app.store.Role;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.web.FormParams;
 import onsite.app.web.Html;
 import onsite.app.web.HttpErrorException;
@@ -24,7 +24,7 @@ import onsite.app.web.Routes;
 import onsite.career.application.DateLabels;
 import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.InterviewTarget;
-import onsite.coach.plan.TargetCheck;
+import onsite.coach.plan.InterviewTargetValidator;
 import onsite.exercise.text.HumanFormat;
 
 /// Routes for members' assignments: a section of Today, and a page that shows what teachers see of them.
@@ -58,13 +58,13 @@ public final class AssignmentPages implements Routes {
             context.redirect(TeacherPages.PATH, HttpStatus.SEE_OTHER);
             return;
         }
-        AssignedView view = view(app.user(context), course.current());
+        MemberAssignmentsView view = view(app.user(context), course.current());
         app.show(context, "teaching/assignments", "Assignments", PageLayout.Section.TODAY, view);
     }
 
-    private AssignedView view(UserContext user, List<Assignment> current) {
+    private MemberAssignmentsView view(UserContext user, List<Assignment> current) {
         var homework = new AssignmentCardBuilder(course, user, current);
-        return new AssignedView(
+        return new MemberAssignmentsView(
                 current.stream().map(homework::card).toList(),
                 course.assignments().consent(user.person()),
                 CourseAssignments.names(app.store().members().all().stream()
@@ -93,17 +93,20 @@ public final class AssignmentPages implements Routes {
         if (!(assignment.task() instanceof Assignment.Plan plan)) {
             throw gone();
         }
-        JournalEntries<StoredTarget> targets = app.user(context).journal().entries(EntryKind.TARGET);
-        Optional<StoredTarget> before = targets.only();
-        Optional<StoredTarget> running = before.filter(own -> !own.date().isBefore(course.today()));
-        StoredTarget target = target(assignment, plan, before);
-        String seen = FormParams.seen(running.map(StoredTarget::at));
+        JournalEntries<StoredInterviewTarget> targets =
+                app.user(context).journal().entries(JournalEntryKind.TARGET);
+        Optional<StoredInterviewTarget> before = targets.only();
+        Optional<StoredInterviewTarget> running =
+                before.filter(own -> !own.date().isBefore(course.today()));
+        StoredInterviewTarget target = target(assignment, plan, before);
+        String seen = FormParams.seen(running.map(StoredInterviewTarget::at));
         if (running.filter(own -> AssignmentProgress.isAssigned(own, assignment, plan))
                         .isPresent()
                 || (running.isEmpty() && !sent)) {
             context.redirect("/today", HttpStatus.SEE_OTHER);
         } else if (!sent) {
-            var view = new AssignedView.Replacing(assignment.n(), words(running.orElseThrow()), words(target), seen);
+            var view = new MemberAssignmentsView.Replacing(
+                    assignment.n(), words(running.orElseThrow()), words(target), seen);
             app.show(context, "teaching/replace", "Replace your plan", PageLayout.Section.TODAY, view);
         } else if (running.isPresent() && !FormParams.field(context, "seen").equals(seen)) {
             context.redirect(context.path(), HttpStatus.SEE_OTHER);
@@ -118,26 +121,27 @@ public final class AssignmentPages implements Routes {
     }
 
     /// Keeps the member's own settings: their time, languages and known topics.
-    private StoredTarget target(Assignment assignment, Assignment.Plan plan, Optional<StoredTarget> before) {
+    private StoredInterviewTarget target(
+            Assignment assignment, Assignment.Plan plan, Optional<StoredInterviewTarget> before) {
         LocalDate due = assignment.due();
-        return new StoredTarget(
+        return new StoredInterviewTarget(
                 plan.company(),
                 plan.level(),
                 due,
-                before.map(StoredTarget::minutesADay).orElse(plan.minutesADay()),
-                before.map(StoredTarget::daysOff).orElseGet(TreeSet::new),
-                before.map(StoredTarget::datesOff).orElseGet(TreeSet::new),
-                before.map(StoredTarget::languages).orElseGet(TreeSet::new),
-                before.map(StoredTarget::known).orElseGet(TreeSet::new),
+                before.map(StoredInterviewTarget::minutesADay).orElse(plan.minutesADay()),
+                before.map(StoredInterviewTarget::daysOff).orElseGet(TreeSet::new),
+                before.map(StoredInterviewTarget::datesOff).orElseGet(TreeSet::new),
+                before.map(StoredInterviewTarget::languages).orElseGet(TreeSet::new),
+                before.map(StoredInterviewTarget::known).orElseGet(TreeSet::new),
                 before.filter(own -> own.date().equals(due))
-                        .map(StoredTarget::startedOn)
+                        .map(StoredInterviewTarget::startedOn)
                         .orElse(StudyDay.of(app.now(), app.zone())),
                 app.now(),
                 plan.list(),
                 before.flatMap(own -> own.firstDateOf(plan.company(), due, course.today())));
     }
 
-    private StoredTarget checked(StoredTarget stored) {
+    private StoredInterviewTarget checked(StoredInterviewTarget stored) {
         var target = new InterviewTarget(
                 Optional.empty(),
                 stored.level(),
@@ -146,14 +150,14 @@ public final class AssignmentPages implements Routes {
                 stored.daysOff(),
                 stored.datesOff(),
                 stored.languages());
-        Optional<String> complaint = TargetCheck.complaint(target, course.today());
+        Optional<String> complaint = InterviewTargetValidator.complaint(target, course.today());
         if (complaint.isPresent()) {
             throw new HttpErrorException(409, "Your plan is unchanged", complaint.get());
         }
         return stored;
     }
 
-    private String words(StoredTarget target) {
+    private String words(StoredInterviewTarget target) {
         return HumanFormat.capitalize(course.goal(target.company(), target.level(), target.list()))
                 + ", until "
                 + DateLabels.full(target.date());

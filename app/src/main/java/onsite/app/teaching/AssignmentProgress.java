@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import onsite.app.practice.ExerciseCollection;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.ExerciseStage;
-import onsite.app.rounds.LoopState;
+import onsite.app.rounds.InterviewLoopState;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries;
 import onsite.app.store.AssignmentProgressQueries.Run;
 import onsite.app.store.AssignmentProgressQueries.Work;
-import onsite.app.store.Person;
+import onsite.app.store.MockEventLog;
+import onsite.app.store.PersonId;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.exercise.ExerciseId;
 
 /// The members' statuses on a set of assignments. Loads everything in the constructor, in at most five queries.
@@ -33,8 +33,8 @@ final class AssignmentProgress {
     private final Map<Work, Instant> advanced = new HashMap<>();
 
     private final Map<Work, List<Run>> runs = new HashMap<>();
-    private final Map<Person, StoredTarget> targets;
-    private final Map<Person, Map<SessionId, List<SessionLog.Event>>> sessions;
+    private final Map<PersonId, StoredInterviewTarget> targets;
+    private final Map<PersonId, Map<SessionId, List<MockEventLog.Event>>> sessions;
 
     AssignmentProgress(AssignmentProgressQueries work, List<Assignment> assignments, ExerciseRegistry exercises) {
         Map<Boolean, Set<ExerciseId>> judged = assignments.stream()
@@ -86,7 +86,7 @@ final class AssignmentProgress {
         return new Work(work.person(), ExerciseStage.whole(work.exercise()));
     }
 
-    AssignmentStatus of(Person person, Assignment assignment, ExerciseId exercise) {
+    AssignmentStatus of(PersonId person, Assignment assignment, ExerciseId exercise) {
         var work = new Work(person, exercise);
         if (done.contains(work)) {
             return AssignmentStatus.DONE;
@@ -101,13 +101,13 @@ final class AssignmentProgress {
                 : AssignmentStatus.unsolved(since);
     }
 
-    boolean follows(Person person, Assignment assignment, Assignment.Plan plan) {
-        StoredTarget target = targets.get(person);
+    boolean follows(PersonId person, Assignment assignment, Assignment.Plan plan) {
+        StoredInterviewTarget target = targets.get(person);
         return target != null && isAssigned(target, assignment, plan);
     }
 
     /// Whether a member's plan is the assigned one. Ignores their hours and days off.
-    static boolean isAssigned(StoredTarget target, Assignment assignment, Assignment.Plan plan) {
+    static boolean isAssigned(StoredInterviewTarget target, Assignment assignment, Assignment.Plan plan) {
         return target.date().equals(assignment.due())
                 && target.company().equals(plan.company())
                 && target.level() == plan.level()
@@ -122,14 +122,14 @@ final class AssignmentProgress {
     }
 
     /// Empty if the person hasn't started the loop; the furthest if they started it twice.
-    Optional<LoopProgress> loop(Person person, Assignment.Loop assigned) {
-        Map<SessionId, List<SessionLog.Event>> events = sessions.getOrDefault(person, Map.of());
+    Optional<LoopProgress> loop(PersonId person, Assignment.Loop assigned) {
+        Map<SessionId, List<MockEventLog.Event>> events = sessions.getOrDefault(person, Map.of());
         // Only the last event counts, because people can undo the end of a round.
         Predicate<SessionId> ended = round -> Optional.ofNullable(events.get(round))
-                .filter(all -> all.getLast().kind() == SessionLog.Kind.ENDED)
+                .filter(all -> all.getLast().kind() == MockEventLog.Kind.ENDED)
                 .isPresent();
         return events.values().stream()
-                .flatMap(session -> LoopState.of(session).stream())
+                .flatMap(session -> InterviewLoopState.of(session).stream())
                 .filter(state -> state.loop().seed() == assigned.seed()
                         && state.loop().company().equals(assigned.company())
                         && state.loop().level() == assigned.level())
@@ -140,7 +140,7 @@ final class AssignmentProgress {
                 .max(Comparator.comparingInt(LoopProgress::over));
     }
 
-    AssignmentStatus of(Person person, Assignment.Loop assigned) {
+    AssignmentStatus of(PersonId person, Assignment.Loop assigned) {
         return loop(person, assigned).map(LoopProgress::standing).orElse(AssignmentStatus.NOTHING);
     }
 }

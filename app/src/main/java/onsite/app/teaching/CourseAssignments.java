@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import onsite.app.context.AppContext;
-import onsite.app.practice.WellKnownList;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.store.AssignmentStore;
@@ -28,19 +28,19 @@ final class CourseAssignments {
 
     private final AppContext app;
     private final AssignmentStore assignments;
-    private final List<WellKnownList> lists;
+    private final List<CuratedProblemList> lists;
 
     CourseAssignments(AppContext app) {
         this.app = app;
         this.assignments = new AssignmentStore(app.store());
-        this.lists = WellKnownList.of(app.content());
+        this.lists = CuratedProblemList.of(app.content());
     }
 
     AssignmentStore assignments() {
         return assignments;
     }
 
-    List<WellKnownList> lists() {
+    List<CuratedProblemList> lists() {
         return lists;
     }
 
@@ -81,7 +81,7 @@ final class CourseAssignments {
         List<String> words = new ArrayList<>();
         words.add(company.flatMap(app.interview()::company).map(Company::name).orElse("a typical company"));
         words.add(level.id());
-        list.flatMap(this::list).map(WellKnownList::name).ifPresent(words::add);
+        list.flatMap(this::list).map(CuratedProblemList::name).ifPresent(words::add);
         return String.join(", ", words);
     }
 
@@ -98,7 +98,7 @@ final class CourseAssignments {
                 test.expected().map(answer -> InputNotation.showAnswer(signature.get(), input, answer)));
     }
 
-    Optional<WellKnownList> list(String id) {
+    Optional<CuratedProblemList> list(String id) {
         return lists.stream().filter(list -> list.id().equals(id)).findFirst();
     }
 

@@ -8,9 +8,9 @@ import onsite.app.practice.AssignedExercise;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentStore;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Member;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Role;
 import onsite.app.store.Store;
 import onsite.app.teaching.AssignmentStatus.State;
@@ -24,7 +24,7 @@ public record DueAssignments(Store store, LocalDate today) {
     private static final int DAYS_BEFORE_PLAN = 7;
 
     /// Sorted by due date. Empty for teachers.
-    public List<AssignedExercise> of(Person person, ExerciseRegistry exercises) {
+    public List<AssignedExercise> of(PersonId person, ExerciseRegistry exercises) {
         var assignments = new AssignmentStore(store);
         List<Assignment> lists = assignments.dueSince(today.minusDays(CourseAssignments.DAYS_AFTER_DUE)).stream()
                 .filter(each -> each.task() instanceof Assignment.ExerciseList)
@@ -50,9 +50,9 @@ public record DueAssignments(Store store, LocalDate today) {
         return open;
     }
 
-    private boolean hasPlan(Person person) {
+    private boolean hasPlan(PersonId person) {
         return store.journal(person)
-                .entries(EntryKind.TARGET)
+                .entries(JournalEntryKind.TARGET)
                 .only()
                 .filter(target -> !target.date().isBefore(today))
                 .isPresent();

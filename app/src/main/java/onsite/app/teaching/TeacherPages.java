@@ -12,7 +12,7 @@ import onsite.app.store.Assignment;
 import onsite.app.store.Role;
 import onsite.app.web.Form;
 import onsite.app.web.FormParams;
-import onsite.app.web.Group;
+import onsite.app.web.GroupInfo;
 import onsite.app.web.HttpErrorException;
 import onsite.app.web.PageLayout;
 import onsite.app.web.RequestIdentity;
@@ -35,7 +35,7 @@ public final class TeacherPages implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, this::overview, RouteAccess.TEACHER);
-        for (AssignForm.Type type : AssignForm.Type.values()) {
+        for (AssignmentForm.Type type : AssignmentForm.Type.values()) {
             String path = PATH + "/" + type.word;
             routes.get(path, context -> show(context, empty(type, context)), RouteAccess.TEACHER);
             routes.post(path, context -> assign(type, context), RouteAccess.TEACHER);
@@ -54,33 +54,34 @@ public final class TeacherPages implements Routes {
                         .toList(),
                 app.user(context).practice().exercises());
         TeacherView view = overview.view(
-                RequestIdentity.of(context).group().map(Group::name).orElseThrow(),
+                RequestIdentity.of(context).group().map(GroupInfo::name).orElseThrow(),
                 number(context.queryParam("withdrawn")));
         app.show(context, "teaching/overview", "Teaching", PageLayout.Section.TEACHING, view);
         // The Back button mustn't show work that a member has since stopped sharing.
         context.header("Cache-Control", "no-store");
     }
 
-    private AssignForm.Offer offer(Context context) {
-        return new AssignForm.Offer(
+    private AssignmentForm.Offer offer(Context context) {
+        return new AssignmentForm.Offer(
                 app.user(context).practice().exercises(),
                 List.copyOf(app.interview().companies().values()),
                 course.lists());
     }
 
-    private AssignForm empty(AssignForm.Type type, Context context) {
+    private AssignmentForm empty(AssignmentForm.Type type, Context context) {
         String seed = String.valueOf(app.random().nextInt(Integer.MAX_VALUE));
-        return new AssignForm(type, offer(context), Map.of("level", "senior", "hours", "2", "seed", seed), List.of());
+        return new AssignmentForm(
+                type, offer(context), Map.of("level", "senior", "hours", "2", "seed", seed), List.of());
     }
 
-    private void show(Context context, AssignForm form) {
+    private void show(Context context, AssignmentForm form) {
         app.show(context, "teaching/assign", form.type().title, PageLayout.Section.TEACHING, form);
     }
 
-    private void assign(AssignForm.Type type, Context context) {
-        AssignForm form = AssignForm.typed(type, offer(context), context);
+    private void assign(AssignmentForm.Type type, Context context) {
+        AssignmentForm form = AssignmentForm.typed(type, offer(context), context);
         String title = form.title();
-        Optional<LocalDate> due = AssignForm.due(form, course.today(), type == AssignForm.Type.PLAN);
+        Optional<LocalDate> due = AssignmentForm.due(form, course.today(), type == AssignmentForm.Type.PLAN);
         Optional<Assignment.Task> task = form.task();
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
@@ -119,7 +120,7 @@ public final class TeacherPages implements Routes {
 
     private void move(Context context) {
         var moving = new Moving(assignment(context), new Form(FormParams.typed(context, List.of("due"), 200)));
-        Optional<LocalDate> due = AssignForm.due(moving.form(), course.today(), moving.isPlan());
+        Optional<LocalDate> due = AssignmentForm.due(moving.form(), course.today(), moving.isPlan());
         if (due.isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             show(context, moving);

@@ -16,7 +16,7 @@ import onsite.app.store.AssignmentProgressQueries;
 import onsite.app.store.AssignmentProgressQueries.FailedTest;
 import onsite.app.store.AssignmentProgressQueries.Run;
 import onsite.app.store.Member;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.SubmissionId;
 import onsite.app.teaching.AssignmentStatus.State;
 import onsite.app.teaching.TeacherView.Block;
@@ -47,7 +47,7 @@ final class TeacherViewBuilder {
         this.exercises = exercises.finder();
         this.students = students;
         // A member who changes their consent meanwhile is left out, rather than shown with half of their work.
-        Set<Person> agreed = new HashSet<>(work.people());
+        Set<PersonId> agreed = new HashSet<>(work.people());
         this.standings = new AssignmentProgress(work, assignments, exercises);
         agreed.retainAll(new HashSet<>(work.people()));
         this.sharing =
@@ -140,7 +140,7 @@ final class TeacherViewBuilder {
     }
 
     private String summary(Assignment assignment) {
-        List<Person> people = sharing.stream().map(Member::person).toList();
+        List<PersonId> people = sharing.stream().map(Member::person).toList();
         return switch (assignment.task()) {
             case Assignment.ExerciseList _ -> "";
             case Assignment.Plan plan -> {

@@ -1,4 +1,4 @@
-@param onsite.app.teaching.AssignedView.Card card
+@param onsite.app.teaching.MemberAssignmentsView.Card card
 @if(card.action().isPresent())
 !{var action = card.action().get();}
 @if(action.fields().isEmpty())

@@ -1,9 +1,9 @@
-@import onsite.app.teaching.AssignForm
-@import onsite.app.teaching.AssignForm.Type
+@import onsite.app.teaching.AssignmentForm
+@import onsite.app.teaching.AssignmentForm.Type
 @import onsite.app.web.PageLayout
 @import onsite.exercise.interview.Level
 @param PageLayout chrome
-@param AssignForm view
+@param AssignmentForm view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page teaching">
   <h1>${view.type().title}</h1>
@@ -14,7 +14,7 @@
   </p>
   <form method="post" action="/teaching/${view.type().word}" novalidate>
     <div class="fields">
-      @template.web.field(form = view, name = "title", label = "Title (optional)", example = "Week 3", length = AssignForm.TITLE_MAX)
+      @template.web.field(form = view, name = "title", label = "Title (optional)", example = "Week 3", length = AssignmentForm.TITLE_MAX)
       @template.web.field(form = view, name = "due", label = "Due date", example = "Friday")
       @if(view.type() != Type.LIST)
       @template.web.select(form = view, name = "company", label = "Company", options = @`@if(view.type() == Type.PLAN)<option value="">A typical company</option>@else<option value="">Choose a company</option>@endif@for(var company : view.companies())<option value="${company.slug().text()}" selected="${company.slug().text().equals(view.value("company"))}">${company.name()}</option>@endfor`)

@@ -1,8 +1,8 @@
-@import onsite.app.teaching.AssignedView
+@import onsite.app.teaching.MemberAssignmentsView
 @import onsite.app.web.PageLayout
 @import onsite.app.web.Icons
 @param PageLayout chrome
-@param AssignedView view
+@param MemberAssignmentsView view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow teaching">
   <h1>Assignments</h1>

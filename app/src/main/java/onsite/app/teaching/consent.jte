@@ -1,4 +1,4 @@
-@param onsite.app.teaching.AssignedView view
+@param onsite.app.teaching.MemberAssignmentsView view
 @param String from
 <section class="consent stack" aria-labelledby="consent">
   <h2 id="consent">@if(view.consent().isEmpty())Let your teachers see where you're stuck?@elseif(view.shares())You share with your teachers@else You don't share with your teachers@endif</h2>

@@ -1,6 +1,6 @@
 @import onsite.app.web.PageLayout
 @param PageLayout chrome
-@param onsite.app.teaching.AssignedView.Replacing view
+@param onsite.app.teaching.MemberAssignmentsView.Replacing view
 @template.web.layout(chrome = chrome, content = @`
 <div class="page narrow teaching">
   <h1>Replace your plan?</h1>

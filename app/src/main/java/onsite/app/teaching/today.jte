@@ -1,4 +1,4 @@
-@param onsite.app.teaching.AssignedView view
+@param onsite.app.teaching.MemberAssignmentsView view
 <section class="assigned teaching" aria-labelledby="assigned">
   <div class="list-head"><h2 id="assigned">Assignments</h2><a href="/assignments">${view.shares() ? "What your teachers see" : "See all"}</a></div>
   @if(view.open().isEmpty())<p class="muted">Nothing left to do here.</p>@else

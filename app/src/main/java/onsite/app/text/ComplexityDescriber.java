@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredMemory;
@@ -14,7 +14,7 @@ import onsite.exercise.text.HumanFormat;
 /// Describes a measured complexity in sentences.
 ///
 /// @param growth formats a complexity class
-public record ComplexityDescriber(Function<Growth, String> growth) {
+public record ComplexityDescriber(Function<ComplexityClass, String> growth) {
     /// Writes `n²` for `n^2`.
     public static final ComplexityDescriber PRETTY = new ComplexityDescriber(HumanFormat::growth);
 
@@ -36,7 +36,7 @@ public record ComplexityDescriber(Function<Growth, String> growth) {
         return String.format(Locale.ROOT, " But your code took %.1f times as long as the reference solution.", times);
     }
 
-    private String o(Growth of) {
+    private String o(ComplexityClass of) {
         return "O(" + growth.apply(of) + ")";
     }
 
@@ -46,7 +46,7 @@ public record ComplexityDescriber(Function<Growth, String> growth) {
     }
 
     /// Describes a stated complexity that wasn't checked, such as that of a wrong answer.
-    public String uncompared(Growth stated) {
+    public String uncompared(ComplexityClass stated) {
         return "You said " + o(stated) + ". Onsite checks this when your submission is accepted or too slow.";
     }
 
@@ -71,18 +71,18 @@ public record ComplexityDescriber(Function<Growth, String> growth) {
 
     /// The reason from static analysis, where measurements can't give one.
     private Optional<String> read(ComplexityClaim statement) {
-        Growth instead = statement.others().getFirst();
-        if (statement.stated() == Growth.LINEAR && instead == Growth.LINEARITHMIC) {
+        ComplexityClass instead = statement.others().getFirst();
+        if (statement.stated() == ComplexityClass.LINEAR && instead == ComplexityClass.LINEARITHMIC) {
             return Optional.of("Your code sorts its input, which takes " + o(instead) + ".");
         }
-        boolean less = statement.stated() == Growth.LINEARITHMIC && instead == Growth.LINEAR
-                || statement.stated() == Growth.QUADRATIC_LOG && instead == Growth.QUADRATIC;
+        boolean less = statement.stated() == ComplexityClass.LINEARITHMIC && instead == ComplexityClass.LINEAR
+                || statement.stated() == ComplexityClass.QUADRATIC_LOG && instead == ComplexityClass.QUADRATIC;
         return less
                 ? Optional.of("Nothing in your code adds a factor of log n: it takes " + o(instead) + ".")
                 : Optional.empty();
     }
 
-    private String listed(List<Growth> growths) {
+    private String listed(List<ComplexityClass> growths) {
         return growths.stream().map(this::o).collect(Collectors.joining(" and "));
     }
 
@@ -109,7 +109,7 @@ public record ComplexityDescriber(Function<Growth, String> growth) {
     private String memory(String name, MeasuredMemory memory) {
         String most = memory.kind() == MeasuredMemory.Kind.HELD ? "about " : "at most ";
         return memory.measured()
-                        .map(measured -> (measured == Growth.CONSTANT ? "" : most) + o(measured))
+                        .map(measured -> (measured == ComplexityClass.CONSTANT ? "" : most) + o(measured))
                         .map(amount -> name + ": " + amount + ".")
                         .orElse("The measurements don't point to a single space complexity.")
                 + " Expected: "

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredComplexity.Point;
@@ -16,13 +16,13 @@ import onsite.exercise.Judgement.MeasuredMemory;
 /// @param memory null if it wasn't measured
 /// @param timesReference only if the submission was slow but accepted for its complexity
 record ComplexityJson(
-        Growth expected,
-        Optional<Growth> measured,
+        ComplexityClass expected,
+        Optional<ComplexityClass> measured,
         double exponent,
         List<Point> points,
-        @JsonInclude(Include.NON_ABSENT) Optional<Growth> stated,
+        @JsonInclude(Include.NON_ABSENT) Optional<ComplexityClass> stated,
         @JsonInclude(Include.NON_ABSENT) Optional<ComplexityClaim.Outcome> statement,
-        @JsonInclude(Include.NON_ABSENT) Optional<List<Growth>> others,
+        @JsonInclude(Include.NON_ABSENT) Optional<List<ComplexityClass>> others,
         Optional<MeasuredMemory> memory,
         @JsonInclude(Include.NON_ABSENT) Optional<Double> timesReference) {
 

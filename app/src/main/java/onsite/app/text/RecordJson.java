@@ -37,12 +37,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
-import onsite.exercise.Identified;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Judgement.MeasuredMemory;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
 
@@ -169,9 +169,9 @@ public final class RecordJson {
 
     private static String id(Enum<?> value) {
         return switch (value) {
-            case Identified each -> each.id();
+            case KebabCaseEnum each -> each.id();
             case Verdict verdict -> verdict.code();
-            case Growth growth -> growth.notation();
+            case ComplexityClass growth -> growth.notation();
             case ComplexityClaim.Outcome outcome -> outcome.words();
             case MeasuredMemory.Kind kind -> kind.word();
             default -> value.name();

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.app.report.Block;
+import onsite.app.report.ReportBlock;
 import onsite.app.report.TerminalWriter;
 import onsite.exercise.Judgement.Failure;
 import onsite.explorer.Interleaving;
 import onsite.explorer.Interleaving.Account;
 
 /// A failing interleaving in a kata's report: a table on the page, and a list of calls and steps in the terminal.
-public record InterleavingFigure(Interleaving order, InterleavingTable table) implements Block.Figure {
+public record InterleavingFigure(Interleaving order, InterleavingTable table) implements ReportBlock.Figure {
     private static final int CODE_LINES_MAX = 8;
     private static final int THREADS_MAX = 8;
     private static final int STEPS_MAX = 100;

@@ -78,8 +78,8 @@ public record InterleavingTable(
         private final List<List<Step>> turns = new ArrayList<>();
         private final SequencedSet<String> threads = new LinkedHashSet<>();
         private final String variable;
-        private final List<HeldThreadState> values;
-        private final List<HeldThreadState> held;
+        private final List<SuspendedThreadState> values;
+        private final List<SuspendedThreadState> held;
 
         TableBuilder(Interleaving order, boolean losesUpdate, String sentence) {
             this.order = order;
@@ -107,8 +107,9 @@ public record InterleavingTable(
                     .toList();
             boolean fits = variables.size() == 1 && variables.getFirst().length() <= VARIABLE_MAX;
             this.variable = fits ? variables.getFirst() : "";
-            this.values = losesUpdate ? HeldThreadState.values(turns) : List.of();
-            this.held = Stream.of(values, HeldThreadState.locks(turns, order.stuck()), HeldThreadState.waits(turns))
+            this.values = losesUpdate ? SuspendedThreadState.values(turns) : List.of();
+            this.held = Stream.of(
+                            values, SuspendedThreadState.locks(turns, order.stuck()), SuspendedThreadState.waits(turns))
                     .flatMap(List::stream)
                     .toList();
         }
@@ -150,7 +151,7 @@ public record InterleavingTable(
             return new InterleavingTable(
                     order.about(),
                     values.stream()
-                            .map(HeldThreadState::why)
+                            .map(SuspendedThreadState::why)
                             .findFirst()
                             .or(() -> account(order).map(each -> (sentence + " " + each.should()).strip()))
                             .orElse(""),
@@ -170,16 +171,16 @@ public record InterleavingTable(
         }
 
         private Cell cell(String thread, int turn, List<Line> lines) {
-            Optional<HeldThreadState> covering = held.stream()
+            Optional<SuspendedThreadState> covering = held.stream()
                     .filter(each -> each.thread().equals(thread) && each.covers(turn))
-                    .min(Comparator.comparing(HeldThreadState::harmless));
+                    .min(Comparator.comparing(SuspendedThreadState::harmless));
             return new Cell(
                     lines,
-                    lines.isEmpty() ? covering.map(HeldThreadState::words).orElse("") : "",
+                    lines.isEmpty() ? covering.map(SuspendedThreadState::words).orElse("") : "",
                     covering.map(each -> mark(each, turn)).orElse(""));
         }
 
-        private static String mark(HeldThreadState held, int turn) {
+        private static String mark(SuspendedThreadState held, int turn) {
             String part = turn == held.from() ? "from" : turn == held.to() ? "to" : "through";
             return held.harmless() ? part + " harmless" : part;
         }
@@ -244,7 +245,7 @@ public record InterleavingTable(
         private static Line waiting(Stuck stuck) {
             String what = stuck.holder().isEmpty()
                     ? "waits forever"
-                    : "waits for %s, which %s holds".formatted(HeldThreadState.name(stuck.lock()), stuck.holder());
+                    : "waits for %s, which %s holds".formatted(SuspendedThreadState.name(stuck.lock()), stuck.holder());
             return line(stuck.line(), stuck.code(), what);
         }
     }

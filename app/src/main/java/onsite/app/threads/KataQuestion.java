@@ -12,7 +12,7 @@ import onsite.exercise.InterviewerNotes.Question;
 import onsite.explorer.Kata;
 import onsite.listening.questions.KeywordMatcher.Match;
 import onsite.listening.questions.QuestionMatcher;
-import onsite.listening.questions.StatementQuotes;
+import onsite.listening.questions.StatementSentenceAnswers;
 
 /// A candidate's question about a kata, answered with a quote from its statement. Katas have no prepared answers.
 ///
@@ -26,7 +26,7 @@ public record KataQuestion(String address, String typed, Html answer) {
         if (typed.isEmpty()) {
             return new KataQuestion(address, typed, Html.NONE);
         }
-        Map<Integer, Question> quotes = StatementQuotes.of(KataStatement.withComments(kata));
+        Map<Integer, Question> quotes = StatementSentenceAnswers.of(KataStatement.withComments(kata));
         Match meant = questionMatcher.match(typed, quotes);
         List<Question> found = meant.questions().stream()
                 .map(number -> Objects.requireNonNull(quotes.get(number)))

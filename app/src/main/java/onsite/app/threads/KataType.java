@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import onsite.app.editor.CodeTask;
+import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -24,7 +24,7 @@ import onsite.explorer.Kata;
 import onsite.explorer.KataCatalog;
 import onsite.explorer.KataCheck;
 import onsite.explorer.KataGrader;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 
 /// Threading katas: a class that several threads use at once.
 public final class KataType implements ExerciseType<Kata> {
@@ -43,8 +43,8 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.of(
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.of(
                         "Concurrency", 20, "/practice/kata", "Make a class thread-safe, and see what breaks it.")
                 .alsoCalled("Threads")
                 .inChapters(KataType::chapter, List.of(SHARING, TURNS, WAITING, STUCK, POOLS));
@@ -78,7 +78,7 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     @Override
-    public Exercise describe(Kata kata, Content content) {
+    public Exercise describe(Kata kata, LoadedContent content) {
         var topics = new ArrayList<>(List.of(THEME));
         topics.addAll(kata.topics());
         return new Exercise(
@@ -101,7 +101,7 @@ public final class KataType implements ExerciseType<Kata> {
     @Override
     public Verifier<Kata> verifier(Path content, SharedProgramRunner shared) {
         return (kata, depth) -> {
-            try (Slot slot = shared.runner().acquire(JudgingListener.NONE)) {
+            try (ExecutionSlot slot = shared.runner().acquire(JudgingListener.NONE)) {
                 return new Found(
                         KataCheck.mistakes(slot, kata, KataCatalog.folder(content, kata), depth),
                         List.of(KataCheck.contents(kata)));
@@ -110,8 +110,8 @@ public final class KataType implements ExerciseType<Kata> {
     }
 
     @Override
-    public Optional<CodeTask<Kata>> code() {
-        return Optional.of(new KataTask());
+    public Optional<EditorAdapter<Kata>> code() {
+        return Optional.of(new KataEditorAdapter());
     }
 
     @Override

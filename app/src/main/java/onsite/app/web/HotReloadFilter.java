@@ -12,17 +12,18 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Hot reload for development: serves each request from the latest [Site], because Javalin's routes can't change after
-/// startup. WebSockets and assets bypass it: checking for changes is too slow to do for each of a page's forty files.
+/// Hot reload for development: serves each request from the latest [RouteTable], because Javalin's routes can't change
+/// after startup. WebSockets and assets bypass it: checking for changes is too slow to do for each of a page's forty
+/// files.
 final class HotReloadFilter implements Filter {
-    private final Supplier<Site> latest;
-    private final Function<Site, Servlet> serving;
+    private final Supplier<RouteTable> latest;
+    private final Function<RouteTable, Servlet> serving;
     private @Nullable Served served;
 
-    private record Served(Site site, Servlet servlet) {}
+    private record Served(RouteTable site, Servlet servlet) {}
 
     /// @param latest returns the same site until something has changed
-    HotReloadFilter(Supplier<Site> latest, Function<Site, Servlet> serving) {
+    HotReloadFilter(Supplier<RouteTable> latest, Function<RouteTable, Servlet> serving) {
         this.latest = latest;
         this.serving = serving;
     }
@@ -40,7 +41,7 @@ final class HotReloadFilter implements Filter {
     }
 
     private synchronized Servlet servlet() {
-        Site site = latest.get();
+        RouteTable site = latest.get();
         if (served == null || !served.site().equals(site)) {
             served = new Served(site, serving.apply(site));
         }

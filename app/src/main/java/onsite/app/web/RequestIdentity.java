@@ -9,7 +9,7 @@ import onsite.app.store.Role;
 ///
 /// @param group empty in single-user mode
 /// @param member empty in single-user mode, and if nobody is signed in
-public record RequestIdentity(Optional<Group> group, Optional<Member> member) {
+public record RequestIdentity(Optional<GroupInfo> group, Optional<Member> member) {
     private static final String ATTRIBUTE = "onsite.visitor";
     private static final RequestIdentity AT_HOME = new RequestIdentity(Optional.empty(), Optional.empty());
 
@@ -21,7 +21,7 @@ public record RequestIdentity(Optional<Group> group, Optional<Member> member) {
     public static String link(Context context, String path) {
         return of(context)
                         .group()
-                        .flatMap(Group::address)
+                        .flatMap(GroupInfo::address)
                         .map(Object::toString)
                         .orElseGet(() -> "http://" + context.host())
                 + path;

@@ -49,9 +49,9 @@ public final class WebServer implements AutoCloseable {
     private final String listen;
 
     /// Empty for a group, whose people sign in.
-    private final Optional<OwnerOnlyHandler> door;
+    private final Optional<LocalUserCheckHandler> door;
 
-    private WebServer(Javalin javalin, String listen, Optional<OwnerOnlyHandler> door) {
+    private WebServer(Javalin javalin, String listen, Optional<LocalUserCheckHandler> door) {
         this.javalin = javalin;
         this.listen = listen;
         this.door = door;
@@ -62,12 +62,12 @@ public final class WebServer implements AutoCloseable {
     /// @throws PortInUse if another program has the port
     public static WebServer start(
             int port,
-            Site site,
-            Optional<Supplier<Site>> latest,
+            RouteTable site,
+            Optional<Supplier<RouteTable>> latest,
             RequestGuard guard,
             AccessToken token,
             MeterRegistry registry) {
-        var ownerOnly = new OwnerOnlyHandler(token, SocketOwnerLookup.OF_THIS_MACHINE);
+        var ownerOnly = new LocalUserCheckHandler(token, SocketOwnerLookup.OF_THIS_MACHINE);
         return start(LOOPBACK, port, site, latest, guard, Optional.of(ownerOnly), registry);
     }
 
@@ -83,8 +83,8 @@ public final class WebServer implements AutoCloseable {
     public static WebServer startForGroup(
             String listen,
             int port,
-            Site site,
-            Optional<Supplier<Site>> latest,
+            RouteTable site,
+            Optional<Supplier<RouteTable>> latest,
             RequestGuard guard,
             MeterRegistry registry) {
         return start(listen, port, site, latest, guard, Optional.empty(), registry);
@@ -93,10 +93,10 @@ public final class WebServer implements AutoCloseable {
     private static WebServer start(
             String listen,
             int port,
-            Site site,
-            Optional<Supplier<Site>> latest,
+            RouteTable site,
+            Optional<Supplier<RouteTable>> latest,
             RequestGuard guard,
-            Optional<OwnerOnlyHandler> door,
+            Optional<LocalUserCheckHandler> door,
             MeterRegistry registry) {
         Javalin javalin = Javalin.create(config -> {
             config.jetty.modifyServer(server -> door.ifPresent(server::setHandler));
@@ -145,7 +145,7 @@ public final class WebServer implements AutoCloseable {
                 context -> context.addFilter(latest, "/*", EnumSet.of(DispatcherType.REQUEST)));
     }
 
-    private static void configure(JavalinConfig config, Site site, RequestGuard guard, MeterRegistry registry) {
+    private static void configure(JavalinConfig config, RouteTable site, RequestGuard guard, MeterRegistry registry) {
         ErrorPage errorPage = site.errorPage();
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;

@@ -2,8 +2,8 @@
 /// shortcuts (`layout.jte`), forms, Markdown, errors, and request filtering.
 ///
 /// In: [Routes] of the API and of the pages. Out: a server. [RequestGuard] rejects unknown host names (DNS rebinding)
-/// and cross-site writes (CSRF). [OwnerOnlyHandler] rejects other accounts on this machine. In a group, routes declare
-/// their [RouteAccess] instead, and a request has a [RequestIdentity]. Oversized bodies are rejected, too.
+/// and cross-site writes (CSRF). [LocalUserCheckHandler] rejects other accounts on this machine. In a group, routes
+/// declare their [RouteAccess] instead, and a request has a [RequestIdentity]. Oversized bodies are rejected, too.
 ///
 /// Each request has a platform thread, so a slow one blocks no other, unless it holds a lock or the database's write
 /// lock. CPU-heavy work runs one task at a time ([onsite.app.store.SerialRunner]), or in the background.

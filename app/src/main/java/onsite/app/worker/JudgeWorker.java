@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 import onsite.app.store.DatabaseDownException;
 import onsite.app.store.DatabasePubSub;
 import onsite.app.store.JudgeJobQueue;
-import onsite.app.store.MachineRegistry;
-import onsite.app.store.MachineRegistry.Machine;
+import onsite.app.store.ServerHeartbeatRegistry;
+import onsite.app.store.ServerHeartbeatRegistry.Machine;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.JudgingNotifications;
+import onsite.app.submissions.ProcessPauseDetector;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.app.submissions.StallDetector;
 import onsite.app.submissions.SubmissionEvent;
 import onsite.app.terminal.BadInputException;
 import onsite.exercise.ExerciseId;
@@ -63,7 +63,7 @@ public final class JudgeWorker implements AutoCloseable {
     private final ScheduledThreadPoolExecutor signaling = thread("signaling");
     private final ScheduledThreadPoolExecutor preparing = thread("preparing");
     private final ScheduledThreadPoolExecutor ticking = thread("ticking");
-    private final StallDetector stalls;
+    private final ProcessPauseDetector stalls;
 
     /// How far the database's clock is ahead. Workers use that clock to compare heartbeats.
     private volatile Duration skew = Duration.ZERO;
@@ -86,7 +86,7 @@ public final class JudgeWorker implements AutoCloseable {
         this.languages = Set.copyOf(languages);
         this.cores = cores;
         this.clock = clock;
-        this.stalls = new StallDetector(clock);
+        this.stalls = new ProcessPauseDetector(clock);
         timed = new JobPoller(this, store.jobs(), condition(true), cores);
         untimed = new JobPoller(this, store.jobs(), condition(false), UNTIMED * cores);
     }
@@ -122,10 +122,10 @@ public final class JudgeWorker implements AutoCloseable {
         listening.add(signals.listen(
                 JudgingNotifications.PREPARE, text -> preparing.execute(() -> attempt(() -> prepare(text))), () -> {}));
         attempt(this::beat);
-        repeat(signaling, this::beat, MachineRegistry.BEAT);
+        repeat(signaling, this::beat, ServerHeartbeatRegistry.BEAT);
         repeat(signaling, this::sendSteps, STEP_PAUSE);
         repeat(preparing, this::checkContent, CONTENT_PAUSE);
-        repeat(ticking, stalls::count, StallDetector.TICK);
+        repeat(ticking, stalls::count, ProcessPauseDetector.TICK);
         timed.start();
         untimed.start();
         return this;
@@ -176,7 +176,7 @@ public final class JudgeWorker implements AutoCloseable {
         int before = stalls.count();
         BooleanSupplier disturbed = () -> closing || stalls.count() > before;
         try {
-            return new JudgingAttempt(id, store, clock, step -> unsent.put(id, step), leave, disturbed)
+            return new JudgingJobAttempt(id, store, clock, step -> unsent.put(id, step), leave, disturbed)
                     .run(graders, failures);
         } finally {
             unsent.remove(id);

@@ -7,7 +7,7 @@ import onsite.app.command.CommandContext;
 import onsite.app.store.Store;
 import onsite.app.submissions.SharedProgramRunner;
 import onsite.app.terminal.BadInputException;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Language;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,7 +53,7 @@ public final class WorkerCommand implements Callable<Integer> {
         try (Store store = Store.join(url);
                 SharedProgramRunner shared = context.runnerForWorker(cores)) {
             shared.open();
-            Content content = context.loadContent();
+            LoadedContent content = context.loadContent();
             BuildFingerprint edition = BuildFingerprint.of(context.content());
             try (JudgeWorker worker = JudgeWorker.of(
                             store, id -> context.grader(id, content, shared), shared, edition, cores, context.clock())

@@ -3,8 +3,8 @@
 /// In: jobs from PostgreSQL ([onsite.app.store.JudgeJobQueue]), through db-scheduler. Out: progress signals, and
 /// judgements in the database. A worker reads code, but never learns whose it is.
 ///
-/// Start with [JudgeWorker]. It has one [JobPoller] for timed programs and one for the others, and runs each job as an
-/// [JudgingAttempt].
+/// Start with [JudgeWorker]. It has one [JobPoller] for timed programs and one for the others, and runs each job as a
+/// [JudgingJobAttempt].
 ///
 /// Refuses to run without a sandbox, and never takes a job of another [BuildFingerprint] or in a language that it
 /// lacks.

@@ -28,7 +28,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import onsite.app.Ran;
 import onsite.app.TestContent;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +65,7 @@ class AnkiImportTest {
 
     private List<String> cards() {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            return store.journal().entries(EntryKind.OWN_CARD).current().stream()
+            return store.journal().entries(JournalEntryKind.OWN_CARD).current().stream()
                     .map(each -> each.body().question() + " → " + each.body().answer())
                     .toList();
         }
@@ -111,7 +111,7 @@ class AnkiImportTest {
         assertThat(cards()).containsExactly("What does an index cost? → Slower writes.");
 
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            var own = store.journal().entries(EntryKind.OWN_CARD);
+            var own = store.journal().entries(JournalEntryKind.OWN_CARD);
             own.remove(own.current().getFirst().id(), Instant.EPOCH);
         }
         run("import", file);

@@ -69,7 +69,7 @@ final class ScriptedAssistantTest {
     @CsvSource({"make it faster", "Make it scale", "optimize this", "it's too slow", "speed it up"})
     void askingForSpeedInTheLastStageGetsAProposal(String typed) {
         for (AssistedExercise exercise : CONTENT.all()) {
-            assertThat(RequestClassifier.task(typed, exercise, 3, Optional.empty()))
+            assertThat(AssistantRequestClassifier.task(typed, exercise, 3, Optional.empty()))
                     .as("%s", exercise.slug())
                     .contains("load");
         }
@@ -79,7 +79,8 @@ final class ScriptedAssistantTest {
     void statingARuleGetsAChangeRatherThanATest() {
         AssistedExercise invoices = CONTENT.find(new Slug("invoices")).orElseThrow();
         String typed = "the period must return to the 31st after February";
-        assertThat(RequestClassifier.task(typed, invoices, 1, Optional.empty())).contains("short months");
+        assertThat(AssistantRequestClassifier.task(typed, invoices, 1, Optional.empty()))
+                .contains("short months");
     }
 
     /// The share of all `requests.yaml` that finds its task, or rightly none.
@@ -99,9 +100,9 @@ final class ScriptedAssistantTest {
                         == 1;
                 for (var task : tasks.entrySet()) {
                     for (Object typed : (List<?>) task.getValue()) {
-                        String found = RequestClassifier.task((String) typed, exercise, number, embedder)
+                        String found = AssistantRequestClassifier.task((String) typed, exercise, number, embedder)
                                 .orElse("nothing");
-                        boolean next = found.equals(RequestClassifier.FIX)
+                        boolean next = found.equals(AssistantRequestClassifier.FIX)
                                 && single
                                 && !List.of("nothing", Proposal.TEST).contains(task.getKey());
                         all++;

@@ -15,8 +15,8 @@ import onsite.app.store.ApplicationStore;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.career.application.Application;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.Appointment;
-import onsite.career.application.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class ApplicationCalendarTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 11, 9);
     private static final SubmissionId ID = SubmissionId.next(NOW, new Random(1));
     private static final String UID = "onsite-application-" + ID.text();
-    private static final Application ACME = Application.to("Acme", "SRE").at(Stage.ONSITE);
+    private static final Application ACME = Application.to("Acme", "SRE").at(ApplicationStage.ONSITE);
     private static final Appointment CODING = interview("Coding", 3);
     private static final Appointment DESIGN = interview("Design", 20);
 

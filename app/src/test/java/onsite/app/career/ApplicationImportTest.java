@@ -24,7 +24,7 @@ class ApplicationImportTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 11, 9);
 
     private static List<String> problems(String table) {
-        return new ApplicationImport(table, new ImportOverrides(), TODAY).problems();
+        return new ApplicationImport(table, new ImportMappingOverrides(), TODAY).problems();
     }
 
     @Test
@@ -39,7 +39,9 @@ class ApplicationImportTest {
             for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252")) {
                 Journal journal = store.journal(store.person(charset, Instant.EPOCH));
                 var read = new ApplicationImport(
-                        TextFileDecoder.decode(table.getBytes(Charset.forName(charset))), new ImportOverrides(), TODAY);
+                        TextFileDecoder.decode(table.getBytes(Charset.forName(charset))),
+                        new ImportMappingOverrides(),
+                        TODAY);
                 assertThat(read.addTo(journal, ZoneOffset.UTC, Instant.parse("2026-11-09T12:00:00Z"), new Random(1)))
                         .containsExactly(
                                 "Added 1 application.", "Skipped line 1, \"My job search\": it's above the header.");
@@ -60,7 +62,7 @@ class ApplicationImportTest {
     @Test
     void aHeaderInAnotherLanguageGetsOneSentence() {
         String table = "Firma;Stelle;Datum;Ort;Gehalt\nAcme;SRE;1.10.2026;Bonn;85k\n";
-        assertThat(new ApplicationImport(table, new ImportOverrides(), TODAY).refusal())
+        assertThat(new ApplicationImport(table, new ImportMappingOverrides(), TODAY).refusal())
                 .get()
                 .asString()
                 .startsWith("No column is called \"Company\".");
@@ -71,7 +73,7 @@ class ApplicationImportTest {
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
             Journal journal = store.journal(store.person("Anna", Instant.EPOCH));
             var table = new ApplicationImport(
-                    "Company,Contact,Stage\nAcme,jo@example.com,onsite", new ImportOverrides(), TODAY);
+                    "Company,Contact,Stage\nAcme,jo@example.com,onsite", new ImportMappingOverrides(), TODAY);
 
             assertThat(table.addTo(journal, ZoneOffset.UTC, Instant.parse("2026-11-09T12:00:00Z"), new Random(1)))
                     .anyMatch(each -> each.contains("count from today"));

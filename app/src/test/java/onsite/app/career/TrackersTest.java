@@ -45,7 +45,7 @@ class TrackersTest {
     }
 
     private static ApplicationImport table(String text) {
-        return new ApplicationImport(text, new ImportOverrides(), TODAY);
+        return new ApplicationImport(text, new ImportMappingOverrides(), TODAY);
     }
 
     private static List<String> read(String text) {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.catalog.Catalog;
-import onsite.codebase.review.ReviewProgram;
-import onsite.codebase.review.ReviewProgram.Flaw;
+import onsite.codebase.review.ProgramUnderReview;
+import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.explorer.KataCatalog;
@@ -25,7 +25,7 @@ class ReviewProgramPoolTest {
     private static final Catalog CATALOG = Catalog.read(CONTENT);
     private static final ReviewProgramPool POOL = ReviewProgramPool.ofProblems(CATALOG, CONTENT);
 
-    private static List<ReviewProgram> draw(Language language, int seed) {
+    private static List<ProgramUnderReview> draw(Language language, int seed) {
         return POOL.draw(language, Set.of(), _ -> false, new Random(seed));
     }
 
@@ -34,7 +34,7 @@ class ReviewProgramPoolTest {
         assertThat(POOL.programs())
                 .filteredOn(it -> it.flaw() != Flaw.NONE)
                 .allMatch(it -> !it.about().isBlank() && !it.evidence().isBlank())
-                .extracting(ReviewProgram::key)
+                .extracting(ProgramUnderReview::key)
                 .containsExactlyInAnyOrderElementsOf(
                         ReviewProgramPool.listed(CONTENT).keySet());
     }
@@ -42,11 +42,14 @@ class ReviewProgramPoolTest {
     @ParameterizedTest
     @EnumSource(Language.class)
     void aboutAThirdIsRightAndNoProblemComesTwice(Language language) {
-        List<List<ReviewProgram>> rounds = IntStream.range(0, 200)
+        List<List<ProgramUnderReview>> rounds = IntStream.range(0, 200)
                 .mapToObj(seed -> draw(language, seed * 7919))
                 .toList();
-        for (List<ReviewProgram> round : rounds) {
-            assertThat(round).extracting(ReviewProgram::exercise).hasSize(5).doesNotHaveDuplicates();
+        for (List<ProgramUnderReview> round : rounds) {
+            assertThat(round)
+                    .extracting(ProgramUnderReview::exercise)
+                    .hasSize(5)
+                    .doesNotHaveDuplicates();
             assertThat(round).filteredOn(it -> it.flaw() == Flaw.NONE).hasSizeLessThan(4);
         }
         assertThat(rounds.stream().flatMap(List::stream).filter(it -> it.flaw() == Flaw.NONE))
@@ -67,7 +70,7 @@ class ReviewProgramPoolTest {
         List<String> keys = Stream.of("duplicate-in-window", "burrows-wheeler", "pick-game")
                 .map(slug -> CATALOG.problem(ExerciseId.of(slug)).orElseThrow())
                 .flatMap(problem -> ReviewProgramFilter.readable(problem).stream())
-                .map(ReviewProgram::key)
+                .map(ProgramUnderReview::key)
                 .toList();
         assertThat(keys)
                 .allMatch(key -> key.contains("duplicate-in-window"))
@@ -89,7 +92,7 @@ class ReviewProgramPoolTest {
     @CsvSource({"f, true", "this.f, true", "other.f, false"})
     void recursionIsPlainlySlow(String call, boolean isPlain) {
         String source = "class Solution {\n    int f(int n) {\n        return %s(n - 1);\n    }\n}".formatted(call);
-        var program = new ReviewProgram(ExerciseId.of("two-sum"), "a", Language.JAVA, source, Flaw.SLOW, "", "");
+        var program = new ProgramUnderReview(ExerciseId.of("two-sum"), "a", Language.JAVA, source, Flaw.SLOW, "", "");
         assertThat(ReviewProgramFilter.isPlainlySlow(program)).isEqualTo(isPlain);
     }
 

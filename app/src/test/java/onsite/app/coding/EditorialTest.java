@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.coding.Editorial.Block;
-import onsite.app.drawing.Drawing;
+import onsite.app.drawing.DiagramSequence;
 import onsite.catalog.Catalog;
 import onsite.catalog.ProblemPackage;
 import onsite.exercise.Problem;
@@ -59,7 +59,8 @@ class EditorialTest {
 
     @Test
     void drawingDescribesItself() {
-        Drawing drawing = Drawing.of("array", "3 [5 8] | left 1, right 2 | 13").orElseThrow();
+        DiagramSequence drawing =
+                DiagramSequence.of("array", "3 [5 8] | left 1, right 2 | 13").orElseThrow();
         assertThat(drawing.steps().getFirst().note()).isEqualTo("13");
         assertThat(drawing.steps().getFirst().picture().description())
                 .isEqualTo("Array: 3, 5, 8. Marked: 5, 8. left is at index 1. right is at index 2");
@@ -78,7 +79,7 @@ class EditorialTest {
     })
     void mistakesAreNamed(String kind, String text, String words) {
         String lines = text.replace(" a>", "\na>");
-        assertThatThrownBy(() -> Drawing.of(kind, lines))
+        assertThatThrownBy(() -> DiagramSequence.of(kind, lines))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(words);
     }
@@ -103,7 +104,8 @@ class EditorialTest {
     }
 
     private static String description(String kind, String text) {
-        List<Drawing.Step> steps = Drawing.of(kind, text).orElseThrow().steps();
+        List<DiagramSequence.Step> steps =
+                DiagramSequence.of(kind, text).orElseThrow().steps();
         return steps.getFirst().picture().description();
     }
 

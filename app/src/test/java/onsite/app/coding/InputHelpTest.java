@@ -3,14 +3,14 @@ package onsite.app.coding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import onsite.app.submissions.InputHelp;
+import onsite.app.submissions.InputFormatHelp;
 import onsite.exercise.Signature;
 import onsite.exercise.Signature.Method;
 import org.junit.jupiter.api.Test;
 
 class InputHelpTest {
     private static String help(String method) {
-        return InputHelp.of(new Signature.Function(Method.parse(method), new Signature.Answer.Returned()));
+        return InputFormatHelp.of(new Signature.Function(Method.parse(method), new Signature.Answer.Returned()));
     }
 
     @Test
@@ -29,7 +29,7 @@ class InputHelpTest {
     @Test
     void explainsTheCallsOfAClass() {
         var trie = new Signature.ClassOf("Trie", List.of(), List.of(Method.parse("insert(word: string)")));
-        assertThat(InputHelp.of(trie))
+        assertThat(InputFormatHelp.of(trie))
                 .isEqualTo("Write one call per line, starting with the constructor. Put strings in double quotes.");
     }
 }

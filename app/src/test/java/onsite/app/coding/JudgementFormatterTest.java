@@ -7,7 +7,7 @@ import java.util.Optional;
 import onsite.app.report.TerminalWriter;
 import onsite.app.terminal.Terminal;
 import onsite.app.terminal.TerminalColors;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -79,7 +79,7 @@ class JudgementFormatterTest {
     @Test
     void aStatementAboutAWrongAnswerIsNotCompared() {
         Submission submission = Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}")
-                .withStatedTime(Optional.of(Growth.LINEAR));
+                .withStatedTime(Optional.of(ComplexityClass.LINEAR));
 
         assertThat(JudgementFormatter.lines(
                         Judgements.compileError(), Judgements.twoSum(), submission, TerminalColors.NONE))

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Category;
-import onsite.exercise.Checker;
 import onsite.exercise.Complexity;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.InterviewerNotes;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
@@ -49,9 +49,9 @@ public final class Judgements {
                 new Signature.Function(
                         Signature.Method.parse("twoSum(nums: int[], target: int) -> int[]"),
                         new Signature.Answer.Returned()),
-                new Checker.Exact(),
+                new AnswerCheckerType.Exact(),
                 Limits.DEFAULT,
-                new Complexity(Growth.LINEAR, Growth.LINEAR, "", Optional.empty()),
+                new Complexity(ComplexityClass.LINEAR, ComplexityClass.LINEAR, "", Optional.empty()),
                 "",
                 List.of(),
                 new InterviewerNotes(List.of(), List.of(), List.of(), List.of()),
@@ -80,14 +80,14 @@ public final class Judgements {
     public static Judgement stated(ComplexityClaim statement) {
         Judgement accepted = accepted();
         var complexity = new MeasuredComplexity(
-                Growth.LINEAR,
-                Optional.of(Growth.LINEAR),
+                ComplexityClass.LINEAR,
+                Optional.of(ComplexityClass.LINEAR),
                 1.03,
                 List.of(new MeasuredComplexity.Point(1_000, 120), new MeasuredComplexity.Point(16_000, 1_910)),
                 Optional.of(statement),
                 Optional.of(new MeasuredMemory(
-                        Growth.LINEAR,
-                        Optional.of(Growth.LINEAR),
+                        ComplexityClass.LINEAR,
+                        Optional.of(ComplexityClass.LINEAR),
                         MeasuredMemory.Kind.ALLOCATED,
                         List.of(new MeasuredMemory.Amount(1_000, 52_000), new MeasuredMemory.Amount(16_000, 830_000)))),
                 Optional.empty());
@@ -108,15 +108,17 @@ public final class Judgements {
 
     /// `n log n`, which fits as well as n does.
     public static ComplexityClaim confirmed() {
-        return new ComplexityClaim(Growth.LINEARITHMIC, ComplexityClaim.Outcome.CONFIRMED, List.of(Growth.LINEAR));
+        return new ComplexityClaim(
+                ComplexityClass.LINEARITHMIC, ComplexityClaim.Outcome.CONFIRMED, List.of(ComplexityClass.LINEAR));
     }
 
     public static ComplexityClaim refuted() {
-        return new ComplexityClaim(Growth.QUADRATIC, ComplexityClaim.Outcome.REFUTED, List.of(Growth.LINEAR));
+        return new ComplexityClaim(
+                ComplexityClass.QUADRATIC, ComplexityClaim.Outcome.REFUTED, List.of(ComplexityClass.LINEAR));
     }
 
     public static ComplexityClaim notClear() {
-        return new ComplexityClaim(Growth.LOGARITHMIC, ComplexityClaim.Outcome.NOT_CLEAR, List.of());
+        return new ComplexityClaim(ComplexityClass.LOGARITHMIC, ComplexityClaim.Outcome.NOT_CLEAR, List.of());
     }
 
     /// With every piece of a failure present.
@@ -160,8 +162,8 @@ public final class Judgements {
                                 "The answer differs from the expected one.")),
                 List.of(new CompilerMessage("solution.py", 3, 5, false, "unused variable")),
                 Optional.of(new MeasuredComplexity(
-                        Growth.LINEAR,
-                        Optional.of(Growth.QUADRATIC),
+                        ComplexityClass.LINEAR,
+                        Optional.of(ComplexityClass.QUADRATIC),
                         1.98,
                         List.of(
                                 new MeasuredComplexity.Point(1_000, 120),

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import onsite.app.terminal.BadInputException;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import org.junit.jupiter.api.Test;
@@ -62,12 +62,12 @@ class SourceFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"n log n", "O(n log n)", " O( n log n ) "})
     void aComplexityMayHaveItsO(String notation) {
-        assertThat(Growth.of(notation)).contains(Growth.LINEARITHMIC);
+        assertThat(ComplexityClass.of(notation)).contains(ComplexityClass.LINEARITHMIC);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"O(m)", "O(n log n", "(n)", "O()"})
     void whatIsNoComplexityStaysNone(String notation) {
-        assertThat(Growth.of(notation)).isEmpty();
+        assertThat(ComplexityClass.of(notation)).isEmpty();
     }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.authoring.CatalogTable;
+import onsite.app.authoring.CatalogOverviewTable;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ProblemList;
-import onsite.app.practice.WellKnownList;
 import onsite.catalog.Catalog;
 import onsite.catalog.guide.GuideCoverage;
 import onsite.catalog.guide.Roadmap;
@@ -70,7 +70,7 @@ class GuideContentTest {
 
     @Test
     void wellKnownListsNameExactlyTheProblemsThatTheCatalogLacks() {
-        for (WellKnownList list : WellKnownList.read(TestContent.ALL)) {
+        for (CuratedProblemList list : CuratedProblemList.read(TestContent.ALL)) {
             List<Integer> there = CATALOG.problems().values().stream()
                     .filter(list::has)
                     .map(problem -> ProblemList.leetCodeNumber(problem.aliases()))
@@ -87,7 +87,7 @@ class GuideContentTest {
 
     @Test
     void tableForAuthorsNamesEveryProblem() {
-        String table = new CatalogTable(CATALOG, WellKnownList.read(TestContent.ALL)).markdown();
+        String table = new CatalogOverviewTable(CATALOG, CuratedProblemList.read(TestContent.ALL)).markdown();
 
         assertThat(CATALOG.problems().keySet())
                 .allSatisfy(slug -> assertThat(table).contains("| `" + slug + "` |"));

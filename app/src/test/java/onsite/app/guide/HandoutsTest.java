@@ -9,9 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import onsite.app.TestContent;
+import onsite.app.practice.CuratedProblemList;
 import onsite.app.practice.ExerciseRegistry;
-import onsite.app.practice.Handout;
-import onsite.app.practice.WellKnownList;
+import onsite.app.practice.ReferencePage;
 import onsite.exercise.ExerciseId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ class HandoutsTest {
     @Test
     void everyLinkNamesSomethingThatExists() throws IOException {
         var known = new HashSet<>(List.of("/mocks", "/stories", "/reviews/problems"));
-        WellKnownList.read(TestContent.ALL).forEach(list -> known.add("/problems?list=" + list.id()));
+        CuratedProblemList.read(TestContent.ALL).forEach(list -> known.add("/problems?list=" + list.id()));
         TestContent.all()
                 .catalog()
                 .problems()
@@ -31,7 +31,7 @@ class HandoutsTest {
                     .map(lab -> ExerciseId.of(ExerciseRegistry.LAB + ":" + lab.getFileName()))
                     .forEach(lab -> known.add(ExerciseRegistry.address(lab)));
         }
-        List<String> links = Handout.read(TestContent.ALL).stream()
+        List<String> links = ReferencePage.read(TestContent.ALL).stream()
                 .flatMap(each ->
                         Pattern.compile("]\\((.*?)\\)").matcher(each.text()).results())
                 .map(link -> link.group(1))
@@ -46,9 +46,9 @@ class HandoutsTest {
         Files.writeString(folder.resolve("README.md"), "# For authors");
         Files.writeString(folder.resolve("heaps.md"), "\uFEFF# Heaps\r\n\r\nUse one. Or sort.\r\n");
 
-        assertThat(Handout.read(content))
+        assertThat(ReferencePage.read(content))
                 .singleElement()
-                .extracting(Handout::address, Handout::title, Handout::about)
+                .extracting(ReferencePage::address, ReferencePage::title, ReferencePage::about)
                 .containsExactly("/handouts/heaps", "Heaps", "Use one.");
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class DiskNarratorTest {
     /// A `put` reaches the server at 11 ms, and writes to two files.
-    private static StoryNarrative told(List<ClientRequest> last, Fault... faults) {
+    private static ReplayNarrative told(List<ClientRequest> last, Fault... faults) {
         var story = new Story(1, 1, List.of(ClientRequest.of(10, 1, "n1", "put", "k", "v")), List.of(faults), last);
         SimulatedRun run =
                 SimulatedRun.shown(RulesRegistry.of("power-failure", 4).orElseThrow(), story);
@@ -37,7 +37,7 @@ class DiskNarratorTest {
                                     new ServerAction(Kind.REPLY, client, "", "null"))
                             : List.of());
         }
-        return StoryNarrative.of(Replay.of(run), OptionalInt.empty());
+        return ReplayNarrative.of(Replay.of(run), OptionalInt.empty());
     }
 
     private static List<String> notesOfAnAppendTo(String file) {
@@ -50,18 +50,18 @@ class DiskNarratorTest {
                             ? List.of(new ServerAction(Kind.APPEND, file, "", "\"1 tea\""))
                             : List.of());
         }
-        return StoryNarrative.of(Replay.of(run), OptionalInt.empty()).rows().stream()
+        return ReplayNarrative.of(Replay.of(run), OptionalInt.empty()).rows().stream()
                 .flatMap(row -> row.notes().stream())
                 .toList();
     }
 
-    private static List<String> words(StoryNarrative story) {
+    private static List<String> words(ReplayNarrative story) {
         return story.rows().stream().map(row -> row.words().text()).toList();
     }
 
     @Test
     void aCrashSaysWhichWritesItToreAndWhichItTook() {
-        StoryNarrative story = told(
+        ReplayNarrative story = told(
                 List.of(),
                 Fault.of(Fault.Kind.REORDERED, 15, 16, 0, "n1"),
                 Fault.of(Fault.Kind.TORN, 15, 16, 500, "n1"),
@@ -79,7 +79,7 @@ class DiskNarratorTest {
 
     @Test
     void aFullDiskIsToldWithWhatTheServerReadsAndWrites() {
-        StoryNarrative story = told(List.of(), Fault.of(Fault.Kind.FULL_DISK, 5, 18, 40, "n1"));
+        ReplayNarrative story = told(List.of(), Fault.of(Fault.Kind.FULL_DISK, 5, 18, 40, "n1"));
 
         assertThat(words(story))
                 .contains(
@@ -101,7 +101,7 @@ class DiskNarratorTest {
 
     @Test
     void aRestartAtTheEndIsACrashLikeAnyOther() {
-        StoryNarrative story = told(List.of(ClientRequest.of(0, 1, "n1", ClientRequest.RESTART)));
+        ReplayNarrative story = told(List.of(ClientRequest.of(0, 1, "n1", ClientRequest.RESTART)));
 
         assertThat(story.needs()).isEqualTo("Reproduced with one request and a crash.");
         assertThat(words(story)).contains("n1 crashes.").noneMatch(it -> it.contains("no new"));

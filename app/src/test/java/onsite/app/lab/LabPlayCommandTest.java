@@ -107,7 +107,7 @@ class LabPlayCommandTest {
             reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String address = "amqp://127.0.0.1:" + reserved.getLocalPort();
 
-            assertThatThrownBy(() -> new RabbitOrderQueue(address).close())
+            assertThatThrownBy(() -> new RabbitMqOrderQueue(address).close())
                     .isInstanceOf(BadInputException.class)
                     .hasMessageStartingWith("RabbitMQ doesn't respond.");
         }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import onsite.app.TestContent;
-import onsite.app.report.Block;
 import onsite.app.report.Report;
+import onsite.app.report.ReportBlock;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
@@ -16,12 +16,12 @@ import onsite.exercise.Slug;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.labs.LabCatalog;
-import onsite.labs.Stage;
+import onsite.labs.LabStage;
 import onsite.labs.world.Story;
 import org.junit.jupiter.api.Test;
 
 class LabReportTest {
-    private static final Stage STAGE = Objects.requireNonNull(
+    private static final LabStage STAGE = Objects.requireNonNull(
                     LabCatalog.read(TestContent.FEW).labs().get(new Slug("like-counter")))
             .stages()
             .getFirst();
@@ -84,7 +84,7 @@ class LabReportTest {
     void aDamagedStoryIsNotShown() {
         assertThat(report(judged(Verdict.WRONG_ANSWER, 0, "story", "{", "", ""), new TestScope.All())
                         .blocks())
-                .containsExactly(
-                        new Block.Paragraph("Onsite can't read the details of this result. Submit the code again."));
+                .containsExactly(new ReportBlock.Paragraph(
+                        "Onsite can't read the details of this result. Submit the code again."));
     }
 }

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import onsite.app.practice.ExerciseCollection;
-import onsite.app.practice.NextStep;
 import onsite.app.practice.PracticeArea;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.practice.PracticeState;
+import onsite.app.practice.Recommendation;
 import onsite.app.practice.SubmissionProgress;
 import onsite.app.web.ExerciseThumbnail;
 import onsite.exercise.Difficulty;
@@ -52,7 +52,7 @@ class ListViewTest {
                 Map.of(),
                 Map.of(),
                 List.of());
-        var next = new NextStep(
+        var next = new Recommendation(
                 Optional.of(exercise(2).id()),
                 "Toy 2",
                 "",
@@ -68,7 +68,7 @@ class ListViewTest {
                         "toy",
                         "Toys",
                         () -> toys,
-                        PracticeListing.of("Toys", 60, "/practice/toy", "Play with toys.")))),
+                        PracticeMenuPlacement.of("Toys", 60, "/practice/toy", "Play with toys.")))),
                 new ExerciseProgress(
                         remembered, SubmissionProgress.of(List.of()), Optional.empty(), Instant.EPOCH, ZoneOffset.UTC),
                 Optional.of(next),

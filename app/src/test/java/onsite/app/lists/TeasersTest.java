@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.catalog.TeaserFiles;
+import onsite.catalog.TeaserReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +25,7 @@ class TeasersTest {
         }
         Set<String> questions = new HashSet<>();
         for (Path folder : folders) {
-            TeaserFiles read = TeaserFiles.read(folder, folder);
+            TeaserReader read = TeaserReader.read(folder, folder);
             assertThat(read.diagnostics()).isEmpty();
             assertThat(read.teaser().question()).as("%s/question.txt", folder).endsWith("?");
             if (pictured) {

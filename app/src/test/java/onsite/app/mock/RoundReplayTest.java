@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundState;
+import onsite.app.store.MockEventLog.Event;
+import onsite.app.store.MockEventLog.Kind;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog.Event;
-import onsite.app.store.SessionLog.Kind;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
@@ -84,11 +84,11 @@ class RoundReplayTest {
                 .at(3, Kind.ASKED, "{'item':0,'question':2}")
                 .at(4, Kind.ASKED, "{'item':0,'question':0}");
 
-        List<RoundItem.Asked> asked = state().items().getFirst().asked();
+        List<RoundExerciseState.Asked> asked = state().items().getFirst().asked();
 
-        assertThat(asked).extracting(RoundItem.Asked::text).containsExactly("hmm, sizes?", "sorted?", "");
+        assertThat(asked).extracting(RoundExerciseState.Asked::text).containsExactly("hmm, sizes?", "sorted?", "");
         assertThat(asked)
-                .extracting(RoundItem.Asked::index)
+                .extracting(RoundExerciseState.Asked::index)
                 .containsExactly(Optional.of(2), Optional.of(1), Optional.of(0));
     }
 

@@ -17,7 +17,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.listening.questions.KeywordMatcher;
 import onsite.listening.questions.KeywordMatcher.Match;
-import onsite.listening.questions.StatementQuotes;
+import onsite.listening.questions.StatementSentenceAnswers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,7 +73,7 @@ class TypedQuestionTest {
 
     private static Match meant(String slug, String typed) {
         Problem problem = CATALOG.problem(new Slug(slug)).orElseThrow();
-        return Clarifications.meant(TestModels.WORDS_ALONE, typed, Clarifications.of(problem));
+        return ClarifyingQuestions.meant(TestModels.WORDS_ALONE, typed, ClarifyingQuestions.of(problem));
     }
 
     private static double percent(Stream<Typed> typed, Predicate<Typed> which) {
@@ -126,11 +126,11 @@ class TypedQuestionTest {
     @Test
     void everySuggestionIsUnderstoodWordForWord() {
         for (Problem problem : CATALOG.problems().values()) {
-            var questions = Clarifications.of(problem);
+            var questions = ClarifyingQuestions.of(problem);
             var suggested = new TreeMap<>(questions);
-            suggested.keySet().removeIf(StatementQuotes::isQuote);
+            suggested.keySet().removeIf(StatementSentenceAnswers::isQuote);
             suggested.forEach((number, question) -> assertThat(
-                            Clarifications.meant(TestModels.WORDS_ALONE, question.question(), questions))
+                            ClarifyingQuestions.meant(TestModels.WORDS_ALONE, question.question(), questions))
                     .as(question.question())
                     .isEqualTo(new Match(true, List.of(number))));
         }

@@ -30,7 +30,7 @@ class LanguageModelClientTest {
     }
 
     private String reply(Duration patience) throws LanguageModelClient.Unavailable {
-        return new LanguageModelClient(new ModelServer(URI.create(server.address()), "tiny", KEY), patience)
+        return new LanguageModelClient(new LlmEndpoint(URI.create(server.address()), "tiny", KEY), patience)
                 .reply(List.of(new LanguageModelClient.Message("user", "Hello")), 50);
     }
 
@@ -83,13 +83,13 @@ class LanguageModelClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"http://localhost:1", "http://localhost:1/v1/", "http://localhost:1/v1/chat/completions"})
     void addressesAreReadAsPeopleCopyThem(String typed) {
-        assertThat(ModelServer.address(typed)).contains(URI.create("http://localhost:1/v1"));
+        assertThat(LlmEndpoint.address(typed)).contains(URI.create("http://localhost:1/v1"));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "localhost:1", "ftp://localhost", "http://a:b@localhost", "http://localhost?key=1", "a b"})
     void otherAddressesAreRefused(String typed) {
-        assertThat(ModelServer.address(typed)).isEmpty();
+        assertThat(LlmEndpoint.address(typed)).isEmpty();
     }
 }

@@ -18,10 +18,10 @@ import onsite.app.practice.ExerciseStage;
 import onsite.app.store.Draft.Origin;
 import onsite.app.store.Draft.Text;
 import onsite.app.store.DraftKey;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.app.submissions.EditorCode;
+import onsite.app.submissions.InitialEditorCode;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -74,15 +74,16 @@ class AttemptTest {
                 store.journal(), task.exercise(), task.design().stages().size(), since, now);
     }
 
-    private static EditorCode code(Task task, StagedAttempt attempt) {
-        return attempt.code(new ObjectDesignTask(), task.design(), task.stage().number(), Language.JAVA, true);
+    private static InitialEditorCode code(Task task, StagedAttempt attempt) {
+        return attempt.code(
+                new ObjectDesignEditorAdapter(), task.design(), task.stage().number(), Language.JAVA, true);
     }
 
     private void pass(Task task, Instant at) {
         SubmissionId id = SubmissionId.next(at, new Random(task.stage().number()));
         store.submissions()
                 .accept(
-                        Person.LOCAL,
+                        PersonId.LOCAL,
                         id,
                         new Submission(task.id(), Language.JAVA, task.stage().reference(), Optional.empty()),
                         new TestScope.All(),

@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.exercise.interview.Span;
+import onsite.exercise.interview.IntRange;
 import org.junit.jupiter.api.Test;
 
 class PayPagesTest {
     @Test
     void theHeadlineAboutPayFollowsThePlace() {
-        var table = new PayTable(
+        var table = new MarketPayTable(
                 2024,
                 List.of("Junior", "Senior", "Staff"),
                 List.of(
-                        new PayTable.Company("A", "", List.of(100, 300, 500)),
-                        new PayTable.Company("B", "", List.of(100, 200, 500))),
-                List.of(new PayTable.Place("Remote", new Span(75, 90))),
+                        new MarketPayTable.Company("A", "", List.of(100, 300, 500)),
+                        new MarketPayTable.Company("B", "", List.of(100, 200, 500))),
+                List.of(new MarketPayTable.Place("Remote", new IntRange(75, 90))),
                 List.of(),
                 List.of(),
                 List.of());
@@ -27,7 +27,7 @@ class PayPagesTest {
 
     @Test
     void everyFactAboutACompanyHasASourceWithAYear() {
-        PayTable table = PayTable.read(TestContent.ALL).orElseThrow();
+        MarketPayTable table = MarketPayTable.read(TestContent.ALL).orElseThrow();
 
         assertThat(Stream.concat(table.vesting().stream(), table.startups().stream()))
                 .isNotEmpty()

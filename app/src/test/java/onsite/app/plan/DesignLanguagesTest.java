@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.rounds.PastRounds;
+import onsite.app.rounds.MockRoundHistory;
 import onsite.app.store.Store;
-import onsite.app.store.StoredTarget;
-import onsite.catalog.snapshot.Content;
+import onsite.app.store.StoredInterviewTarget;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.SchedulerSettings;
 import onsite.coach.plan.Plan;
@@ -34,14 +34,14 @@ class DesignLanguagesTest {
 
     @Test
     void aPlanOnlyHasObjectDesignsInTheCandidatesLanguages(@TempDir Path folder) {
-        Content content = TestContent.all();
+        LoadedContent content = TestContent.all();
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
             var planning = new StudyPlanService(
                     content,
                     new PracticeHistory(
                             store.journal(),
-                            new PastRounds(store.journal().sessions()),
-                            Feature.exercises(Features.ALL, content, store.journal()),
+                            new MockRoundHistory(store.journal().sessions()),
+                            Feature.exercises(FeatureRegistry.ALL, content, store.journal()),
                             new ReviewScheduler(SchedulerSettings.DEFAULT),
                             ZoneOffset.UTC,
                             () -> Instant.parse("2100-01-01T00:00:00Z")),
@@ -57,7 +57,7 @@ class DesignLanguagesTest {
     }
 
     private static List<String> designs(StudyPlanService planning, Set<Language> languages) {
-        var target = new StoredTarget(
+        var target = new StoredInterviewTarget(
                 Optional.of(new Slug("amazon")),
                 Level.SENIOR,
                 MONDAY.plusWeeks(12),

@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseRegistry;
 import onsite.app.practice.PracticeHistory;
-import onsite.app.rounds.PastRounds;
+import onsite.app.rounds.MockRoundHistory;
 import onsite.app.store.Store;
-import onsite.app.store.StoredTarget;
-import onsite.catalog.snapshot.Content;
+import onsite.app.store.StoredInterviewTarget;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.SchedulerSettings;
 import onsite.coach.plan.Plan;
@@ -40,7 +40,7 @@ import onsite.exercise.interview.RoundType;
 
 /// A study plan for a candidate who starts on a Monday. Its days count from 0.
 record PlanCase(Company company, Level level, int days, Plan plan) {
-    private static final Content CONTENT = TestContent.all();
+    private static final LoadedContent CONTENT = TestContent.all();
     private static final LocalDate MONDAY = LocalDate.of(2026, 3, 2);
     static final Map<ExerciseId, Exercise> EXERCISES = new HashMap<>();
 
@@ -99,7 +99,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
     ///
     /// @param folder for an empty database
     static List<PlanCase> all(Path folder) {
-        List<StoredTarget> targets = new ArrayList<>();
+        List<StoredInterviewTarget> targets = new ArrayList<>();
         for (Slug company : CONTENT.interview().companies().keySet()) {
             for (Level level : Level.values()) {
                 for (int days : new int[] {9, 42, 84}) {
@@ -110,22 +110,22 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         return of(folder, targets);
     }
 
-    static List<PlanCase> of(Path folder, List<StoredTarget> targets) {
+    static List<PlanCase> of(Path folder, List<StoredInterviewTarget> targets) {
         List<PlanCase> cases = new ArrayList<>();
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
-            ExerciseRegistry exercises = Feature.exercises(Features.ALL, CONTENT, store.journal());
+            ExerciseRegistry exercises = Feature.exercises(FeatureRegistry.ALL, CONTENT, store.journal());
             exercises.all().forEach(exercise -> EXERCISES.put(exercise.id(), exercise));
             var planning = new StudyPlanService(
                     CONTENT,
                     new PracticeHistory(
                             store.journal(),
-                            new PastRounds(store.journal().sessions()),
+                            new MockRoundHistory(store.journal().sessions()),
                             exercises,
                             new ReviewScheduler(SchedulerSettings.DEFAULT),
                             ZoneOffset.UTC,
                             () -> Instant.parse("2100-01-01T00:00:00Z")),
                     Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
-            for (StoredTarget target : targets) {
+            for (StoredInterviewTarget target : targets) {
                 Company company =
                         planning.company(target.company().orElseThrow()).orElseThrow();
                 int days = (int) MONDAY.datesUntil(target.date()).count();
@@ -135,8 +135,8 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         return cases;
     }
 
-    static StoredTarget target(Slug company, Level level, int days, int minutes, Optional<String> list) {
-        return new StoredTarget(
+    static StoredInterviewTarget target(Slug company, Level level, int days, int minutes, Optional<String> list) {
+        return new StoredInterviewTarget(
                 Optional.of(company),
                 level,
                 MONDAY.plusDays(days),

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
-import onsite.app.practice.WellKnownList;
+import onsite.app.practice.CuratedProblemList;
 import onsite.coach.plan.DifficultyCounts;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.StudySession;
@@ -31,7 +31,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -466,7 +466,7 @@ class PlanRulesTest {
         assertThat(mocks).doesNotContainKey(each.size() - 1);
         each.company().rounds().stream()
                 .filter(round ->
-                        round.phase() == Phase.ONSITE && round.onlyFor().isEmpty())
+                        round.phase() == LoopPhase.ONSITE && round.onlyFor().isEmpty())
                 .forEach(round -> assertThat(mocks.values().stream().filter(round.type()::equals))
                         .as(round.type().label())
                         .hasSizeGreaterThanOrEqualTo(2));
@@ -562,8 +562,8 @@ class PlanRulesTest {
 
     @Test
     void aListComesBeforeOtherProblemsAndWhatIsLeftOutIsSaid(@TempDir Path folder) {
-        WellKnownList list = WellKnownList.named(
-                        WellKnownList.read(TestContent.all().root()), "NeetCode 150")
+        CuratedProblemList list = CuratedProblemList.named(
+                        CuratedProblemList.read(TestContent.all().root()), "NeetCode 150")
                 .orElseThrow();
         PlanCase enough = google(folder, 84, 180, Optional.of(list.id()));
         PlanCase brief = google(folder, 28, 120, Optional.of(list.id()));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.context.Feature;
 import onsite.app.practice.ExerciseSearch.Found;
@@ -15,7 +15,7 @@ import onsite.app.practice.ExerciseSearch.Match;
 import onsite.app.practice.ExerciseSearch.Query;
 import onsite.app.practice.ExerciseSearch.Rank;
 import onsite.app.store.Store;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,8 +34,8 @@ class ExerciseSearchTest {
     @BeforeAll
     static void readTheContent(@TempDir Path home) {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            Content content = TestContent.all();
-            all = Feature.exercises(Features.ALL, content, store.journal())
+            LoadedContent content = TestContent.all();
+            all = Feature.exercises(FeatureRegistry.ALL, content, store.journal())
                     .all()
                     .toList();
         }

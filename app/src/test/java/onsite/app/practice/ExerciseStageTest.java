@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
 import onsite.app.context.Feature;
-import onsite.app.rounds.PastRounds;
-import onsite.app.store.Person;
+import onsite.app.rounds.MockRoundHistory;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.SchedulerSettings;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Submissions for a stage count as practice of the whole exercise, and don't finish it.
 class ExerciseStageTest {
-    private static final Content ALL = TestContent.all();
+    private static final LoadedContent ALL = TestContent.all();
     private static final ExerciseId LOT = new ExerciseId(ExerciseRegistry.OBJECT, new Slug("parking-lot"));
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
 
@@ -52,8 +52,8 @@ class ExerciseStageTest {
         store = Store.open(directory.resolve("onsite.db"));
         history = new PracticeHistory(
                 store.journal(),
-                new PastRounds(store.journal().sessions()),
-                Feature.exercises(Features.ALL, ALL, store.journal()),
+                new MockRoundHistory(store.journal().sessions()),
+                Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
@@ -70,7 +70,7 @@ class ExerciseStageTest {
         var files = new TreeMap<>(Map.of("ParkingLot.java", "class ParkingLot {}"));
         store.submissions()
                 .accept(
-                        Person.LOCAL,
+                        PersonId.LOCAL,
                         id,
                         new Submission(exercise, Language.JAVA, files, Optional.empty()),
                         new TestScope.All(),
@@ -114,7 +114,7 @@ class ExerciseStageTest {
         submit(stage(3), Judgements.accepted(), 30);
         submit(LOT, Judgements.accepted(), 40);
 
-        LearnedExercise known = history.now().of(LOT).orElseThrow();
+        ExerciseReviewState known = history.now().of(LOT).orElseThrow();
 
         assertThat(history.now().exercises()).containsOnlyKeys(LOT);
         assertThat(known.rating()).isEqualTo(Rating.HARD);

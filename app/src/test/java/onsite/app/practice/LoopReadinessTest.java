@@ -15,25 +15,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.context.Feature;
+import onsite.app.mock.MedianStageDurations;
 import onsite.app.mock.MockSessionService;
-import onsite.app.mock.StageTimes;
-import onsite.app.progress.LoopReadiness;
+import onsite.app.progress.InterviewLoopReadiness;
+import onsite.app.rounds.MockRoundHistory;
 import onsite.app.rounds.MockRoundLinker;
-import onsite.app.rounds.PastRounds;
-import onsite.app.rounds.RoundItem;
+import onsite.app.rounds.RoundExerciseState;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.RoundScorer;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.MockEventLog;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
 import onsite.app.store.Store;
-import onsite.catalog.snapshot.Content;
-import onsite.coach.loop.Discipline;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.loop.InterviewLoop;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.SchedulerSettings;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LoopReadinessTest {
-    private static final Content ALL = TestContent.all();
+    private static final LoadedContent ALL = TestContent.all();
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
     private static final Clock CLOCK = Clock.fixed(NOON, ZoneOffset.UTC);
 
@@ -57,24 +57,29 @@ class LoopReadinessTest {
 
     private Store store;
     private PracticeHistory history;
-    private LoopReadiness readiness;
+    private InterviewLoopReadiness readiness;
     private MockSessionService sessions;
     private final List<SessionId> changedLoops = new ArrayList<>();
 
     @BeforeEach
     void open() {
         store = Store.open(directory.resolve("onsite.db"));
-        var rounds = new PastRounds(store.journal().sessions());
+        var rounds = new MockRoundHistory(store.journal().sessions());
         history = new PracticeHistory(
                 store.journal(),
                 rounds,
-                Feature.exercises(Features.ALL, ALL, store.journal()),
+                Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
         var scores = new RoundScorer(store.journal(), ALL.catalog(), ExerciseStage::ids, CLOCK);
-        readiness = new LoopReadiness(
-                store.journal().entries(EntryKind.TARGET), history, rounds, scores::vote, ALL.interview(), CLOCK);
+        readiness = new InterviewLoopReadiness(
+                store.journal().entries(JournalEntryKind.TARGET),
+                history,
+                rounds,
+                scores::vote,
+                ALL.interview(),
+                CLOCK);
         sessions = new MockSessionService(
                 store.journal(), scores, CLOCK, new Random(5), readiness::foreseen, changedLoops::add);
     }
@@ -84,14 +89,14 @@ class LoopReadinessTest {
         store.close();
     }
 
-    private RoundReadiness of(Discipline discipline) {
+    private RoundReadiness of(InterviewSkillArea discipline) {
         return readiness.rounds(history.now()).stream()
                 .filter(round -> round.discipline() == discipline)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private void happened(SessionId id, SessionLog.Kind kind, String body, Duration after) throws Exception {
+    private void happened(SessionId id, MockEventLog.Kind kind, String body, Duration after) throws Exception {
         JsonNode json = new ObjectMapper().readTree(body.replace('\'', '"'));
         store.journal().sessions().append(id, kind, json, NOON.plus(after));
     }
@@ -107,11 +112,11 @@ class LoopReadinessTest {
                 List.of(new RoundPlan.Item(type, ExerciseId.question(new Slug(question)), 45)),
                 OptionalDouble.empty());
         SessionId id = sessions.begin(plan);
-        happened(id, SessionLog.Kind.STAGE, "{'item':0,'stage':1}", Duration.ofMinutes(6));
-        happened(id, SessionLog.Kind.ENDED, "{}", Duration.ofMinutes(40));
+        happened(id, MockEventLog.Kind.STAGE, "{'item':0,'stage':1}", Duration.ofMinutes(6));
+        happened(id, MockEventLog.Kind.ENDED, "{}", Duration.ofMinutes(40));
         happened(
                 id,
-                SessionLog.Kind.GRADED,
+                MockEventLog.Kind.GRADED,
                 "{'by':'interviewer','grades':{'a':'%s','b':'%s'}}".formatted(grade, grade),
                 Duration.ofMinutes(41));
     }
@@ -121,34 +126,35 @@ class LoopReadinessTest {
         assertThat(readiness.loop()).isEqualTo(InterviewLoop.TYPICAL);
         assertThat(readiness.rounds(history.now()))
                 .extracting(RoundReadiness::discipline)
-                .containsExactlyInAnyOrder(Discipline.CODING, Discipline.DESIGN, Discipline.BEHAVIORAL);
-        assertThat(of(Discipline.DESIGN).raises()).hasSize(3);
+                .containsExactlyInAnyOrder(
+                        InterviewSkillArea.CODING, InterviewSkillArea.DESIGN, InterviewSkillArea.BEHAVIORAL);
+        assertThat(of(InterviewSkillArea.DESIGN).raises()).hasSize(3);
     }
 
     @Test
     void aQuestionThatWentWellRaisesItsKindOfRoundOnly() {
-        double design = of(Discipline.DESIGN).practice();
-        double behavioral = of(Discipline.BEHAVIORAL).practice();
+        double design = of(InterviewSkillArea.DESIGN).practice();
+        double behavioral = of(InterviewSkillArea.BEHAVIORAL).practice();
 
         var question = ExerciseId.of("question:url-shortener");
         store.journal().done().add(PracticeEntry.rated(question, Rating.EASY, Duration.ofMinutes(40), NOON));
 
-        assertThat(of(Discipline.DESIGN).practice()).isGreaterThan(design);
-        assertThat(of(Discipline.BEHAVIORAL).practice()).isEqualTo(behavioral);
+        assertThat(of(InterviewSkillArea.DESIGN).practice()).isGreaterThan(design);
+        assertThat(of(InterviewSkillArea.BEHAVIORAL).practice()).isEqualTo(behavioral);
     }
 
     @Test
     void mockRoundsPutPracticeRight() throws Exception {
-        RoundReadiness before = of(Discipline.DESIGN);
+        RoundReadiness before = of(InterviewSkillArea.DESIGN);
 
         mock(RoundType.DESIGN, "url-shortener", "strong-yes");
 
-        RoundReadiness after = of(Discipline.DESIGN);
+        RoundReadiness after = of(InterviewSkillArea.DESIGN);
         assertThat(after.reason()).contains("Your mock round went better than expected");
         assertThat(after.chance() - after.practice()).isGreaterThan(0.05);
         assertThat(before.chance()).isCloseTo(before.practice(), offset(1e-9));
         assertThat(after.low()).isGreaterThan(before.low());
-        assertThat(of(Discipline.CODING).reason()).contains("haven't done a mock round");
+        assertThat(of(InterviewSkillArea.CODING).reason()).contains("haven't done a mock round");
     }
 
     @Test
@@ -156,13 +162,13 @@ class LoopReadinessTest {
         SessionId id = SessionId.next(new Random(9));
         happened(
                 id,
-                SessionLog.Kind.ROUND,
+                MockEventLog.Kind.ROUND,
                 "{'number':1,'type':'design','name':'Design','minutes':45,'items':[]}",
                 Duration.ZERO);
-        happened(id, SessionLog.Kind.ENDED, "{}", Duration.ofMinutes(1));
-        happened(id, SessionLog.Kind.GRADED, "{'by':'interviewer','grades':{'a':'no'}}", Duration.ofMinutes(2));
+        happened(id, MockEventLog.Kind.ENDED, "{}", Duration.ofMinutes(1));
+        happened(id, MockEventLog.Kind.GRADED, "{'by':'interviewer','grades':{'a':'no'}}", Duration.ofMinutes(2));
 
-        assertThat(of(Discipline.DESIGN).reason()).contains("haven't done a mock round");
+        assertThat(of(InterviewSkillArea.DESIGN).reason()).contains("haven't done a mock round");
     }
 
     /// A round with one question. Only the candidate graded it, with a strong yes.
@@ -176,24 +182,24 @@ class LoopReadinessTest {
                 45,
                 List.of(new RoundPlan.Item(RoundType.DESIGN, question, 45)),
                 OptionalDouble.empty()));
-        happened(id, SessionLog.Kind.NOTES, "{'item':0,'text':'%s'}".formatted(notes), Duration.ZERO);
-        happened(id, SessionLog.Kind.ENDED, "{}", end);
-        happened(id, SessionLog.Kind.PREDICTED, "{'grades':{'a':'strong-yes'}}", end);
-        happened(id, SessionLog.Kind.GRADED, "{'by':'self','grades':{'a':'strong-yes'}}", end);
+        happened(id, MockEventLog.Kind.NOTES, "{'item':0,'text':'%s'}".formatted(notes), Duration.ZERO);
+        happened(id, MockEventLog.Kind.ENDED, "{}", end);
+        happened(id, MockEventLog.Kind.PREDICTED, "{'grades':{'a':'strong-yes'}}", end);
+        happened(id, MockEventLog.Kind.GRADED, "{'by':'self','grades':{'a':'strong-yes'}}", end);
     }
 
     @Test
     void roundsWithoutEvidenceChangeNothing() throws Exception {
-        RoundReadiness before = of(Discipline.DESIGN);
+        RoundReadiness before = of(InterviewSkillArea.DESIGN);
 
         selfRated("Everything I said.", Duration.ofSeconds(4));
         selfRated("", Duration.ofMinutes(45));
 
-        assertThat(of(Discipline.DESIGN)).isEqualTo(before);
+        assertThat(of(InterviewSkillArea.DESIGN)).isEqualTo(before);
 
         selfRated("Everything I said.", Duration.ofMinutes(45));
 
-        assertThat(of(Discipline.DESIGN).mocks()).isZero();
+        assertThat(of(InterviewSkillArea.DESIGN).mocks()).isZero();
     }
 
     @Test
@@ -201,12 +207,12 @@ class LoopReadinessTest {
         MockRoundLinker rooms = sessions.ownRooms();
         var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
         String round = rooms.enter("", design, "/design/news-feed/1").text();
-        assertThat(of(Discipline.DESIGN).mocks()).isZero();
+        assertThat(of(InterviewSkillArea.DESIGN).mocks()).isZero();
 
-        var result = new RoundItem.Result(16, Optional.of(Grade.YES), "It held.");
+        var result = new RoundExerciseState.Result(16, Optional.of(Grade.YES), "It held.");
         rooms.leave(round, "/design/news-feed/1", result);
 
-        assertThat(of(Discipline.DESIGN).mocks()).isOne();
+        assertThat(of(InterviewSkillArea.DESIGN).mocks()).isOne();
     }
 
     @Test
@@ -229,7 +235,7 @@ class LoopReadinessTest {
         sessions.ownRooms().enter(round, design, "/design/news-feed/1");
         changedLoops.clear();
 
-        var result = new RoundItem.Result(16, Optional.of(Grade.YES), "It held.");
+        var result = new RoundExerciseState.Result(16, Optional.of(Grade.YES), "It held.");
         sessions.ownRooms().leave(round, "/design/news-feed/1", result);
 
         assertThat(changedLoops).containsExactly(loop);
@@ -240,12 +246,12 @@ class LoopReadinessTest {
         ExerciseId question = ExerciseId.question(new Slug("url-shortener"));
         Instant yesterday = NOON.minus(Duration.ofDays(1));
         store.journal().done().add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
-        double before = of(Discipline.DESIGN).practice();
+        double before = of(InterviewSkillArea.DESIGN).practice();
 
         selfRated("Everything I said.", Duration.ofMinutes(45));
 
-        assertThat(history.now().of(question)).map(LearnedExercise::rating).contains(Rating.EASY);
-        assertThat(of(Discipline.DESIGN).practice()).isEqualTo(before);
+        assertThat(history.now().of(question)).map(ExerciseReviewState::rating).contains(Rating.EASY);
+        assertThat(of(InterviewSkillArea.DESIGN).practice()).isEqualTo(before);
     }
 
     @Test
@@ -253,22 +259,22 @@ class LoopReadinessTest {
         mock(RoundType.DESIGN, "url-shortener", "yes");
 
         assertThat(history.now().of(ExerciseId.question(new Slug("url-shortener"))))
-                .map(LearnedExercise::rating)
+                .map(ExerciseReviewState::rating)
                 .contains(Rating.GOOD);
-        assertThat(history.now().minutes()).containsEntry(Discipline.DESIGN, 40);
+        assertThat(history.now().minutes()).containsEntry(InterviewSkillArea.DESIGN, 40);
     }
 
     @Test
     void timeIsShownByStage() throws Exception {
         mock(RoundType.DESIGN, "url-shortener", "yes");
 
-        List<StageTimes.OfRound> times = StageTimes.of(
-                new PastRounds(store.journal().sessions()).all(),
+        List<MedianStageDurations.OfRound> times = MedianStageDurations.of(
+                new MockRoundHistory(store.journal().sessions()).all(),
                 ALL.interview().frames());
 
         assertThat(times).hasSize(1);
         assertThat(times.getFirst().stages())
-                .extracting(StageTimes.OfStage::median)
+                .extracting(MedianStageDurations.OfStage::median)
                 .startsWith(Duration.ofMinutes(6), Duration.ofMinutes(34), Duration.ZERO);
     }
 }

@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
 import onsite.app.context.Feature;
-import onsite.app.rounds.PastRounds;
-import onsite.app.store.EntryKind;
+import onsite.app.rounds.MockRoundHistory;
+import onsite.app.store.CustomExercise;
 import onsite.app.store.HintLog;
-import onsite.app.store.OwnExercise;
-import onsite.app.store.Person;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.PersonId;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.PracticeEntryLog;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.catalog.snapshot.Content;
-import onsite.coach.loop.Discipline;
+import onsite.catalog.snapshot.LoadedContent;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.ReviewState;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PracticeHistoryTest {
-    private static final Content ALL = TestContent.all();
+    private static final LoadedContent ALL = TestContent.all();
     private static final ReviewScheduler SCHEDULER = new ReviewScheduler(SchedulerSettings.DEFAULT);
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
     private static final Slug CARD = ALL.decks().cards().getFirst().id();
@@ -72,8 +72,8 @@ class PracticeHistoryTest {
     private PracticeHistory fresh() {
         return new PracticeHistory(
                 store.journal(),
-                new PastRounds(store.journal().sessions()),
-                Feature.exercises(Features.ALL, ALL, store.journal()),
+                new MockRoundHistory(store.journal().sessions()),
+                Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 SCHEDULER,
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
@@ -87,7 +87,7 @@ class PracticeHistoryTest {
         SubmissionId id = SubmissionId.next(at, random);
         store.submissions()
                 .accept(
-                        Person.LOCAL,
+                        PersonId.LOCAL,
                         id,
                         Submission.of(TWO_SUM, Language.JAVA, "class Solution {}"),
                         new TestScope.All(),
@@ -96,7 +96,7 @@ class PracticeHistoryTest {
         return id;
     }
 
-    private LearnedExercise solved() {
+    private ExerciseReviewState solved() {
         return history.now().of(ExerciseId.problem(TWO_SUM)).orElseThrow();
     }
 
@@ -115,7 +115,7 @@ class PracticeHistoryTest {
         assertThat(history.now().all(ExerciseId.CARD)).hasSize(1);
         review(Rating.HARD, later);
 
-        LearnedExercise card = history.now().of(ExerciseId.card(CARD)).orElseThrow();
+        ExerciseReviewState card = history.now().of(ExerciseId.card(CARD)).orElseThrow();
 
         assertThat(card.memory())
                 .isEqualTo(expected(SCHEDULER, List.of(Rating.GOOD, Rating.HARD), List.of(NOON, later)));
@@ -146,7 +146,7 @@ class PracticeHistoryTest {
         review(Rating.EASY, earlier);
 
         assertThat(history.now().of(ExerciseId.card(CARD)))
-                .map(LearnedExercise::memory)
+                .map(ExerciseReviewState::memory)
                 .contains(expected(SCHEDULER, List.of(Rating.EASY, Rating.GOOD), List.of(earlier, NOON)));
     }
 
@@ -157,7 +157,7 @@ class PracticeHistoryTest {
         assertThat(history.now().unsolved()).isEqualTo(Map.of(ExerciseId.problem(TWO_SUM), 1));
         submitted(Judgements.accepted(), NOON.plusSeconds(600));
 
-        LearnedExercise solved = solved();
+        ExerciseReviewState solved = solved();
 
         assertThat(solved.rating()).isEqualTo(Rating.HARD);
         assertThat(solved.last().reason()).contains("1 hint");
@@ -210,7 +210,7 @@ class PracticeHistoryTest {
         SubmissionId waiting = SubmissionId.next(NOON, random);
         store.submissions()
                 .accept(
-                        Person.LOCAL,
+                        PersonId.LOCAL,
                         waiting,
                         Submission.of(TWO_SUM, Language.JAVA, "class Solution {}"),
                         new TestScope.All(),
@@ -234,12 +234,12 @@ class PracticeHistoryTest {
         review(Rating.AGAIN, NOON.plus(Duration.ofDays(13)));
         review(Rating.GOOD, NOON.plus(Duration.ofDays(16)));
 
-        List<RecallBucket> recall = history.now().recall();
+        List<RecallByInterval> recall = history.now().recall();
 
         assertThat(recall)
-                .extracting(RecallBucket::daysLeast, RecallBucket::daysMost, RecallBucket::reviews)
+                .extracting(RecallByInterval::daysLeast, RecallByInterval::daysMost, RecallByInterval::reviews)
                 .containsExactly(tuple(2, 3, 2), tuple(8, 14, 1));
-        assertThat(recall).extracting(RecallBucket::recalled).containsExactly(2, 0);
+        assertThat(recall).extracting(RecallByInterval::recalled).containsExactly(2, 0);
         assertThat(recall.getFirst().foreseen()).isBetween(1.0, 2.0);
         assertThat(fresh().now().recall()).isEqualTo(recall);
     }
@@ -248,28 +248,29 @@ class PracticeHistoryTest {
     void exercisesThatNothingJudgesAreRememberedAndCounted() {
         var question = ExerciseId.of("question:url-shortener");
         PracticeEntryLog done = store.journal().done();
-        var maze = new OwnExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 30, NOON);
+        var maze = new CustomExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 30, NOON);
         Instant later = NOON.plus(Duration.ofDays(4));
-        store.journal().entries(EntryKind.OWN_EXERCISE).put("maze", maze, NOON);
+        store.journal().entries(JournalEntryKind.OWN_EXERCISE).put("maze", maze, NOON);
         done.add(PracticeEntry.rated(question, Rating.HARD, Duration.ofMinutes(40), NOON));
         done.add(PracticeEntry.rated(question, Rating.GOOD, Duration.ofMinutes(35), later));
         done.add(PracticeEntry.rated(ExerciseId.own("maze"), Rating.EASY, Duration.ofMinutes(25), NOON));
 
         PracticeState remembered = history.now();
 
-        LearnedExercise known = remembered.of(question).orElseThrow();
+        ExerciseReviewState known = remembered.of(question).orElseThrow();
         assertThat(known.memory())
                 .isEqualTo(expected(SCHEDULER.withoutSteps(), List.of(Rating.HARD, Rating.GOOD), List.of(NOON, later)));
         assertThat(known.times()).isEqualTo(2);
         assertThat(remembered.on(LocalDate.of(2026, 11, 24)).minutesInAll()).isEqualTo(65);
-        assertThat(remembered.minutes()).isEqualTo(Map.of(Discipline.DESIGN, 75, Discipline.CODING, 25));
+        assertThat(remembered.minutes())
+                .isEqualTo(Map.of(InterviewSkillArea.DESIGN, 75, InterviewSkillArea.CODING, 25));
         var ahead = history.history(LocalDate.of(2026, 11, 24), later);
         assertThat(ahead.past()).containsKeys(question, ExerciseId.own("maze"));
         assertThat(ahead.mastery()).containsKeys("graphs", "infrastructure");
 
         done.takeBack(done.lastRated(question).orElseThrow(), later);
         assertThat(history.now().of(question).orElseThrow())
-                .extracting(LearnedExercise::times, LearnedExercise::rating)
+                .extracting(ExerciseReviewState::times, ExerciseReviewState::rating)
                 .containsExactly(1, Rating.HARD);
     }
 
@@ -280,7 +281,7 @@ class PracticeHistoryTest {
 
         var ahead = history.history(LocalDate.of(2026, 11, 24), NOON);
 
-        assertThat(history.now().minutes()).isEqualTo(Map.of(Discipline.CODING, 10));
+        assertThat(history.now().minutes()).isEqualTo(Map.of(InterviewSkillArea.CODING, 10));
         assertThat(ahead.minutesDone()).isEqualTo(Map.of(LocalDate.of(2026, 11, 24), 11));
     }
 
@@ -295,16 +296,16 @@ class PracticeHistoryTest {
 
     @Test
     void theQueueHasWhatIsDueAndAFewNewOnes() {
-        CardQueue first = CardQueue.of(history.now(), ALL.decks(), history.exercises(), NOON, ZoneOffset.UTC);
+        DueCardQueue first = DueCardQueue.of(history.now(), ALL.decks(), history.exercises(), NOON, ZoneOffset.UTC);
         assertThat(first.due()).isEmpty();
-        assertThat(first.fresh()).hasSize(CardQueue.NEW_A_DAY);
+        assertThat(first.fresh()).hasSize(DueCardQueue.NEW_A_DAY);
 
         review(Rating.AGAIN, NOON);
-        CardQueue soon =
-                CardQueue.of(history.now(), ALL.decks(), history.exercises(), NOON.plusSeconds(90), ZoneOffset.UTC);
+        DueCardQueue soon =
+                DueCardQueue.of(history.now(), ALL.decks(), history.exercises(), NOON.plusSeconds(90), ZoneOffset.UTC);
 
         assertThat(soon.next()).map(card -> card.id()).contains(CARD);
-        assertThat(soon.fresh()).hasSize(CardQueue.NEW_A_DAY - 1);
+        assertThat(soon.fresh()).hasSize(DueCardQueue.NEW_A_DAY - 1);
         assertThat(soon.done()).isEqualTo(1);
     }
 
@@ -314,7 +315,7 @@ class PracticeHistoryTest {
         store.journal().done().add(PracticeEntry.rated(ExerciseId.card(gone), Rating.GOOD, Duration.ofMillis(0), NOON));
 
         assertThat(history.now().isDone(ExerciseId.card(gone))).isTrue();
-        assertThat(CardQueue.of(
+        assertThat(DueCardQueue.of(
                                 history.now(),
                                 ALL.decks(),
                                 history.exercises(),

@@ -11,28 +11,28 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.TreeSet;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
 import onsite.app.context.Feature;
-import onsite.app.rounds.PastRounds;
+import onsite.app.rounds.MockRoundHistory;
 import onsite.app.rounds.RoundPlan;
+import onsite.app.store.CustomExercise;
 import onsite.app.store.Draft;
 import onsite.app.store.DraftKey;
-import onsite.app.store.EntryKind;
-import onsite.app.store.EntryKind.Text;
 import onsite.app.store.HintLog;
-import onsite.app.store.OwnExercise;
-import onsite.app.store.Person;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.JournalEntryKind.Text;
+import onsite.app.store.MockEventLog;
+import onsite.app.store.PersonId;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.PracticeEntryLog;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
 import onsite.app.store.Store;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.store.SubmissionId;
 import onsite.career.application.Application;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.SchedulerSettings;
@@ -47,7 +47,7 @@ import onsite.exercise.interview.RoundType;
 
 /// A candidate who does anything that Onsite stores, in random order.
 final class RandomPractice {
-    private static final Content ALL = TestContent.all();
+    private static final LoadedContent ALL = TestContent.all();
     private static final List<Slug> SLUGS = List.of(new Slug("two-sum"), new Slug("subsets"));
 
     private final Store store;
@@ -66,8 +66,8 @@ final class RandomPractice {
     static PracticeHistory history(Store store) {
         return new PracticeHistory(
                 store.journal(),
-                new PastRounds(store.journal().sessions()),
-                Feature.exercises(Features.ALL, ALL, store.journal()),
+                new MockRoundHistory(store.journal().sessions()),
+                Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneOffset.UTC,
                 () -> Instant.parse("2100-01-01T00:00:00Z"));
@@ -123,7 +123,7 @@ final class RandomPractice {
         submissions.add(id);
         store.submissions()
                 .accept(
-                        Person.LOCAL,
+                        PersonId.LOCAL,
                         id,
                         Submission.of(slug, Language.JAVA, "class Solution {}"),
                         random.nextInt(4) == 0 ? new TestScope.Samples() : new TestScope.All(),
@@ -136,7 +136,7 @@ final class RandomPractice {
         var body = JsonNodeFactory.instance.objectNode();
         if (!rounds.isEmpty() && random.nextBoolean()) {
             body.put("by", "self").putObject("grades").put("a", "yes");
-            store.journal().sessions().append(any(rounds), SessionLog.Kind.GRADED, body, now);
+            store.journal().sessions().append(any(rounds), MockEventLog.Kind.GRADED, body, now);
             return;
         }
         SessionId id = SessionId.next(random);
@@ -149,28 +149,28 @@ final class RandomPractice {
                 45,
                 List.of(new RoundPlan.Item(RoundType.DESIGN, ExerciseId.question(question), 45)),
                 OptionalDouble.empty());
-        store.journal().sessions().append(id, SessionLog.Kind.ROUND, plan.json(), now);
-        store.journal().sessions().append(id, SessionLog.Kind.ENDED, body, now.plusSeconds(1_800));
+        store.journal().sessions().append(id, MockEventLog.Kind.ROUND, plan.json(), now);
+        store.journal().sessions().append(id, MockEventLog.Kind.ENDED, body, now.plusSeconds(1_800));
     }
 
     private void note() {
         SubmissionId id = SubmissionId.next(now, random);
         String name = "x" + random.nextInt(5);
         switch (random.nextInt(7)) {
-            case 0 -> store.journal().entries(EntryKind.TARGET).put(target(1 + random.nextInt(600)), now);
+            case 0 -> store.journal().entries(JournalEntryKind.TARGET).put(target(1 + random.nextInt(600)), now);
             case 1 ->
                 store.journal()
-                        .entries(EntryKind.OWN_EXERCISE)
-                        .put(name, new OwnExercise(name, name, "", "", Difficulty.EASY, 25, now), now);
-            case 2 -> store.journal().entries(EntryKind.OWN_EXERCISE).remove(name, now);
-            case 3 -> store.journal().entries(EntryKind.WIN).put(id.text(), new Text(name), now);
+                        .entries(JournalEntryKind.OWN_EXERCISE)
+                        .put(name, new CustomExercise(name, name, "", "", Difficulty.EASY, 25, now), now);
+            case 2 -> store.journal().entries(JournalEntryKind.OWN_EXERCISE).remove(name, now);
+            case 3 -> store.journal().entries(JournalEntryKind.WIN).put(id.text(), new Text(name), now);
             case 4 -> store.journal().applications().add(id, Application.to(name, ""), Optional.empty(), now);
             default -> type(name);
         }
     }
 
-    private StoredTarget target(int minutes) {
-        return new StoredTarget(
+    private StoredInterviewTarget target(int minutes) {
+        return new StoredInterviewTarget(
                 Optional.empty(),
                 Level.SENIOR,
                 LocalDate.of(2027, 5, 25),

@@ -34,7 +34,7 @@ class RandomProblemTest {
                         query,
                         CATALOG,
                         COMPANIES,
-                        WellKnownList.read(TestContent.ALL),
+                        CuratedProblemList.read(TestContent.ALL),
                         new ExerciseRegistry(List.of(CodingProblemsFeature.shelf(CATALOG))),
                         new ExerciseSearch(),
                         standings)

@@ -10,16 +10,16 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
-import onsite.app.Features;
+import onsite.app.FeatureRegistry;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
 import onsite.app.context.Feature;
-import onsite.app.rounds.PastRounds;
-import onsite.app.store.Person;
+import onsite.app.rounds.MockRoundHistory;
+import onsite.app.store.PersonId;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.ReviewScheduler;
 import onsite.coach.memory.SchedulerSettings;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StudyDaysTest {
-    private static final Content ALL = TestContent.all();
+    private static final LoadedContent ALL = TestContent.all();
     private static final ExerciseId CARD =
             ExerciseId.card(ALL.decks().cards().getFirst().id());
 
@@ -62,8 +62,8 @@ class StudyDaysTest {
     private PracticeHistory in(String zone) {
         return new PracticeHistory(
                 store.journal(),
-                new PastRounds(store.journal().sessions()),
-                Feature.exercises(Features.ALL, ALL, store.journal()),
+                new MockRoundHistory(store.journal().sessions()),
+                Feature.exercises(FeatureRegistry.ALL, ALL, store.journal()),
                 new ReviewScheduler(SchedulerSettings.DEFAULT),
                 ZoneId.of(zone),
                 () -> now);
@@ -73,7 +73,7 @@ class StudyDaysTest {
         now = LocalDateTime.parse(time).atZone(history.zone()).toInstant();
     }
 
-    private LearnedExercise review(String time, Rating... ratings) {
+    private ExerciseReviewState review(String time, Rating... ratings) {
         setClock(time);
         for (Rating rating : ratings) {
             now = now.plusSeconds(1);
@@ -84,7 +84,7 @@ class StudyDaysTest {
 
     private boolean isDue(String time) {
         setClock(time);
-        return !CardQueue.of(history.now(), ALL.decks(), history.exercises(), now, history.zone())
+        return !DueCardQueue.of(history.now(), ALL.decks(), history.exercises(), now, history.zone())
                 .due()
                 .isEmpty();
     }
@@ -92,7 +92,7 @@ class StudyDaysTest {
     @ParameterizedTest
     @CsvSource({"2026-11-10T03:59, due in 1 day", "2026-11-10T04:00, due now"})
     void listsAgreeWithTheQueue(String time, String words) {
-        LearnedExercise card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
+        ExerciseReviewState card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
         setClock(time);
 
         assertThat(SelfRating.state(card, now, history.zone())).endsWith(words);
@@ -108,7 +108,7 @@ class StudyDaysTest {
         "2026-10-24T04:30, 2026-10-25"
     })
     void oneDayEndsAtFourInTheMorning(String reviewed, String due) {
-        LearnedExercise card = review(reviewed, Rating.AGAIN, Rating.GOOD, Rating.GOOD);
+        ExerciseReviewState card = review(reviewed, Rating.AGAIN, Rating.GOOD, Rating.GOOD);
 
         assertThat(card.memory().interval()).hasDays(1);
         assertThat(isDue(due + "T03:59")).isFalse();
@@ -124,7 +124,7 @@ class StudyDaysTest {
         review("2027-11-09T12:01", Rating.AGAIN);
         assertThat(isDue("2026-11-09T12:02")).isTrue();
 
-        LearnedExercise card = review("2026-11-09T12:03", Rating.EASY);
+        ExerciseReviewState card = review("2026-11-09T12:03", Rating.EASY);
         assertThat(card.times()).isEqualTo(seenBefore ? 3 : 2);
         assertThat(store.journal().done().lastCard(now)).contains(card.last());
         assertThat(isDue("2026-11-09T18:00")).isFalse();
@@ -133,7 +133,7 @@ class StudyDaysTest {
 
     @Test
     void aClockThatWasBehindLeavesNoTrace() {
-        LearnedExercise card = review("2026-11-09T12:00", Rating.EASY);
+        ExerciseReviewState card = review("2026-11-09T12:00", Rating.EASY);
         assertThat(isDue("2020-01-01T12:00")).isTrue();
 
         assertThat(isDue("2026-11-09T13:00")).isFalse();
@@ -162,7 +162,7 @@ class StudyDaysTest {
             SubmissionId id = SubmissionId.next(now, new Random(1));
             store.submissions()
                     .acceptHere(
-                            Person.LOCAL,
+                            PersonId.LOCAL,
                             id,
                             Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}"),
                             new TestScope.All(),

@@ -27,37 +27,38 @@ class ReportTest {
     private static final Submission CODE = Submission.of(new Slug("two-sum"), Language.PYTHON, "total = 0");
     private static final Judgement JUDGEMENT = Judgement.error(CODE, "", "");
 
-    private record Sketch(String template) implements Block.Figure {
+    private record Sketch(String template) implements ReportBlock.Figure {
         @Override
         public void print(TerminalWriter out) {
             out.paragraph("a sketch");
         }
     }
 
-    private static final List<Block> BLOCKS = List.of(
-            new Block.Paragraph("a <paragraph>" + ESCAPE),
-            new Block.Note("note", "a note" + ESCAPE),
-            new Block.Output("some output" + ESCAPE),
-            new Block.Items("A list", List.of("an item" + ESCAPE)),
-            new Block.Table(
+    private static final List<ReportBlock> BLOCKS = List.of(
+            new ReportBlock.Paragraph("a <paragraph>" + ESCAPE),
+            new ReportBlock.Note("note", "a note" + ESCAPE),
+            new ReportBlock.Output("some output" + ESCAPE),
+            new ReportBlock.Items("A list", List.of("an item" + ESCAPE)),
+            new ReportBlock.Table(
                     "A table",
                     List.of("Cost", "Yours", "Ours", "Theirs"),
                     List.of(List.of("Messages", "11" + ESCAPE, "22", "33")),
                     "small print"),
-            new Block.Remarks("A review", List.of(new Block.Remark("solution.py", 1, "Naming", "Total of what?"))),
-            new Block.Diff("solution.py", "changed today", CodeDiff.between("old line", "new line"), true),
+            new ReportBlock.Remarks(
+                    "A review", List.of(new ReportBlock.Remark("solution.py", 1, "Naming", "Total of what?"))),
+            new ReportBlock.Diff("solution.py", "changed today", CodeDiff.between("old line", "new line"), true),
             new Sketch("a sketch"));
 
-    private static Report report(List<Block> blocks) {
+    private static Report report(List<ReportBlock> blocks) {
         return Report.of(JUDGEMENT, VerdictBadge.of(JUDGEMENT), "", blocks);
     }
 
     @Test
     void bothRenderersShowEveryKindOfBlockInOrderAndWithoutControlCharacters() {
-        assertThat(BLOCKS).hasSameSizeAs(Block.class.getPermittedSubclasses());
+        assertThat(BLOCKS).hasSameSizeAs(ReportBlock.class.getPermittedSubclasses());
         var graded = new GradedSubmission(CODE, new TestScope.All(), JUDGEMENT, Optional.empty());
         String terminal = String.join("\n", TerminalReport.lines(report(BLOCKS), "", graded, TerminalColors.NONE));
-        Function<Block.Figure, Html> figures = figure -> new Html(figure.template());
+        Function<ReportBlock.Figure, Html> figures = figure -> new Html(figure.template());
         var page = new StringOutput();
         TemplateEngine.createPrecompiled(ContentType.Html)
                 .render("report/blocks.jte", Map.of("blocks", BLOCKS, "figures", figures), page);
@@ -74,7 +75,7 @@ class ReportTest {
 
     @Test
     void emptyBlocksAreLeftOut() {
-        assertThat(report(List.of(new Block.Paragraph(""), new Block.Items("A list", List.of())))
+        assertThat(report(List.of(new ReportBlock.Paragraph(""), new ReportBlock.Items("A list", List.of())))
                         .blocks())
                 .isEmpty();
     }

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
-import onsite.app.store.Person;
+import onsite.app.store.MockEventLog;
+import onsite.app.store.MockEventLog.Kind;
+import onsite.app.store.PersonId;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
-import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.ExerciseId;
@@ -61,7 +61,7 @@ class KataRoundTest {
     private Optional<Grade> vote(int accepted, int pause, Function<Submission, Judgement> judge) {
         try (Store store = Store.open(directory.resolve("onsite.db"))) {
             var random = new Random(1);
-            SessionLog log = store.journal().sessions();
+            MockEventLog log = store.journal().sessions();
             SessionId round = SessionId.next(random);
             var body = JsonNodeFactory.instance.objectNode();
             log.append(
@@ -75,7 +75,7 @@ class KataRoundTest {
                     KATA, Language.JAVA, new TreeMap<>(Map.of("Queue.java", "class Queue {}")), Optional.empty());
             for (Instant at : List.of(after(accepted), after(170))) {
                 SubmissionId id = SubmissionId.next(at, random);
-                store.submissions().accept(Person.LOCAL, id, code, new TestScope.All(), at);
+                store.submissions().accept(PersonId.LOCAL, id, code, new TestScope.All(), at);
                 store.submissions().judged(id, judge.apply(code), at);
             }
             log.append(round, Kind.ENDED, body, after(180));

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import onsite.app.store.MockEventLog.Event;
+import onsite.app.store.MockEventLog.Kind;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog.Event;
-import onsite.app.store.SessionLog.Kind;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
@@ -77,16 +77,17 @@ class MockEventCodecTest {
 
     @Test
     void aLoopIsWrittenAsItWasRead() throws Exception {
-        LoopState state = LoopState.of(List.of(stored(Kind.LOOP, LOOP))).orElseThrow();
+        InterviewLoopState state =
+                InterviewLoopState.of(List.of(stored(Kind.LOOP, LOOP))).orElseThrow();
 
-        assertThat(MockEventCodec.body(LoopPlan.of(state.loop(), state.company(), state.link())))
+        assertThat(MockEventCodec.body(InterviewLoopPlan.of(state.loop(), state.company(), state.link())))
                 .hasToString(json(LOOP));
     }
 
     @ParameterizedTest
     @CsvSource({"hard, tough", "two-sum, Two Sum", "45, 5", "link, x", "rounds, x"})
     void oneDamagedValueMakesALoopUnreadable(String right, String wrong) throws Exception {
-        assertThat(LoopState.of(List.of(stored(Kind.LOOP, LOOP.replace(right, wrong)))))
+        assertThat(InterviewLoopState.of(List.of(stored(Kind.LOOP, LOOP.replace(right, wrong)))))
                 .isEmpty();
     }
 

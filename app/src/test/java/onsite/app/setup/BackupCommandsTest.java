@@ -15,8 +15,8 @@ import java.util.Optional;
 import onsite.app.Ran;
 import onsite.app.TestContent;
 import onsite.app.store.DataFolder;
-import onsite.app.store.EntryKind;
 import onsite.app.store.JournalEntries;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,13 +45,13 @@ class BackupCommandsTest {
     private Store open(String... wins) {
         Store store = Store.open(DataFolder.open(Map.of(), folder).database());
         for (String id : wins) {
-            store.journal().entries(EntryKind.WIN).put(id, new EntryKind.Text("won " + id), NOON);
+            store.journal().entries(JournalEntryKind.WIN).put(id, new JournalEntryKind.Text("won " + id), NOON);
         }
         return store;
     }
 
     private static List<String> wins(Store store) {
-        return store.journal().entries(EntryKind.WIN).current().stream()
+        return store.journal().entries(JournalEntryKind.WIN).current().stream()
                 .map(entry -> entry.body().text())
                 .toList();
     }
@@ -60,10 +60,10 @@ class BackupCommandsTest {
     void aRestoreBesideAnOpenStoreBringsBackWhatWasDeletedAndKeepsLaterWork() {
         try (Store store = open("a", "b")) {
             assertThat(run("backup").out()).startsWith("Wrote");
-            JournalEntries<EntryKind.Text> wins = store.journal().entries(EntryKind.WIN);
+            JournalEntries<JournalEntryKind.Text> wins = store.journal().entries(JournalEntryKind.WIN);
             wins.remove("a", NOON);
-            wins.put("b", new EntryKind.Text("edited"), NOON);
-            wins.put("c", new EntryKind.Text("new"), NOON);
+            wins.put("b", new JournalEntryKind.Text("edited"), NOON);
+            wins.put("c", new JournalEntryKind.Text("new"), NOON);
             assertThat(wins(store)).containsExactly("edited", "new");
 
             assertThat(run("restore").out()).startsWith("Restored 1 item that you had deleted");

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import onsite.app.Ran;
-import onsite.app.store.EntryKind;
+import onsite.app.store.JournalEntryKind;
 import onsite.app.store.Store;
 import onsite.career.story.Story;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class ImportCommandTest {
         Path old = Files.createDirectory(directory.resolve("old"));
         try (Store store = Store.open(old.resolve("onsite.db"))) {
             store.journal()
-                    .entries(EntryKind.STORY)
+                    .entries(JournalEntryKind.STORY)
                     .put("prices", new Story("Prices", Map.of(), "", new TreeSet<>()), Instant.EPOCH);
         }
         String file = directory.resolve("stories.json").toString();

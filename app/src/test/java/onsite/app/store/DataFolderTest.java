@@ -29,7 +29,7 @@ class DataFolderTest {
 
         DataFolder home = DataFolder.open(Map.of("ONSITE_HOME", folder.toString()), parent);
         try (Store store = Store.open(home.database())) {
-            store.journal().entries(EntryKind.WIN).put("a", new EntryKind.Text("private"), Instant.EPOCH);
+            store.journal().entries(JournalEntryKind.WIN).put("a", new JournalEntryKind.Text("private"), Instant.EPOCH);
             Map<String, String> seen = new TreeMap<>();
             try (var files = Files.list(folder)) {
                 for (Path file : files.toList()) {

@@ -53,11 +53,11 @@ class DatabaseFileMonitorTest {
     }
 
     private static void win(Store store, String id) {
-        store.journal().entries(EntryKind.WIN).put(id, new EntryKind.Text(id), FullJournal.NOON);
+        store.journal().entries(JournalEntryKind.WIN).put(id, new JournalEntryKind.Text(id), FullJournal.NOON);
     }
 
     private static List<String> wins(Store store) {
-        return store.journal().entries(EntryKind.WIN).current().stream()
+        return store.journal().entries(JournalEntryKind.WIN).current().stream()
                 .map(JournalEntry::id)
                 .toList();
     }

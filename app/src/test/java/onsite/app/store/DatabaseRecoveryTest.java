@@ -60,9 +60,11 @@ class DatabaseRecoveryTest {
             var slug = new Slug("problem-" + i);
             Instant at = FullJournal.NOON.plusSeconds(i);
             store.submissions()
-                    .accept(Person.LOCAL, id, Submission.of(slug, Language.JAVA, code), new TestScope.All(), at);
+                    .accept(PersonId.LOCAL, id, Submission.of(slug, Language.JAVA, code), new TestScope.All(), at);
             store.submissions().judged(id, Judgements.wrong(), at);
-            store.journal().entries(EntryKind.WIN).put(id.text(), new EntryKind.Text("w".repeat(9 * i)), at);
+            store.journal()
+                    .entries(JournalEntryKind.WIN)
+                    .put(id.text(), new JournalEntryKind.Text("w".repeat(9 * i)), at);
             store.journal()
                     .drafts()
                     .save(
@@ -88,7 +90,7 @@ class DatabaseRecoveryTest {
     private Salvaged salvage(byte[] bytes) throws IOException {
         Path here = Files.createTempDirectory(folder, "case");
         Path damaged = Files.write(here.resolve("damaged.db"), bytes);
-        DataLossReport losses = RowSalvager.copy(damaged, here.resolve("new.db"));
+        DataLossReport losses = CorruptDatabaseSalvager.copy(damaged, here.resolve("new.db"));
         assertThat(Arrays.equals(Files.readAllBytes(damaged), bytes)).isTrue();
         assertThat(Sqlite.isIntact(here.resolve("new.db"))).isTrue();
         return new Salvaged(losses, rows(here.resolve("new.db")));
@@ -152,7 +154,7 @@ class DatabaseRecoveryTest {
             }
             Path file = Files.write(folder.resolve(seed + ".db"), bytes);
 
-            try (ReadableStore readable = ReadableStore.ofBackup(file)) {
+            try (ReadOnlyStoreOpener readable = ReadOnlyStoreOpener.ofBackup(file)) {
                 Store store = readable.store();
                 var out = new ByteArrayOutputStream();
                 new ExportArchive(store, store.journal(), _ -> Optional.empty()).write(out, NOW.toInstant());
@@ -178,7 +180,7 @@ class DatabaseRecoveryTest {
         Path copy = folder.resolve("onsite.db");
         try (Store store = Store.open(live)) {
             for (String id : List.of("first", "second")) {
-                store.journal().entries(EntryKind.WIN).put(id, new EntryKind.Text(id), FullJournal.NOON);
+                store.journal().entries(JournalEntryKind.WIN).put(id, new JournalEntryKind.Text(id), FullJournal.NOON);
             }
             byte[] wal = Files.readAllBytes(Sqlite.wal(live));
             wal[wal.length - 100] ^= 1;
@@ -192,7 +194,7 @@ class DatabaseRecoveryTest {
 
         assertThat(recovery.damaged()).hasBinaryContent(bytes);
         try (Store store = Store.open(copy)) {
-            assertThat(store.journal().entries(EntryKind.WIN).current())
+            assertThat(store.journal().entries(JournalEntryKind.WIN).current())
                     .extracting(JournalEntry::id)
                     .hasSize(41)
                     .contains("first")

@@ -26,9 +26,9 @@ import java.util.function.Predicate;
 import onsite.app.rounds.SessionEventValidator;
 import onsite.app.setup.ImportReport;
 import onsite.career.application.Application;
+import onsite.career.application.ApplicationOutcome;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.EmailType;
-import onsite.career.application.Outcome;
-import onsite.career.application.Stage;
 import onsite.career.application.TrackedApplication;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +74,7 @@ class EditedExportTest {
 
     private String title() {
         return store.journal()
-                .entries(EntryKind.STORY)
+                .entries(JournalEntryKind.STORY)
                 .find("a")
                 .orElseThrow()
                 .body()
@@ -99,9 +99,9 @@ class EditedExportTest {
     @Test
     void aStoryThatChangedOnBothComputersIsNamed() throws Exception {
         Journal laptop = store.journal(store.person("laptop", LATER));
-        laptop.entries(EntryKind.STORY).put("a", FullJournal.story("Deadlock"), FullJournal.NOON);
-        laptop.entries(EntryKind.STORY).put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
-        store.journal().entries(EntryKind.STORY).put("a", FullJournal.story("At home"), LATER);
+        laptop.entries(JournalEntryKind.STORY).put("a", FullJournal.story("Deadlock"), FullJournal.NOON);
+        laptop.entries(JournalEntryKind.STORY).put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
+        store.journal().entries(JournalEntryKind.STORY).put("a", FullJournal.story("At home"), LATER);
 
         assertThat(read(export(laptop), _ -> false).differences())
                 .extracting(ImportConflict::name)
@@ -110,7 +110,7 @@ class EditedExportTest {
         read(export(laptop), _ -> true);
         assertThat(title()).isEqualTo("On the train");
 
-        laptop.entries(EntryKind.STORY).put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
+        laptop.entries(JournalEntryKind.STORY).put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
         assertThat(read(export(laptop), _ -> false).overtaken())
                 .flatMap(ImportConflict::fields)
                 .containsExactly(new ImportConflict.Field("title", "On the train", "Next day"));
@@ -121,8 +121,8 @@ class EditedExportTest {
         return new Application(
                 "Initech",
                 "",
-                Stage.APPLIED,
-                Outcome.OPEN,
+                ApplicationStage.APPLIED,
+                ApplicationOutcome.OPEN,
                 contact,
                 "",
                 "",
@@ -275,7 +275,7 @@ class EditedExportTest {
                 }
             }
             if (random.nextBoolean()) {
-                store.journal().entries(EntryKind.STORY).put("a", FullJournal.story("Mine " + seed), LATER);
+                store.journal().entries(JournalEntryKind.STORY).put("a", FullJournal.story("Mine " + seed), LATER);
             }
             String mine = title();
             boolean replace = random.nextBoolean();

@@ -20,13 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import onsite.app.coding.Judgements;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.SessionEventValidator;
-import onsite.app.store.EntryKind.Text;
 import onsite.app.store.HintLog.Help;
+import onsite.app.store.JournalEntryKind.Text;
 import onsite.career.application.Application;
-import onsite.career.application.Stage;
+import onsite.career.application.ApplicationStage;
 import onsite.coach.memory.Rating;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
@@ -80,10 +80,11 @@ class ExportArchiveTest {
             SubmissionId id = SubmissionId.next(NOON, random);
             TestScope scope = i % 2 == 0 ? new TestScope.All() : new TestScope.Custom(List.of("[[1],1]"));
             String source = "print('ü " + i + "')";
-            Optional<Growth> stated = i % 4 == 0 ? Optional.of(Growth.LINEARITHMIC) : Optional.empty();
+            Optional<ComplexityClass> stated =
+                    i % 4 == 0 ? Optional.of(ComplexityClass.LINEARITHMIC) : Optional.empty();
             Submission submission =
                     Submission.of(TWO_SUM, Language.PYTHON, source).withStatedTime(stated);
-            full.submissions().accept(Person.LOCAL, id, submission, scope, NOON);
+            full.submissions().accept(PersonId.LOCAL, id, submission, scope, NOON);
             if (i % 3 != 0) {
                 full.submissions().judged(id, Judgements.wrong(), NOON.plusSeconds(i));
             }
@@ -92,7 +93,7 @@ class ExportArchiveTest {
                 .drafts()
                 .save(
                         JAVA,
-                        new Draft.Text("class", Optional.of(Growth.CUBIC)),
+                        new Draft.Text("class", Optional.of(ComplexityClass.CUBIC)),
                         Draft.Origin.UNKNOWN,
                         0,
                         List.of(Draft.Text.of("first try")),
@@ -109,11 +110,11 @@ class ExportArchiveTest {
         var maze = ExerciseId.own("maze");
         journal.done().add(PracticeEntry.rated(maze, Rating.GOOD, Duration.ofMinutes(25), NOON));
         journal.done().takeBack(journal.done().lastRated(maze).orElseThrow(), NOON);
-        journal.entries(EntryKind.WIN).put(id.text(), new Text("I slept well"), NOON);
-        journal.entries(EntryKind.WIN).remove(id.text(), NOON.plusSeconds(2));
+        journal.entries(JournalEntryKind.WIN).put(id.text(), new Text("I slept well"), NOON);
+        journal.entries(JournalEntryKind.WIN).remove(id.text(), NOON.plusSeconds(2));
         Application application = Application.to("A & Co", "SRE");
         journal.applications().add(id, application, Optional.empty(), NOON);
-        journal.applications().add(id, application.at(Stage.SCREEN), Optional.empty(), NOON);
+        journal.applications().add(id, application.at(ApplicationStage.SCREEN), Optional.empty(), NOON);
         journal.applications().undo(id, NOON.plusMillis(1), NOON);
         journal.applications().date(id, NOON, LocalDate.of(2026, 11, 3), NOON);
     }
@@ -304,7 +305,7 @@ class ExportArchiveTest {
                 .sessions()
                 .append(
                         session,
-                        SessionLog.Kind.ROUND,
+                        MockEventLog.Kind.ROUND,
                         RoundPlan.single(TWO_SUM, 45).json(),
                         NOON);
         String export = exported(full);
@@ -342,7 +343,7 @@ class ExportArchiveTest {
 
     private void submitAndRate(SubmissionId id) {
         Submission submission = Submission.of(TWO_SUM, Language.GO, "late");
-        full.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
+        full.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), NOON);
         full.journal().done().correct(id, Rating.GOOD, NOON);
     }
 

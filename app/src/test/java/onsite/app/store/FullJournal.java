@@ -12,18 +12,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import onsite.app.coding.Judgements;
 import onsite.app.rounds.RoundPlan;
-import onsite.app.store.EntryKind.Fields;
-import onsite.app.store.EntryKind.Text;
 import onsite.app.store.HintLog.Help;
+import onsite.app.store.JournalEntryKind.Fields;
+import onsite.app.store.JournalEntryKind.Text;
 import onsite.career.application.Application;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.EmailType;
-import onsite.career.application.Stage;
 import onsite.career.story.Story;
 import onsite.career.story.StorySection;
 import onsite.coach.memory.Rating;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
@@ -46,8 +46,8 @@ public final class FullJournal {
                 new TreeSet<>(List.of("ownership", "made-a-mistake")));
     }
 
-    static StoredTarget target(int minutes, Instant at) {
-        return new StoredTarget(
+    static StoredInterviewTarget target(int minutes, Instant at) {
+        return new StoredInterviewTarget(
                 Optional.of(new Slug("google")),
                 Level.SENIOR,
                 LocalDate.of(2026, 5, 25),
@@ -64,13 +64,13 @@ public final class FullJournal {
     public static SubmissionId fill(Store store, Journal journal, Random random) {
         SubmissionId id = SubmissionId.next(NOON, random);
         Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {} // ü")
-                .withStatedTime(Optional.of(Growth.LINEARITHMIC));
+                .withStatedTime(Optional.of(ComplexityClass.LINEARITHMIC));
         store.submissions().accept(journal.person(), id, submission, new TestScope.All(), NOON);
         store.submissions().judged(id, Judgements.accepted(), NOON.plusSeconds(1));
         journal.drafts()
                 .save(
                         EDITOR,
-                        new Draft.Text("class", Optional.of(Growth.CUBIC)),
+                        new Draft.Text("class", Optional.of(ComplexityClass.CUBIC)),
                         Draft.Origin.UNKNOWN,
                         0,
                         List.of(Draft.Text.of("first try")),
@@ -89,26 +89,26 @@ public final class FullJournal {
         journal.done().correct(id, Rating.EASY, NOON.plusSeconds(3));
         SessionId session = SessionId.next(random);
         var round = RoundPlan.single(TWO_SUM, 45).json().put("note", "ü");
-        journal.sessions().append(session, SessionLog.Kind.ROUND, round, NOON);
-        journal.sessions().append(session, SessionLog.Kind.ENDED, round, NOON);
+        journal.sessions().append(session, MockEventLog.Kind.ROUND, round, NOON);
+        journal.sessions().append(session, MockEventLog.Kind.ENDED, round, NOON);
         Application application = Application.to("A & Co", "SRE");
         journal.applications().add(id, application, Optional.of(EmailType.THANKS), NOON);
-        journal.applications().add(id, application.at(Stage.SCREEN), Optional.empty(), NOON);
+        journal.applications().add(id, application.at(ApplicationStage.SCREEN), Optional.empty(), NOON);
         journal.applications().date(id, NOON, LocalDate.of(2026, 2, 3), NOON);
-        journal.entries(EntryKind.SIGNATURE).put(new Text("Ada"), NOON);
-        journal.conversations(EntryKind.NEGOTIATION)
-                .begin(new ConversationLog.StoredConversation(
-                        id, List.of(new ConversationLog.SessionEvent(Map.of("seed", "7"), NOON))));
-        journal.entries(EntryKind.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
-        journal.entries(EntryKind.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
-        journal.entries(EntryKind.STORY).put("a", story("Deadlock"), NOON);
-        journal.entries(EntryKind.TARGET).put(target(180, NOON), NOON);
-        var maze = new OwnExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 50, NOON);
-        journal.entries(EntryKind.OWN_EXERCISE).put("maze", maze, NOON);
-        journal.entries(EntryKind.WIN).put(id.text(), new Text("I slept well"), NOON);
-        journal.entries(EntryKind.WIN).remove(id.text(), NOON.plusSeconds(2));
+        journal.entries(JournalEntryKind.SIGNATURE).put(new Text("Ada"), NOON);
+        journal.sessionEvents(JournalEntryKind.NEGOTIATION)
+                .begin(new SessionEventLog.StoredSession(
+                        id, List.of(new SessionEventLog.StoredEvent(Map.of("seed", "7"), NOON))));
+        journal.entries(JournalEntryKind.OFFER).put(id.text(), new Fields(Map.of("company", "A & Co")), NOON);
+        journal.entries(JournalEntryKind.WISHES).put(new Fields(Map.of("limit", "100K")), NOON);
+        journal.entries(JournalEntryKind.STORY).put("a", story("Deadlock"), NOON);
+        journal.entries(JournalEntryKind.TARGET).put(target(180, NOON), NOON);
+        var maze = new CustomExercise("maze", "Maze", "", "graphs", Difficulty.HARD, 50, NOON);
+        journal.entries(JournalEntryKind.OWN_EXERCISE).put("maze", maze, NOON);
+        journal.entries(JournalEntryKind.WIN).put(id.text(), new Text("I slept well"), NOON);
+        journal.entries(JournalEntryKind.WIN).remove(id.text(), NOON.plusSeconds(2));
         var step = new DailyTodoList.Step("mock", "Mock round", "/mocks", List.of(), 60, false);
-        journal.entries(EntryKind.DAY).put("2026-03-02", new DailyTodoList(List.of(step), Instant.EPOCH), NOON);
+        journal.entries(JournalEntryKind.DAY).put("2026-03-02", new DailyTodoList(List.of(step), Instant.EPOCH), NOON);
         return id;
     }
 }

@@ -65,7 +65,7 @@ class GroupDraftsTest {
             save(laptop, "brought along");
             var copy = new ArchiveImporter(laptop, store, store.journal(), _ -> false, Instant.EPOCH);
 
-            Future<ImportResult> imported = store.writeDrafts(Person.LOCAL, handle -> {
+            Future<ImportResult> imported = store.writeDrafts(PersonId.LOCAL, handle -> {
                 Future<ImportResult> begun = threads.submit(() -> copy.copy(text -> text));
                 while (!begun.isDone() && locks(handle, "not granted") == 0) {
                     Thread.onSpinWait();

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
 import onsite.app.rounds.RoundPlan;
 import onsite.app.rounds.SessionEventValidator;
-import onsite.app.store.EntryKind.Fields;
+import onsite.app.store.JournalEntryKind.Fields;
 import onsite.career.story.Story;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
@@ -69,9 +69,12 @@ class JournalTest {
             assertThat(bob.practice().unrated(0).exercises()).isEmpty();
             assertThat(store.person("ada", NOON)).isEqualTo(ada.person());
 
-            bob.entries(EntryKind.STORY).put("a", story("Mine"), NOON);
+            bob.entries(JournalEntryKind.STORY).put("a", story("Mine"), NOON);
             bob.drafts().save(EDITOR, Draft.Text.of("mine"), Draft.Origin.UNKNOWN, 0, List.of(), NOON);
-            assertThat(ada.entries(EntryKind.STORY).find("a").orElseThrow().body())
+            assertThat(ada.entries(JournalEntryKind.STORY)
+                            .find("a")
+                            .orElseThrow()
+                            .body())
                     .isEqualTo(story("Deadlock"));
             assertThat(ada.drafts().find(EDITOR).orElseThrow().text().source()).isEqualTo("class");
         }
@@ -112,7 +115,7 @@ class JournalTest {
     @OnBothDatabases
     void theNewestEntryCountsThoughTheClockWasSetBack(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            JournalEntries<StoredTarget> targets = store.journal().entries(EntryKind.TARGET);
+            JournalEntries<StoredInterviewTarget> targets = store.journal().entries(JournalEntryKind.TARGET);
             assertThat(targets.only()).isEmpty();
             targets.put(target(180, NOON), Instant.parse("2199-12-31T23:59:59.999Z"));
             targets.put(target(60, NOON), NOON);
@@ -124,7 +127,7 @@ class JournalTest {
     @OnBothDatabases
     void whatWasRemovedCanBeRestored(Databases database) {
         try (Store store = database.open(folder, "store")) {
-            JournalEntries<Story> stories = store.journal().entries(EntryKind.STORY);
+            JournalEntries<Story> stories = store.journal().entries(JournalEntryKind.STORY);
             stories.put("a", story("A"), NOON);
             stories.put("b", story("B"), NOON.plusSeconds(1));
 
@@ -143,16 +146,16 @@ class JournalTest {
     void twoComputersThatExchangeExportsAgree(Databases database) throws Exception {
         try (Store here = database.open(folder, "here");
                 Store there = database.open(folder, "there")) {
-            here.journal().entries(EntryKind.STORY).put("a", story("First"), NOON);
+            here.journal().entries(JournalEntryKind.STORY).put("a", story("First"), NOON);
             imported(there, there.journal(), exported(here, here.journal()));
-            there.journal().entries(EntryKind.STORY).put("a", story("Second"), NOON.plusSeconds(1));
-            here.journal().entries(EntryKind.STORY).put("a", story("Third"), NOON.plusSeconds(2));
+            there.journal().entries(JournalEntryKind.STORY).put("a", story("Second"), NOON.plusSeconds(1));
+            here.journal().entries(JournalEntryKind.STORY).put("a", story("Third"), NOON.plusSeconds(2));
 
             imported(there, there.journal(), exported(here, here.journal()));
             imported(here, here.journal(), exported(there, there.journal()));
 
             for (Store store : List.of(here, there)) {
-                assertThat(store.journal().entries(EntryKind.STORY).current())
+                assertThat(store.journal().entries(JournalEntryKind.STORY).current())
                         .extracting(entry -> entry.body().title())
                         .containsExactly("Third");
             }
@@ -163,10 +166,12 @@ class JournalTest {
     void aTalkWithADamagedIdIsSkipped(Databases database) {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = fill(store, store.journal(), new Random(1));
-            store.journal().entries(EntryKind.NEGOTIATION).append("?", new Fields(Map.of()), NOON);
+            store.journal().entries(JournalEntryKind.NEGOTIATION).append("?", new Fields(Map.of()), NOON);
 
-            assertThat(store.journal().conversations(EntryKind.NEGOTIATION).latest(9))
-                    .extracting(ConversationLog.StoredConversation::id)
+            assertThat(store.journal()
+                            .sessionEvents(JournalEntryKind.NEGOTIATION)
+                            .latest(9))
+                    .extracting(SessionEventLog.StoredSession::id)
                     .containsExactly(id);
         }
     }
@@ -180,7 +185,7 @@ class JournalTest {
             List<Callable<Integer>> writers = IntStream.range(0, 100)
                     .<Callable<Integer>>mapToObj(_ -> () -> store.journal()
                             .sessions()
-                            .append(session, SessionLog.Kind.NOTES, body, NOON)
+                            .append(session, MockEventLog.Kind.NOTES, body, NOON)
                             .seq())
                     .toList();
             Set<Integer> places = new TreeSet<>();
@@ -197,7 +202,7 @@ class JournalTest {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = SubmissionId.next(NOON, new Random(1));
             Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {}");
-            store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
+            store.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), NOON);
             assertThat(store.submissions().owed()).containsExactly(id);
 
             store.submissions().announced(id, Judgements.wrong(), NOON);

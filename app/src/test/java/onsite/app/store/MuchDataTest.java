@@ -59,21 +59,21 @@ class MuchDataTest {
         store.close();
     }
 
-    private static JournalEntries<EntryKind.Text> wins(Store store) {
-        return store.journal().entries(EntryKind.WIN);
+    private static JournalEntries<JournalEntryKind.Text> wins(Store store) {
+        return store.journal().entries(JournalEntryKind.WIN);
     }
 
     private SubmissionId submit(Store to, String problem, String code) {
         SubmissionId id = SubmissionId.next(NOON, random);
         var submission = Submission.of(new Slug(problem), Language.JAVA, code);
-        to.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
+        to.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), NOON);
         return id;
     }
 
     @Test
     void entriesAreReadAgainOnlyWhenOneOfTheirKindIsAddedByAnyProgram() {
-        wins(store).put("a", new EntryKind.Text("a"), NOON);
-        List<JournalEntry<EntryKind.Text>> first = wins(store).current();
+        wins(store).put("a", new JournalEntryKind.Text("a"), NOON);
+        List<JournalEntry<JournalEntryKind.Text>> first = wins(store).current();
         long queries = store.queries();
 
         assertThat(wins(store).current()).isSameAs(first);
@@ -81,7 +81,7 @@ class MuchDataTest {
         submit(store, "two-sum", "class");
         assertThat(wins(store).current()).isSameAs(first);
         try (Store other = Store.open(folder.resolve("onsite.db"))) {
-            wins(other).put("b", new EntryKind.Text("b"), NOON);
+            wins(other).put("b", new JournalEntryKind.Text("b"), NOON);
         }
         assertThat(wins(store).current()).hasSize(2);
     }
@@ -89,12 +89,12 @@ class MuchDataTest {
     @Test
     void whatWasRolledBackIsNotKept() {
         assertThatThrownBy(() -> store.inTransaction(() -> {
-                    wins(store).put("lost", new EntryKind.Text("a"), NOON);
+                    wins(store).put("lost", new JournalEntryKind.Text("a"), NOON);
                     assertThat(wins(store).current()).hasSize(1);
                     throw new IllegalStateException("roll back");
                 }))
                 .hasMessage("roll back");
-        wins(store).put("kept", new EntryKind.Text("b"), NOON);
+        wins(store).put("kept", new JournalEntryKind.Text("b"), NOON);
 
         assertThat(wins(store).current()).extracting(JournalEntry::id).containsExactly("kept");
     }
@@ -127,7 +127,7 @@ class MuchDataTest {
         try (Store full = open("full.db")) {
             String code = "x".repeat(BatchWriter.CHARACTERS_MAX / 20);
             full.inTransaction(() -> IntStream.range(0, count).forEach(_ -> submit(full, "a", code)));
-            wins(full).put("a", new EntryKind.Text("a"), NOON);
+            wins(full).put("a", new JournalEntryKind.Text("a"), NOON);
             new ExportArchive(full, full.journal(), _ -> Optional.empty()).write(export, NOON);
         }
         var archive = new ExportArchive(store, store.journal(), _ -> Optional.empty());

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
 import onsite.app.store.ApplicationStore.ImportedApplication;
-import onsite.app.store.EntryMerge.Row;
+import onsite.app.store.ImportEntryMerger.Row;
 import onsite.career.application.Application;
-import onsite.career.application.Stage;
+import onsite.career.application.ApplicationStage;
 import onsite.career.application.TrackedApplication;
 import onsite.coach.memory.Rating;
 import onsite.exercise.ExerciseId;
@@ -42,10 +42,10 @@ class OneWriterTest {
     @OnBothDatabases
     void aSaveWaitsForOnlyAFewRowsOfALargeImport(Databases database) throws Exception {
         try (Store store = database.open(folder, "store")) {
-            JournalEntries<EntryKind.Text> wins = store.journal().entries(EntryKind.WIN);
-            var saving = new Thread(() -> wins.put("save", new EntryKind.Text("a"), NOON));
+            JournalEntries<JournalEntryKind.Text> wins = store.journal().entries(JournalEntryKind.WIN);
+            var saving = new Thread(() -> wins.put("save", new JournalEntryKind.Text("a"), NOON));
             List<Row> meanwhile = new ArrayList<>();
-            var batch = new BatchWriter(store, Person.LOCAL, meanwhile::add);
+            var batch = new BatchWriter(store, PersonId.LOCAL, meanwhile::add);
             batch.add(0, (_, _) -> {
                 saving.start();
                 while (!store.hasWaitingWriter()) {
@@ -54,14 +54,14 @@ class OneWriterTest {
             });
             int size = 500;
             for (int i = 0; i < ROWS; i++) {
-                var row = new Row(EntryKind.WIN.word(), "row" + i, "{\"text\":\"a\"}", 1);
+                var row = new Row(JournalEntryKind.WIN.word(), "row" + i, "{\"text\":\"a\"}", 1);
                 batch.add(size, (_, statements) -> batch.insert(statements, row));
             }
 
             batch.write();
             saving.join();
 
-            List<Row> rows = store.read(handle -> BatchWriter.entries(handle, Person.LOCAL, 0));
+            List<Row> rows = store.read(handle -> BatchWriter.entries(handle, PersonId.LOCAL, 0));
             assertThat(rows).hasSize(ROWS + 1);
             assertThat(rows.stream().map(Row::id).toList().indexOf("save"))
                     .isBetween(0, BatchWriter.CROWDED_CHARACTERS_MAX / size);
@@ -70,7 +70,7 @@ class OneWriterTest {
     }
 
     private static ImportedApplication onsite(int number) {
-        var application = Application.to("Company " + number, "SRE").at(Stage.ONSITE);
+        var application = Application.to("Company " + number, "SRE").at(ApplicationStage.ONSITE);
         return new ImportedApplication(application, LocalDate.of(2026, 10, 5), Optional.empty());
     }
 
@@ -94,7 +94,7 @@ class OneWriterTest {
             assertThat(all.getLast().changes().getFirst().on()).hasToString("2026-10-05");
             assertThat(all.getLast().changes())
                     .extracting(change -> change.after().stage())
-                    .containsExactly(Stage.APPLIED, Stage.ONSITE);
+                    .containsExactly(ApplicationStage.APPLIED, ApplicationStage.ONSITE);
         }
     }
 
@@ -120,13 +120,13 @@ class OneWriterTest {
         try (Store store = database.open(folder, "store")) {
             ApplicationStore applications = store.journal().applications();
             TrackedApplication first = applications(store).getFirst();
-            Application offer = first.now().at(Stage.OFFER);
+            Application offer = first.now().at(ApplicationStage.OFFER);
 
             applications.add(new SubmissionId(first.id()), offer, Optional.empty(), NOON.minusSeconds(60));
 
             assertThat(applications.all(ZoneOffset.UTC))
                     .extracting(each -> each.now().stage())
-                    .containsExactly(Stage.OFFER, Stage.ONSITE);
+                    .containsExactly(ApplicationStage.OFFER, ApplicationStage.ONSITE);
         }
     }
 
@@ -154,7 +154,7 @@ class OneWriterTest {
             SubmissionLog log = store.submissions();
             SubmissionId id = SubmissionId.next(NOON, random);
             var submission = Submission.of(new Slug("two-sum"), Language.JAVA, "class");
-            log.accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
+            log.accept(PersonId.LOCAL, id, submission, new TestScope.All(), NOON);
             log.announced(id, Judgements.wrong("Early."), NOON);
             log.judged(id, Judgements.wrong(), NOON);
             log.judged(id, Judgements.accepted(), NOON);

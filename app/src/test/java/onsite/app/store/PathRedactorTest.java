@@ -17,8 +17,10 @@ class PathRedactorTest {
     @Test
     void theFolderOfARoundStaysHereAndItsExportDoesNotDiffer(@TempDir Path home) throws IOException {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
-            var began = new EntryKind.Fields(Map.of("folder", "/home/anna/my work/payouts"));
-            store.journal().entries(EntryKind.ASSISTED).append("01kbn2c0e0000000000000000a", began, Instant.EPOCH);
+            var began = new JournalEntryKind.Fields(Map.of("folder", "/home/anna/my work/payouts"));
+            store.journal()
+                    .entries(JournalEntryKind.ASSISTED)
+                    .append("01kbn2c0e0000000000000000a", began, Instant.EPOCH);
             var archive = new ExportArchive(store, store.journal(), _ -> Optional.empty());
             var out = new ByteArrayOutputStream();
             archive.write(out, Instant.EPOCH);
@@ -28,7 +30,7 @@ class PathRedactorTest {
                     .doesNotContain("anna");
             ImportResult again = archive.read(new ByteArrayInputStream(out.toByteArray()), "it");
             assertThat(again.differences()).isEmpty();
-            assertThat(store.journal().entries(EntryKind.ASSISTED).all("01kbn2c0e0000000000000000a"))
+            assertThat(store.journal().entries(JournalEntryKind.ASSISTED).all("01kbn2c0e0000000000000000a"))
                     .hasSize(1);
         }
     }

@@ -32,21 +32,23 @@ class PracticeEntryParserTest {
         for (int i = 0; i < 200; i++) {
             PracticeEntry done =
                     any(List.of("", "WA", "Solved in O(n²), with a hint.").get(i % 3));
-            assertThat(PracticeEntryParser.read(EntryKind.DONE.write(done))).contains(done);
+            assertThat(PracticeEntryParser.read(JournalEntryKind.DONE.write(done)))
+                    .contains(done);
         }
     }
 
     @Test
     void leavesEscapesToJackson() {
         PracticeEntry done = any("You said \"done\".\n");
-        assertThat(EntryKind.DONE.read(EntryKind.DONE.write(done))).isEqualTo(done);
+        assertThat(JournalEntryKind.DONE.read(JournalEntryKind.DONE.write(done)))
+                .isEqualTo(done);
     }
 
     @Test
     void neverDisagreesWithJacksonAboutAnEditedText() {
         int read = 0;
         for (int i = 0; i < 20_000; i++) {
-            var text = new StringBuilder(EntryKind.DONE.write(any("WA")));
+            var text = new StringBuilder(JournalEntryKind.DONE.write(any("WA")));
             int at = random.nextInt(text.length() + 1);
             String typed = String.valueOf(TYPED.charAt(random.nextInt(TYPED.length())));
             text.replace(at, at + random.nextInt(3), typed.repeat(i % 50 == 0 ? 20 : i % 2));

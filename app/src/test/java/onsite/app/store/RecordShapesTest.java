@@ -24,7 +24,7 @@ class RecordShapesTest {
     @Test
     void recordsChangeOnlyWithTheVersion() throws IOException {
         SortedSet<String> shapes = new TreeSet<>();
-        EntryKind.all().forEach(kind -> describe(kind.word(), kind.type(), shapes));
+        JournalEntryKind.all().forEach(kind -> describe(kind.word(), kind.type(), shapes));
         Files.write(Path.of("target").resolve(RECORDED.getFileName()), shapes);
 
         assertThat(Files.exists(RECORDED) ? Files.readAllLines(RECORDED) : List.<String>of())

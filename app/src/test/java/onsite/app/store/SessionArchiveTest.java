@@ -40,8 +40,8 @@ class SessionArchiveTest {
         full = Store.open(directory.resolve("full.db"));
         empty = Store.open(directory.resolve("empty.db"));
         var body = RoundPlan.single(new Slug("two-sum"), 45).json().put("note", "ü");
-        full.journal().sessions().append(session, SessionLog.Kind.ROUND, body, NOON);
-        full.journal().sessions().append(session, SessionLog.Kind.ENDED, body, NOON);
+        full.journal().sessions().append(session, MockEventLog.Kind.ROUND, body, NOON);
+        full.journal().sessions().append(session, MockEventLog.Kind.ENDED, body, NOON);
         full.journal()
                 .drafts()
                 .save(

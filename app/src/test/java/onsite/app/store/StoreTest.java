@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 import onsite.app.coding.Judgements;
 import onsite.app.practice.ProblemQuery.State;
 import onsite.app.practice.SubmissionProgress;
-import onsite.app.store.EntryKind.Text;
 import onsite.app.store.HintLog.Help;
-import onsite.exercise.Growth;
+import onsite.app.store.JournalEntryKind.Text;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
@@ -89,7 +89,8 @@ class StoreTest {
                 var other = connection.createStatement()) {
             other.execute("begin immediate");
 
-            assertThatThrownBy(() -> impatient.journal().entries(EntryKind.WIN).put("a", new Text("Slept"), NOON))
+            assertThatThrownBy(() ->
+                            impatient.journal().entries(JournalEntryKind.WIN).put("a", new Text("Slept"), NOON))
                     .isInstanceOf(StoreBusyException.class)
                     .hasMessageContaining("another Onsite is writing");
             other.execute("rollback");
@@ -99,7 +100,7 @@ class StoreTest {
     private SubmissionId accepted(Slug problem, TestScope scope) {
         SubmissionId id = SubmissionId.next(NOON, random);
         store.submissions()
-                .accept(Person.LOCAL, id, Submission.of(problem, Language.JAVA, "class Solution {}"), scope, NOON);
+                .accept(PersonId.LOCAL, id, Submission.of(problem, Language.JAVA, "class Solution {}"), scope, NOON);
         return id;
     }
 
@@ -124,10 +125,10 @@ class StoreTest {
     void whatTheCandidateStatedIsKept() {
         SubmissionId id = SubmissionId.next(NOON, random);
         Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {}")
-                .withStatedTime(Optional.of(Growth.LINEARITHMIC));
-        store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), NOON);
+                .withStatedTime(Optional.of(ComplexityClass.LINEARITHMIC));
+        store.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), NOON);
         var editor = new DraftKey.OfProblem(TWO_SUM, Language.JAVA);
-        var text = new Draft.Text("class", Optional.of(Growth.QUADRATIC));
+        var text = new Draft.Text("class", Optional.of(ComplexityClass.QUADRATIC));
         store.journal().drafts().save(editor, text, Draft.Origin.UNKNOWN, 0, List.of(), NOON);
         reopen();
 

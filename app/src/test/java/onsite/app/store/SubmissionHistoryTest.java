@@ -23,7 +23,7 @@ class SubmissionHistoryTest {
             store.inTransaction(() -> {
                 for (int i = 0; i < 100; i++) {
                     SubmissionId id = SubmissionId.next(Instant.EPOCH, random);
-                    store.submissions().accept(Person.LOCAL, id, submission, new TestScope.All(), Instant.EPOCH);
+                    store.submissions().accept(PersonId.LOCAL, id, submission, new TestScope.All(), Instant.EPOCH);
                 }
             });
             SubmissionHistory history = store.journal().history();

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import onsite.app.coding.Judgements;
 import onsite.app.store.JudgingLocks;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
@@ -89,7 +89,7 @@ class AnnouncedVerdictsTest {
 
     /// Returns when the verdict has been announced.
     private SubmissionId submitted(SubmissionService submissions) throws InterruptedException {
-        SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+        SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
         submissions.listen(id, heard::add);
         SubmissionEvent event = heard.take();
         while (event instanceof Queued) {

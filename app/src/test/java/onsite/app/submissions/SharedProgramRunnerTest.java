@@ -32,7 +32,7 @@ class SharedProgramRunnerTest {
                     }
                     throw new IllegalStateException("it can't be opened");
                 },
-                new SandboxWaiver(() -> new DataFolder(home), Map.of()))) {
+                new UnsandboxedRunConsent(() -> new DataFolder(home), Map.of()))) {
             shared.open();
             assertThat(Language.values()).allMatch(shared::canRun);
 
@@ -49,7 +49,7 @@ class SharedProgramRunnerTest {
                 () -> {
                     throw new StoreException("attempt " + attempts.incrementAndGet());
                 },
-                new SandboxWaiver(() -> new DataFolder(home), Map.of()))) {
+                new UnsandboxedRunConsent(() -> new DataFolder(home), Map.of()))) {
             assertThatThrownBy(shared::judge).hasMessage("attempt 1");
             assertThatThrownBy(shared::judge).hasMessage("attempt 2");
         }
@@ -66,7 +66,7 @@ class SharedProgramRunnerTest {
                 () -> {
                     throw unusable;
                 },
-                new SandboxWaiver(() -> new DataFolder(home), Map.of()))) {
+                new UnsandboxedRunConsent(() -> new DataFolder(home), Map.of()))) {
             assertThatThrownBy(shared::judge).isSameAs(unusable);
             assertThat(heard.list).isEmpty();
         } finally {

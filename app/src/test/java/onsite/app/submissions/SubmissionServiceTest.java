@@ -34,9 +34,9 @@ import onsite.app.coding.Judgements;
 import onsite.app.rounds.SessionEventValidator;
 import onsite.app.store.ExportArchive;
 import onsite.app.store.JudgingLocks;
-import onsite.app.store.Person;
+import onsite.app.store.MockEventLog;
+import onsite.app.store.PersonId;
 import onsite.app.store.SessionId;
-import onsite.app.store.SessionLog;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.SubmissionEvent.Compiling;
@@ -131,7 +131,7 @@ class SubmissionServiceTest {
     void aSubmissionIsKeptBeforeItIsAcknowledged() throws Exception {
         var gate = new Gate();
         try (var submissions = submissions(gate.judge())) {
-            SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+            SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
 
             assertThat(store.submissions().owed()).containsExactly(id);
             gate.verdict.complete(Judgements.accepted());
@@ -144,7 +144,7 @@ class SubmissionServiceTest {
     void whoeverListensLateHearsTheNewestOfEachStep() throws Exception {
         var gate = new Gate();
         try (var submissions = submissions(gate.judge())) {
-            SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+            SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
             gate.begun.await();
             List<SubmissionEvent> heard = new ArrayList<>();
             var end = new CompletableFuture<SubmissionEvent>();
@@ -166,7 +166,7 @@ class SubmissionServiceTest {
     @Test
     void whoeverListensAfterTheVerdictHearsTheVerdict() {
         try (var submissions = submissions((submission, scope, progress) -> Judgements.wrong())) {
-            SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+            SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
             submissions.await(id);
             List<SubmissionEvent> heard = new ArrayList<>();
             submissions.listen(id, heard::add);
@@ -181,7 +181,7 @@ class SubmissionServiceTest {
     void aListenerThatFailsDisturbsNobody() {
         var gate = new Gate();
         try (var submissions = submissions(gate.judge())) {
-            SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+            SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
             submissions.listen(id, event -> {
                 if (event.last()) {
                     throw new IllegalStateException("the connection is gone");
@@ -199,7 +199,7 @@ class SubmissionServiceTest {
         try (var broken = submissions((submission, scope, progress) -> {
             throw new IllegalStateException("out of order");
         })) {
-            id = broken.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+            id = broken.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
             assertThat(broken.await(id)).isEmpty();
         }
         try (var repaired = submissions((submission, scope, progress) -> Judgements.accepted())) {
@@ -215,7 +215,7 @@ class SubmissionServiceTest {
         try (var submissions = submissions((_, _, _) -> Judgements.accepted())) {
             submissions.recover();
             assertThat(submissions.await(waiting)).isEmpty();
-            assertThatThrownBy(() -> submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All()))
+            assertThatThrownBy(() -> submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All()))
                     .isInstanceOf(HttpErrorException.class);
             assertThat(store.submissions().owed()).containsExactly(waiting);
 
@@ -226,7 +226,7 @@ class SubmissionServiceTest {
 
     private SubmissionId left() {
         SubmissionId id = SubmissionId.next(NOON, random);
-        store.submissions().accept(Person.LOCAL, id, SUBMISSION, new TestScope.All(), NOON);
+        store.submissions().accept(PersonId.LOCAL, id, SUBMISSION, new TestScope.All(), NOON);
         return id;
     }
 
@@ -261,7 +261,7 @@ class SubmissionServiceTest {
         List<SubmissionId> left = new ArrayList<>();
         for (String source : List.of("old 1", "old 2", "old 3")) {
             SubmissionId id = SubmissionId.next(NOON, random);
-            store.submissions().accept(Person.LOCAL, id, saying(source), new TestScope.All(), NOON);
+            store.submissions().accept(PersonId.LOCAL, id, saying(source), new TestScope.All(), NOON);
             left.add(id);
         }
         var turnstile = new Turnstile();
@@ -270,7 +270,7 @@ class SubmissionServiceTest {
             Turnstile.latch(turnstile.begun, "old 1").await();
             assertThat(submissions.underWay()).isEqualTo(1);
 
-            SubmissionId live = submissions.submit(Person.LOCAL, saying("new"), new TestScope.All());
+            SubmissionId live = submissions.submit(PersonId.LOCAL, saying("new"), new TestScope.All());
             Turnstile.latch(turnstile.begun, "new").await();
             Turnstile.latch(turnstile.open, "old 1").countDown();
             assertThat(submissions.await(left.getFirst())).isPresent();
@@ -361,14 +361,14 @@ class SubmissionServiceTest {
             }
             return Judgements.accepted();
         });
-        SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+        SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
         submissions.listen(id, heard::add);
         submissions.close();
 
         assertThat(submissions.await(id)).isEmpty();
         assertThat(heard.getLast()).isEqualTo(new Postponed());
         assertThat(store.submissions().owed()).hasSize(1);
-        assertThatThrownBy(() -> submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All()))
+        assertThatThrownBy(() -> submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All()))
                 .isInstanceOf(HttpErrorException.class)
                 .hasMessageContaining("shutting down");
         assertThat(store.submissions().owed()).hasSize(1);
@@ -386,7 +386,7 @@ class SubmissionServiceTest {
                 });
         ending.set(submissions);
 
-        SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+        SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
 
         assertThat(submissions.await(id)).isEmpty();
         try (SubmissionService next = submissions(judge)) {
@@ -400,7 +400,7 @@ class SubmissionServiceTest {
         var gate = new Gate();
         SubmissionId abandoned = left();
         try (SubmissionService first = submissions(gate.judge())) {
-            SubmissionId id = first.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+            SubmissionId id = first.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
             gate.begun.await();
             try (SubmissionService second = submissions((submission, scope, progress) -> Judgements.wrong())) {
                 second.recover();
@@ -423,7 +423,7 @@ class SubmissionServiceTest {
                     return Judgements.wrong();
                 })) {
             living.recoverEvery(Duration.ofMillis(1));
-            killed.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+            killed.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
             gate.begun.await();
             claims.close(); // as the system does when a process ends
 
@@ -447,7 +447,7 @@ class SubmissionServiceTest {
             second.recoverEvery(Duration.ofMillis(1));
             for (String source : sources) {
                 SubmissionService any = judged.size() % 2 == 0 ? first : second;
-                SubmissionId id = any.submit(Person.LOCAL, saying(source), new TestScope.All());
+                SubmissionId id = any.submit(PersonId.LOCAL, saying(source), new TestScope.All());
                 assertThat(any.await(id)).isPresent();
             }
         }
@@ -469,7 +469,7 @@ class SubmissionServiceTest {
                 filled(disk);
                 return large;
             })) {
-                SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+                SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
                 assertThat(submissions.await(id)).isEmpty();
                 assertThat(submissions.awaited(id)).isTrue();
                 submissions.recover();
@@ -496,7 +496,7 @@ class SubmissionServiceTest {
         try (var submissions = submissions((submission, scope, progress) -> Judgements.accepted())) {
             var unknown = Submission.of(new Slug("no-such"), Language.JAVA, "class Solution {}");
 
-            assertThatThrownBy(() -> submissions.submit(Person.LOCAL, unknown, new TestScope.All()))
+            assertThatThrownBy(() -> submissions.submit(PersonId.LOCAL, unknown, new TestScope.All()))
                     .isInstanceOf(HttpErrorException.class)
                     .hasMessage("Onsite can't judge 'no-such'.");
             assertThat(store.submissions().owed()).isEmpty();
@@ -516,7 +516,7 @@ class SubmissionServiceTest {
         };
         try (var submissions = submissions(judge)) {
             try {
-                SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+                SubmissionId id = submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
                 JudgingListener first = announced.take();
                 if (isScored) {
                     submissions.keepMeasuring(id);
@@ -528,9 +528,9 @@ class SubmissionServiceTest {
                     }
                 }
 
-                submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.Samples());
+                submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.Samples());
                 assertThat(first.abandoned()).isNotDone();
-                submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All());
+                submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All());
                 assertThat(first.abandoned().isDone()).isEqualTo(!isAwaited && !isScored);
                 assertThat(first.isScored()).isEqualTo(isScored);
             } finally {
@@ -544,11 +544,11 @@ class SubmissionServiceTest {
         var random = new Random(1);
         Instant at = Instant.parse("2026-11-24T12:00:00Z");
         var ids = List.of(SubmissionId.next(at, random), SubmissionId.next(at, random));
-        ids.forEach(id -> store.submissions().accept(Person.LOCAL, id, SUBMISSION, new TestScope.All(), at));
+        ids.forEach(id -> store.submissions().accept(PersonId.LOCAL, id, SUBMISSION, new TestScope.All(), at));
         var body = JsonNodeFactory.instance
                 .objectNode()
                 .put("submission", ids.getFirst().text());
-        store.journal().sessions().append(SessionId.next(random), SessionLog.Kind.SUBMITTED, body, at);
+        store.journal().sessions().append(SessionId.next(random), MockEventLog.Kind.SUBMITTED, body, at);
 
         assertThat(ids).map(store.submissions()::isOfRound).containsExactly(true, false);
     }
@@ -556,8 +556,8 @@ class SubmissionServiceTest {
     @Test
     void verdictsAreCounted() {
         try (var submissions = submissions((submission, scope, progress) -> Judgements.accepted())) {
-            submissions.await(submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.All()));
-            submissions.await(submissions.submit(Person.LOCAL, SUBMISSION, new TestScope.Samples()));
+            submissions.await(submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.All()));
+            submissions.await(submissions.submit(PersonId.LOCAL, SUBMISSION, new TestScope.Samples()));
         }
         assertThat(registry.get("onsite.verdicts")
                         .tag("verdict", "AC")

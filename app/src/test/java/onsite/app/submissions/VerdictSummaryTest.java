@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.Timings;
@@ -35,7 +35,7 @@ class VerdictSummaryTest {
 
     @Test
     void aFollowUpReplacesAllPraise() {
-        Judgement fast = accepted(Optional.of(Growth.LINEAR), Optional.empty());
+        Judgement fast = accepted(Optional.of(ComplexityClass.LINEAR), Optional.empty());
         var open = new Judgement.FollowUp("What if the list is empty?", false, Optional.empty());
         var judgement = new Judgement(
                 fast.verdict(),
@@ -55,15 +55,15 @@ class VerdictSummaryTest {
         assertThat(VerdictSummary.of(judgement, ALL)).isEqualTo("Follow-up: What if the list is empty?");
     }
 
-    private static Judgement accepted(Optional<Growth> measured, Optional<Double> timesReference) {
+    private static Judgement accepted(Optional<ComplexityClass> measured, Optional<Double> timesReference) {
         var time = new MeasuredComplexity(
-                Growth.LINEAR, measured, 1, List.of(), Optional.empty(), Optional.empty(), timesReference);
+                ComplexityClass.LINEAR, measured, 1, List.of(), Optional.empty(), Optional.empty(), timesReference);
         return judged(Verdict.ACCEPTED, 64, Optional.of(time));
     }
 
     @Test
     void speedIsPraisedOnlyIfItWasMeasured() {
-        Judgement fast = accepted(Optional.of(Growth.LINEAR), Optional.empty());
+        Judgement fast = accepted(Optional.of(ComplexityClass.LINEAR), Optional.empty());
 
         assertThat(VerdictSummary.of(fast, ALL)).isEqualTo("About O(n), as fast as expected.");
         assertThat(VerdictSummary.isRejectedOrSlow(fast)).isFalse();
@@ -73,8 +73,8 @@ class VerdictSummaryTest {
 
     @Test
     void acceptedCodeThatIsSlowIsToldSo() {
-        Judgement quadratic = accepted(Optional.of(Growth.QUADRATIC), Optional.empty());
-        Judgement sluggish = accepted(Optional.of(Growth.LINEAR), Optional.of(9.0));
+        Judgement quadratic = accepted(Optional.of(ComplexityClass.QUADRATIC), Optional.empty());
+        Judgement sluggish = accepted(Optional.of(ComplexityClass.LINEAR), Optional.of(9.0));
 
         assertThat(VerdictSummary.of(quadratic, ALL)).isEqualTo("About O(n²), but O(n) is possible.");
         assertThat(VerdictSummary.of(sluggish, ALL)).isEqualTo("About O(n), but slower than our solution.");

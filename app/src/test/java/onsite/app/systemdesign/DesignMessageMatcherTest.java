@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import onsite.app.TestContent;
 import onsite.app.TestModels;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.design.DesignEvent;
 import onsite.design.DesignEvent.Begin;
 import onsite.design.DesignInterview;
@@ -33,7 +33,7 @@ class DesignMessageMatcherTest {
         return new DesignSession(
                 interview,
                 Stream.of(events)
-                        .map(event -> new Timed<>(event, Instant.EPOCH))
+                        .map(event -> new TimedEvent<>(event, Instant.EPOCH))
                         .toList());
     }
 

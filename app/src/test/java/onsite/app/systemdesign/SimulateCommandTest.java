@@ -151,9 +151,9 @@ class SimulateCommandTest {
     void colorsDontChangeTheWords() throws IOException {
         Architecture design = ArchitectureFile.read(DESIGN, (_, _) -> {}).orElseThrow();
         SimulationResult run = Simulation.run(design);
-        String painted = String.join("\n", SimulationFormatter.of(run, TerminalColors.ANSI));
+        String painted = String.join("\n", SimulationTerminalFormatter.of(run, TerminalColors.ANSI));
         assertThat(painted.replaceAll("\u001b\\[[0-9;]*m", ""))
-                .isEqualTo(String.join("\n", SimulationFormatter.of(run, TerminalColors.NONE)));
+                .isEqualTo(String.join("\n", SimulationTerminalFormatter.of(run, TerminalColors.NONE)));
     }
 
     @Test

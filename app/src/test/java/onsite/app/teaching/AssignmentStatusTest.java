@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import onsite.app.store.AssignmentProgressQueries.Run;
 import onsite.app.store.AssignmentProgressQueries.Work;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.SubmissionId;
 import onsite.app.teaching.AssignmentStatus.State;
 import onsite.exercise.ExerciseId;
@@ -59,7 +59,7 @@ class AssignmentStatusTest {
                     Optional<Verdict> verdict = Verdict.ofCode(upper);
                     return new Run(
                             SubmissionId.next(at, new Random(1)),
-                            new Work(Person.LOCAL, ExerciseId.of("two-sum")),
+                            new Work(PersonId.LOCAL, ExerciseId.of("two-sum")),
                             verdict,
                             code.equals(upper),
                             at);

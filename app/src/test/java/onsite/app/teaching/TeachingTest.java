@@ -19,17 +19,17 @@ import java.util.Random;
 import java.util.TreeMap;
 import onsite.app.ApiClient;
 import onsite.app.TestGroup;
-import onsite.app.rounds.LoopState;
+import onsite.app.rounds.InterviewLoopState;
 import onsite.app.store.Assignment;
 import onsite.app.store.AssignmentStore;
-import onsite.app.store.EntryKind;
 import onsite.app.store.Journal;
-import onsite.app.store.Person;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.PersonId;
 import onsite.app.store.PracticeEntry;
 import onsite.app.store.Role;
 import onsite.app.store.SessionId;
 import onsite.app.store.Store;
-import onsite.app.store.StoredTarget;
+import onsite.app.store.StoredInterviewTarget;
 import onsite.app.store.SubmissionId;
 import onsite.app.web.Html;
 import onsite.coach.memory.Rating;
@@ -271,7 +271,7 @@ class TeachingTest {
                         "date", TODAY.plusDays(9).toString(),
                         "hours", "1",
                         "language", "go"));
-        StoredTarget own = target("Ada");
+        StoredInterviewTarget own = target("Ada");
         assertThat(location(ada.form(path, Map.of("seen", "")))).isEqualTo(path);
         assertThat(location(ada.form(path, Map.of("seen", "1")))).isEqualTo(path);
         assertThat(text(ada.get(path))).contains("Your plan Meta, senior", "plan Google, senior");
@@ -401,7 +401,7 @@ class TeachingTest {
                 .isEqualTo("/assignments");
     }
 
-    private static Person person(String name) {
+    private static PersonId person(String name) {
         return group.member(name, Role.MEMBER).person();
     }
 
@@ -409,13 +409,13 @@ class TeachingTest {
         return store.journal(person(name));
     }
 
-    private static StoredTarget target(String name) {
-        return journal(name).entries(EntryKind.TARGET).only().orElseThrow();
+    private static StoredInterviewTarget target(String name) {
+        return journal(name).entries(JournalEntryKind.TARGET).only().orElseThrow();
     }
 
-    private static LoopState loop(String path) {
+    private static InterviewLoopState loop(String path) {
         var id = new SessionId(path.substring("/mocks/".length()));
-        return LoopState.of(journal("Ada").sessions().of(id)).orElseThrow();
+        return InterviewLoopState.of(journal("Ada").sessions().of(id)).orElseThrow();
     }
 
     private Instant later() {
@@ -464,7 +464,7 @@ class TeachingTest {
                 0,
                 "");
         SubmissionId run = SubmissionId.next(at, random);
-        Person person = person(name);
+        PersonId person = person(name);
         store.inTransaction(() -> {
             store.submissions().accept(person, run, submission, scope, at);
             store.submissions().judged(run, judgement, at);

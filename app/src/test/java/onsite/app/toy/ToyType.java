@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.app.editor.CodeTask;
+import onsite.app.editor.EditorAdapter;
 import onsite.app.lifecycle.ExerciseType;
 import onsite.app.practice.ExerciseCheck.Found;
-import onsite.app.practice.PracticeListing;
+import onsite.app.practice.PracticeMenuPlacement;
 import onsite.app.submissions.SharedProgramRunner;
-import onsite.catalog.snapshot.Content;
+import onsite.catalog.snapshot.LoadedContent;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
@@ -56,8 +56,8 @@ public final class ToyType implements ExerciseType<Toy> {
     }
 
     @Override
-    public PracticeListing listing() {
-        return PracticeListing.of("Toys", 60, "/practice/toy", "Practice your manners.");
+    public PracticeMenuPlacement listing() {
+        return PracticeMenuPlacement.of("Toys", 60, "/practice/toy", "Practice your manners.");
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class ToyType implements ExerciseType<Toy> {
     }
 
     @Override
-    public Exercise describe(Toy toy, Content content) {
+    public Exercise describe(Toy toy, LoadedContent content) {
         return new Exercise(
                         new ExerciseId(names().kind(), toy.slug()),
                         toy.about().name(),
@@ -103,8 +103,8 @@ public final class ToyType implements ExerciseType<Toy> {
     }
 
     @Override
-    public Optional<CodeTask<Toy>> code() {
-        return Optional.of(new ToyTask());
+    public Optional<EditorAdapter<Toy>> code() {
+        return Optional.of(new ToyEditorAdapter());
     }
 
     @Override

@@ -19,7 +19,7 @@ class RequestThreadsTest {
     private final SecureRandom random = new SecureRandom();
     private final RequestGuard guard = new RequestGuard(random);
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final Site site = new Site(List.<Routes>of(RequestThreadsTest::probe), (_, _) -> {});
+    private final RouteTable site = new RouteTable(List.<Routes>of(RequestThreadsTest::probe), (_, _) -> {});
 
     private static void probe(RoutesConfig routes) {
         routes.get("/virtual", it -> it.result("" + Thread.currentThread().isVirtual()));

@@ -26,7 +26,7 @@ import onsite.app.coding.Judgements;
 import onsite.app.store.DatabaseDownException;
 import onsite.app.store.Databases;
 import onsite.app.store.JudgeJobQueue.Job;
-import onsite.app.store.Person;
+import onsite.app.store.PersonId;
 import onsite.app.store.Store;
 import onsite.app.store.StoreException;
 import onsite.app.store.SubmissionId;
@@ -60,8 +60,8 @@ class JudgeWorkerTest {
     private final Store store = Store.open(url);
     private final Deque<AutoCloseable> running = new ArrayDeque<>(List.of(store));
     private final BlockingQueue<Run> runs = new LinkedBlockingQueue<>();
-    private final Person ada = store.person("Ada", Instant.EPOCH);
-    private final Person ben = store.person("Ben", Instant.EPOCH);
+    private final PersonId ada = store.person("Ada", Instant.EPOCH);
+    private final PersonId ben = store.person("Ben", Instant.EPOCH);
     private final MovedClock clock = new MovedClock();
     private SubmissionService server;
 
@@ -116,11 +116,11 @@ class JudgeWorkerTest {
                 .start());
     }
 
-    private SubmissionId submit(Person person, String source) {
+    private SubmissionId submit(PersonId person, String source) {
         return submit(server, person, Language.JAVA, source);
     }
 
-    private static SubmissionId submit(SubmissionService to, Person person, Language language, String source) {
+    private static SubmissionId submit(SubmissionService to, PersonId person, Language language, String source) {
         return to.submit(person, Submission.of(new Slug("two-sum"), language, source), new TestScope.All());
     }
 

@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.catalog.file.UnreadableFileException;
 import onsite.catalog.file.UntrustedFolder;
-import onsite.catalog.guide.Guide;
 import onsite.catalog.guide.GuideFiles;
+import onsite.catalog.guide.StudyGuideMetadata;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
@@ -19,7 +19,7 @@ import onsite.exercise.Slug;
 /// @param problems the valid problems
 /// @param guide metadata across problems, such as the roadmap; omits missing or invalid files
 /// @param diagnostics sorted by file and line
-public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagnostic> diagnostics) {
+public record Catalog(SortedMap<Slug, Problem> problems, StudyGuideMetadata guide, List<Diagnostic> diagnostics) {
     static final String PROBLEMS = "problems";
 
     public Catalog {
@@ -61,7 +61,7 @@ public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagn
         var problems = new TreeMap<Slug, Problem>();
         var diagnostics = new Diagnostics();
         Path shown = Path.of(PROBLEMS);
-        Guide guide = Guide.NONE;
+        StudyGuideMetadata guide = StudyGuideMetadata.NONE;
         try {
             UntrustedFolder content = UntrustedFolder.open(contentRoot);
             UntrustedFolder folder = content.folder(PROBLEMS);

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlValue;
-import onsite.exercise.Checker;
+import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Signature;
 import onsite.exercise.Signature.Method;
 import onsite.exercise.Type;
@@ -17,20 +17,20 @@ final class CheckerField {
 
     private CheckerField() {}
 
-    static Optional<Checker> read(YamlValue value, Optional<Signature> signature) {
-        Optional<Checker> checker = value.isMapping() ? tolerance(value) : word(value);
+    static Optional<AnswerCheckerType> read(YamlValue value, Optional<Signature> signature) {
+        Optional<AnswerCheckerType> checker = value.isMapping() ? tolerance(value) : word(value);
         return checker.filter(c -> signature.isEmpty() || suits(value, c, signature.get()));
     }
 
-    private static Optional<Checker> word(YamlValue value) {
+    private static Optional<AnswerCheckerType> word(YamlValue value) {
         Optional<String> text = value.text();
         if (text.isEmpty()) {
             return Optional.empty();
         }
         return switch (text.get()) {
-            case "exact" -> Optional.of(new Checker.Exact());
-            case "unordered" -> Optional.of(new Checker.Unordered());
-            case "any-valid" -> Optional.of(new Checker.AnyValid());
+            case "exact" -> Optional.of(new AnswerCheckerType.Exact());
+            case "unordered" -> Optional.of(new AnswerCheckerType.Unordered());
+            case "any-valid" -> Optional.of(new AnswerCheckerType.AnyValid());
             default -> {
                 value.mistake(ErrorText.quoted(text.get())
                         + " is not a checker: write exact, unordered, any-valid or {tolerance: 1e-6}"
@@ -40,13 +40,13 @@ final class CheckerField {
         };
     }
 
-    private static Optional<Checker> tolerance(YamlValue value) {
+    private static Optional<AnswerCheckerType> tolerance(YamlValue value) {
         Optional<YamlValue> field = value.entries(List.of("tolerance")).map(entries -> entries.get("tolerance"));
         if (field.isEmpty()) {
             value.mistake("tolerance is missing: write tolerance: 1e-6");
         }
         return field.flatMap(number ->
-                number.text().flatMap(text -> number.built(() -> new Checker.Tolerance(parsed(text)))));
+                number.text().flatMap(text -> number.built(() -> new AnswerCheckerType.Tolerance(parsed(text)))));
     }
 
     private static double parsed(String text) {
@@ -57,15 +57,15 @@ final class CheckerField {
         return Double.parseDouble(text);
     }
 
-    private static boolean suits(YamlValue value, Checker checker, Signature signature) {
+    private static boolean suits(YamlValue value, AnswerCheckerType checker, Signature signature) {
         String reason = switch (checker) {
-            case Checker.Exact exact -> "";
-            case Checker.AnyValid anyValid -> "";
-            case Checker.Unordered unordered ->
+            case AnswerCheckerType.Exact exact -> "";
+            case AnswerCheckerType.AnyValid anyValid -> "";
+            case AnswerCheckerType.Unordered unordered ->
                 isList(signature)
                         ? ""
                         : "unordered needs a function that returns an array or a list: write exact or any-valid";
-            case Checker.Tolerance tolerance ->
+            case AnswerCheckerType.Tolerance tolerance ->
                 hasDouble(signature) ? "" : "a tolerance needs an answer with double in it: write exact";
         };
         if (!reason.isEmpty()) {

@@ -38,8 +38,10 @@ public final class InputNotation {
         String inputs = blanked(LABELS, blanked(ANSWERS, text));
         List<JsonNode> found = switch (signature) {
             case Signature.Function function ->
-                new PastedArguments(function, BoundedJson.read(sample).orElseThrow()).inputs(inputs);
-            case Signature.ClassOf type -> new ClassNotation(type).inputs(inputs);
+                new PastedArgumentParser(
+                                function, LimitedJsonParser.read(sample).orElseThrow())
+                        .inputs(inputs);
+            case Signature.ClassOf type -> new MethodCallNotation(type).inputs(inputs);
         };
         if (found.isEmpty()) {
             throw new InputNotationException(1, "expected at least one input");
@@ -66,9 +68,9 @@ public final class InputNotation {
         }
         int blank = blankLine(text, begin);
         String notation = text.substring(0, blank);
-        FunctionNotation.Solved solved = switch (signature) {
-            case Signature.Function function -> new FunctionNotation(function).solved(notation);
-            case Signature.ClassOf type -> new ClassNotation(type).solved(notation);
+        FunctionArgumentNotation.Solved solved = switch (signature) {
+            case Signature.Function function -> new FunctionArgumentNotation(function).solved(notation);
+            case Signature.ClassOf type -> new MethodCallNotation(type).solved(notation);
         };
         return new Example(
                 CanonicalJson.input(signature, solved.input()),
@@ -76,9 +78,10 @@ public final class InputNotation {
                 text.substring(blank).strip());
     }
 
-    private static String answer(Signature signature, FunctionNotation.Solved solved) {
+    private static String answer(Signature signature, FunctionArgumentNotation.Solved solved) {
         return switch (signature) {
-            case Signature.Function function -> TypedValues.canonical(function.answerType(), solved.answer());
+            case Signature.Function function ->
+                JsonSignatureValidator.canonical(function.answerType(), solved.answer());
             case Signature.ClassOf type -> CanonicalJson.results(type, solved.input(), solved.answer());
         };
     }
@@ -102,8 +105,8 @@ public final class InputNotation {
     public static String showInput(Signature signature, String canonicalJson) {
         return input(signature, canonicalJson)
                 .map(input -> switch (signature) {
-                    case Signature.Function function -> new FunctionNotation(function).show(input);
-                    case Signature.ClassOf type -> new ClassNotation(type).show(input, Optional.empty());
+                    case Signature.Function function -> new FunctionArgumentNotation(function).show(input);
+                    case Signature.ClassOf type -> new MethodCallNotation(type).show(input, Optional.empty());
                 })
                 .or(() -> TruncatedInput.of(canonicalJson).map(cut -> showBeginning(signature, cut)))
                 .orElse(canonicalJson);
@@ -114,7 +117,7 @@ public final class InputNotation {
             case Signature.Function function -> cut.named(function.method().parameters());
             case Signature.ClassOf type ->
                 input(type, cut.whole())
-                                .map(calls -> new ClassNotation(type).show(calls, Optional.empty()) + "\n")
+                                .map(calls -> new MethodCallNotation(type).show(calls, Optional.empty()) + "\n")
                                 .orElse("")
                         + cut.last();
         };
@@ -129,15 +132,16 @@ public final class InputNotation {
         Optional<JsonNode> calls = input(signature, input);
         Optional<JsonNode> results = calls.isEmpty()
                 ? Optional.empty()
-                : BoundedJson.read(answer)
-                        .filter(r ->
-                                TypedValues.answerMismatch(type, calls.get(), r).isEmpty());
-        return results.isEmpty() ? answer : new ClassNotation(type).show(calls.get(), results);
+                : LimitedJsonParser.read(answer)
+                        .filter(r -> JsonSignatureValidator.answerMismatch(type, calls.get(), r)
+                                .isEmpty());
+        return results.isEmpty() ? answer : new MethodCallNotation(type).show(calls.get(), results);
     }
 
     private static Optional<JsonNode> input(Signature signature, String json) {
-        return BoundedJson.read(json)
-                .filter(node -> TypedValues.inputMismatch(signature, node).isEmpty());
+        return LimitedJsonParser.read(json)
+                .filter(node ->
+                        JsonSignatureValidator.inputMismatch(signature, node).isEmpty());
     }
 
     private static void checkLength(String text) {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import onsite.catalog.text.ErrorText;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlLocations;
-import onsite.exercise.Ban;
+import onsite.exercise.BannedTechnique;
 import onsite.exercise.Limits;
 
 /// The `limits` field of `problem.yaml`. Omitted values come from [Limits#DEFAULT].
@@ -20,8 +20,8 @@ record LimitsField(
         Bytes output,
         int processes,
         int pythonSkips,
-        Set<Ban> without,
-        Set<Ban> followUpWithout) {
+        Set<BannedTechnique> without,
+        Set<BannedTechnique> followUpWithout) {
     private static final Pattern QUANTITY = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?)\\s*([A-Za-z]+)");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}(\\.[0-9]{1,3})?");
     private static final Map<String, Long> BYTES = Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);

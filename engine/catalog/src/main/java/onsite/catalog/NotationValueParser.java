@@ -11,10 +11,10 @@ final class NotationValueParser {
 
     /// @param owner the value's name in error messages
     /// @throws InputNotationException at the value's line
-    static JsonNode read(String owner, Type type, NotationCursor.Raw raw) {
-        JsonNode value = BoundedJson.read(raw.text())
+    static JsonNode read(String owner, Type type, InputScanner.Raw raw) {
+        JsonNode value = LimitedJsonParser.read(raw.text())
                 .orElseThrow(() -> new InputNotationException(raw.line(), notJson(owner, type, raw.text())));
-        Optional<String> mismatch = TypedValues.mismatch(type, value);
+        Optional<String> mismatch = JsonSignatureValidator.mismatch(type, value);
         if (mismatch.isPresent()) {
             throw new InputNotationException(raw.line(), owner + ": " + mismatch.get());
         }

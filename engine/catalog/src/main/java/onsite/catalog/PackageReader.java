@@ -63,11 +63,11 @@ final class PackageReader {
 
     private void reportUnknownFiles(UntrustedFolder folder) throws UnreadableFileException {
         List<String> known = new ArrayList<>(FILES);
-        known.add(SubmissionFolders.NAME);
+        known.add(ExampleSubmissionReader.NAME);
         known.add(MutantsFile.NAME);
         known.add(KNOWN);
-        known.add(TeaserFiles.QUESTION);
-        known.add(TeaserFiles.PICTURE);
+        known.add(TeaserReader.QUESTION);
+        known.add(TeaserReader.PICTURE);
         for (String name : folder.names()) {
             if (!known.contains(name)) {
                 diagnostics.add(
@@ -87,7 +87,7 @@ final class PackageReader {
                 problemText.flatMap(t -> ProblemFile.read(t, diagnostics.in(shown.resolve(PROBLEM))));
         Optional<String> statement = text(folder, STATEMENT);
         List<Example> examples = statement.isPresent() && file.isPresent()
-                ? StatementFile.examples(
+                ? StatementExampleParser.examples(
                         statement.get(), file.get().signature(), diagnostics.in(shown.resolve(STATEMENT)))
                 : List.of();
         Optional<InterviewerNotes> interview = text(folder, INTERVIEW)
@@ -98,10 +98,10 @@ final class PackageReader {
             text(folder, MutantsFile.NAME)
                     .ifPresent(t -> MutantsFile.read(t, diagnostics.in(shown.resolve(MutantsFile.NAME))));
         }
-        TeaserFiles.read(dir, shown, diagnostics);
+        TeaserReader.read(dir, shown, diagnostics);
         Optional<String> editorial = text(folder, EDITORIAL);
         Optional<String> tests = text(folder, TESTS);
-        List<SubmissionFolders.Found> submissions = new SubmissionFolders(shown, diagnostics).read(folder);
+        List<ExampleSubmissionReader.Found> submissions = new ExampleSubmissionReader(shown, diagnostics).read(folder);
         submissions.forEach(this::requireFilledIn);
         if (!diagnostics.isEmpty()) {
             return Optional.empty();
@@ -143,7 +143,7 @@ final class PackageReader {
         }
     }
 
-    private void requireFilledIn(SubmissionFolders.Found found) {
+    private void requireFilledIn(ExampleSubmissionReader.Found found) {
         Path file = found.submission().file();
         requireFilledIn(shown.resolve(dir.relativize(file)), found.text());
     }
@@ -167,12 +167,12 @@ final class PackageReader {
     }
 
     private static String version(
-            String problem, List<Example> examples, String tests, List<SubmissionFolders.Found> submissions) {
-        var version = new PackageVersion().with(PROBLEM, problem).with(TESTS, tests);
+            String problem, List<Example> examples, String tests, List<ExampleSubmissionReader.Found> submissions) {
+        var version = new ProblemPackageHash().with(PROBLEM, problem).with(TESTS, tests);
         for (Example example : examples) {
             version.with("example", example.input()).with("answer", example.answer());
         }
-        for (SubmissionFolders.Found found : submissions) {
+        for (ExampleSubmissionReader.Found found : submissions) {
             if (found.submission().solvesEverything()) {
                 version.with(found.submission().file().getFileName().toString(), found.text());
             }

@@ -8,11 +8,11 @@ import onsite.catalog.yaml.ErrorSink;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
+import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Category;
-import onsite.exercise.Checker;
 import onsite.exercise.Complexity;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Growth;
 import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.exercise.Slug;
@@ -50,7 +50,7 @@ record ProblemFile(
             Category category,
             List<String> topics,
             Signature signature,
-            Checker checker,
+            AnswerCheckerType checker,
             Limits limits,
             Complexity complexity) {}
 
@@ -65,7 +65,7 @@ record ProblemFile(
                 .example("name", "Two Sum")
                 .example("time", "n log n")
                 .example("space", "n")
-                .parser(Growth.class, ProblemFile::growth)
+                .parser(ComplexityClass.class, ProblemFile::growth)
                 .parser(Signature.Method.class, SignatureFields::method)
                 .parser(Signature.Answer.class, SignatureFields::answer)
                 .parser(SignatureFields.Constructor.class, SignatureFields::constructor);
@@ -74,12 +74,12 @@ record ProblemFile(
 
     private Optional<Facts> facts(YamlLocations lines) {
         Optional<Signature> signature = SignatureFields.read(this, lines)
-                .map(read ->
-                        knownAs.map(value -> KnownAsField.read(value, read)).orElse(read))
-                .map(read -> letters.map(value -> KnownAsField.withLetters(value, read))
+                .map(read -> knownAs.map(value -> ProblemAliasesField.read(value, read))
+                        .orElse(read))
+                .map(read -> letters.map(value -> ProblemAliasesField.withLetters(value, read))
                         .orElse(read));
-        Optional<Checker> checked = checker.isEmpty()
-                ? Optional.of(new Checker.Exact())
+        Optional<AnswerCheckerType> checked = checker.isEmpty()
+                ? Optional.of(new AnswerCheckerType.Exact())
                 : checker.flatMap(value -> CheckerField.read(value, signature));
         return signature.flatMap(s -> checked.map(c -> new Facts(
                 name,
@@ -95,10 +95,10 @@ record ProblemFile(
                 complexity)));
     }
 
-    private static Growth growth(String text) {
-        return Growth.of(text)
+    private static ComplexityClass growth(String text) {
+        return ComplexityClass.of(text)
                 .filter(growth -> growth.notation().equals(text))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        ErrorText.quoted(text) + " is not a growth: write " + Growth.notations()));
+                        ErrorText.quoted(text) + " is not a growth: write " + ComplexityClass.notations()));
     }
 }

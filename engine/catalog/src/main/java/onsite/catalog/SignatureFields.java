@@ -115,7 +115,7 @@ final class SignatureFields {
         for (Parameter parameter : method.parameters()) {
             requireFree(parameter.name());
             requireFlat(parameter.type());
-            if (parameter.name().equals(FunctionNotation.ANSWER)) {
+            if (parameter.name().equals(FunctionArgumentNotation.ANSWER)) {
                 throw new IllegalArgumentException(
                         "a parameter can't be called answer, because examples use this word for the"
                                 + " result: choose another name");

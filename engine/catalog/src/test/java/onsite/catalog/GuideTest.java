@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import onsite.catalog.guide.CompanyTags;
-import onsite.catalog.guide.Guide;
 import onsite.catalog.guide.Roadmap;
+import onsite.catalog.guide.StudyGuideMetadata;
 import onsite.exercise.Category;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
@@ -34,7 +34,7 @@ class GuideTest {
         WrittenPackage.in(content, "only-arrays").replace("problem.yaml", ", hash-map", "");
     }
 
-    private Guide read(String file, String text) throws IOException {
+    private StudyGuideMetadata read(String file, String text) throws IOException {
         Files.createDirectories(content.resolve(file).getParent());
         Files.writeString(content.resolve(file), text);
         return Catalog.read(content).guide();
@@ -139,7 +139,7 @@ class GuideTest {
             WrittenPackage.in(content, "trie")
                     .replace("problem.yaml", "hash-map", "trie")
                     .replace("problem.yaml", "easy", "trivial");
-            Guide guide = read("roadmap.yaml", HEAD + topic("tries", "topics: [trie]"));
+            StudyGuideMetadata guide = read("roadmap.yaml", HEAD + topic("tries", "topics: [trie]"));
             assertThat(Catalog.read(content).guideDiagnostics()).isEmpty();
             assertThat(guide.roadmap().orElseThrow().topics().getFirst().problems())
                     .isEmpty();
@@ -194,7 +194,7 @@ class GuideTest {
         @Test
         void missingRoadmapIsNoMistake() {
             Catalog catalog = Catalog.read(content);
-            assertThat(catalog.guide()).isEqualTo(Guide.NONE);
+            assertThat(catalog.guide()).isEqualTo(StudyGuideMetadata.NONE);
             assertThat(catalog.diagnostics()).isEmpty();
         }
     }
@@ -206,7 +206,7 @@ class GuideTest {
 
         @Test
         void topicsAndProblemsAreTakenTogether() throws IOException {
-            Guide guide = read(FILE, HEAD + """
+            StudyGuideMetadata guide = read(FILE, HEAD + """
                                       - id: google
                                         name: Google
                                         indications:
@@ -245,7 +245,7 @@ class GuideTest {
     class TheCoverage {
         @Test
         void problemsStayInTheirOrderAndMayBeMissing() throws IOException {
-            Guide guide = read("guide-coverage.yaml", """
+            StudyGuideMetadata guide = read("guide-coverage.yaml", """
                             sections:
                               - chapter: C
                                 name: N

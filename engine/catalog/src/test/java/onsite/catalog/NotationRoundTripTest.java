@@ -58,7 +58,7 @@ class NotationRoundTripTest {
         Signature.ClassOf type = values.type();
         String input = values.input(type);
         var results = new StringBuilder("[");
-        JsonNode calls = BoundedJson.read(input).orElseThrow();
+        JsonNode calls = LimitedJsonParser.read(input).orElseThrow();
         for (int i = 1; i < calls.size(); i++) {
             Type result =
                     type.method(calls.get(i).get(0).textValue()).orElseThrow().result();
@@ -75,9 +75,11 @@ class NotationRoundTripTest {
         var values = new RandomValues(seed);
         Type type = values.type(3);
         String json = values.value(type);
-        JsonNode value = BoundedJson.read(json).orElseThrow();
-        assertThat(TypedValues.mismatch(type, value)).as(type + " " + json).isEmpty();
-        assertThat(TypedValues.canonical(type, value)).isEqualTo(json);
+        JsonNode value = LimitedJsonParser.read(json).orElseThrow();
+        assertThat(JsonSignatureValidator.mismatch(type, value))
+                .as(type + " " + json)
+                .isEmpty();
+        assertThat(JsonSignatureValidator.canonical(type, value)).isEqualTo(json);
     }
 
     /// Any damage is answered by a sentence with a line of the text, and by no other exception.
@@ -100,8 +102,8 @@ class NotationRoundTripTest {
         try {
             List<String> inputs = InputNotation.parseInputs(signature, sample, text.toString());
             assertThat(inputs)
-                    .allSatisfy(input -> assertThat(TypedValues.inputMismatch(
-                                    signature, BoundedJson.read(input).orElseThrow()))
+                    .allSatisfy(input -> assertThat(JsonSignatureValidator.inputMismatch(
+                                    signature, LimitedJsonParser.read(input).orElseThrow()))
                             .isEmpty());
         } catch (InputNotationException e) {
             assertThat(e.sentence()).isNotBlank();

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Category;
-import onsite.exercise.Checker;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Example;
-import onsite.exercise.Growth;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
@@ -39,9 +39,9 @@ class ProblemPackageTest {
         assertThat(problem.difficulty()).isEqualTo(Difficulty.EASY);
         assertThat(problem.category()).isEqualTo(Category.HASH_TABLES);
         assertThat(problem.topics()).containsExactly("arrays", "hash-map");
-        assertThat(problem.checker()).isEqualTo(new Checker.Unordered());
+        assertThat(problem.checker()).isEqualTo(new AnswerCheckerType.Unordered());
         assertThat(problem.limits()).isEqualTo(Limits.DEFAULT);
-        assertThat(problem.complexity().time()).isEqualTo(Growth.LINEAR);
+        assertThat(problem.complexity().time()).isEqualTo(ComplexityClass.LINEAR);
         assertThat(problem.examples()).containsExactly(new Example("[[2,7,11,15],9]", "[0,1]", "Together they are 9."));
         assertThat(problem.interview().clarifications()).containsExactly(new Question("Sorted?", "No.", List.of()));
         assertThat(problem.interview().followUps())
@@ -78,7 +78,7 @@ class ProblemPackageTest {
                         Set.of(),
                         Set.of()));
         assertThat(problem.complexity().sizeMeans()).isEqualTo("vertices plus edges");
-        assertThat(problem.checker()).isEqualTo(new Checker.Exact());
+        assertThat(problem.checker()).isEqualTo(new AnswerCheckerType.Exact());
     }
 
     @Test

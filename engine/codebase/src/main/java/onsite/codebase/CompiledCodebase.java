@@ -8,7 +8,7 @@ import java.util.Optional;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Verdict;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
@@ -24,7 +24,7 @@ public final class CompiledCodebase implements AutoCloseable {
 
     private static final int SHOWN_CHARACTERS_MAX = 8_000;
 
-    private final Slot slot;
+    private final ExecutionSlot slot;
     private final Codebase code;
     private final StdioProgram program;
 
@@ -38,14 +38,15 @@ public final class CompiledCodebase implements AutoCloseable {
         }
     }
 
-    private CompiledCodebase(Slot slot, Codebase code, StdioProgram program) {
+    private CompiledCodebase(ExecutionSlot slot, Codebase code, StdioProgram program) {
         this.slot = slot;
         this.code = code;
         this.program = program;
     }
 
     /// @throws IOException if the program runner failed, or the language isn't installed
-    public static Compilation<CompiledCodebase> of(Slot slot, Codebase code) throws IOException, InterruptedException {
+    public static Compilation<CompiledCodebase> of(ExecutionSlot slot, Codebase code)
+            throws IOException, InterruptedException {
         if (code.sources().isEmpty()) {
             return Compilation.Rejected.because(
                     "", "The program has no ." + code.language().extension() + " files.");
@@ -60,7 +61,7 @@ public final class CompiledCodebase implements AutoCloseable {
     }
 
     /// A test without an expected output passes unless the program crashes.
-    public TestResult run(TextTest test) throws IOException, InterruptedException {
+    public TestResult run(StdioTestCase test) throws IOException, InterruptedException {
         byte[] input;
         Optional<String> wanted;
         try {
@@ -71,7 +72,7 @@ public final class CompiledCodebase implements AutoCloseable {
         }
         var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
         StdioRun run = slot.runner().run(launch, out -> out.write(input));
-        String output = TextTest.normalizeOutput(run.output().text());
+        String output = StdioTestCase.normalizeOutput(run.output().text());
         Optional<Crash> crash = Crash.of(run, ALLOWANCE, code);
         Optional<String> difference =
                 wanted.filter(text -> !text.equals(output)).map(text -> difference(text, output));
@@ -89,7 +90,7 @@ public final class CompiledCodebase implements AutoCloseable {
                 crash.flatMap(Crash::place));
     }
 
-    private static TestResult tooLong(TextTest test, String message) {
+    private static TestResult tooLong(StdioTestCase test, String message) {
         Optional<String> input = Optional.of(shown(test.input().stripTrailing()));
         return new TestResult(
                 new CaseResult(

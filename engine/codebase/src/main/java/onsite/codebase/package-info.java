@@ -1,7 +1,7 @@
 /// Shared code for exercises set in an existing multi-file program.
 ///
-/// A [Codebase] is such a program, and an [LinePatch] is a patch to it. A [CompiledCodebase] compiles it with the
-/// program runner and runs [TextTest]s, which feed standard input and compare standard output. [Crash] explains an
+/// A [Codebase] is such a program, and a [LinePatch] is a patch to it. A [CompiledCodebase] compiles it with the
+/// program runner and runs [StdioTestCase]s, which feed standard input and compare standard output. [Crash] explains an
 /// abnormal exit.
 ///
 /// This package is independent of exercise types. Bug squashes are in `onsite.codebase.squash`, and AI-assisted rounds

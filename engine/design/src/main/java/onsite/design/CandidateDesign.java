@@ -23,7 +23,7 @@ import onsite.simulation.design.RetryPolicy;
 /// Load, latencies, prices and cache hit rates are the same for everyone, whatever the YAML says.
 ///
 /// @param unmet the requirements that the design misses
-public record CandidateDesign(Architecture architecture, List<PathRequirement> unmet) {
+public record CandidateDesign(Architecture architecture, List<RequestPathRequirement> unmet) {
     /// The client timeout. Without it, hanging requests wouldn't count as failed.
     static final double CLIENT_TIMEOUT_SECONDS = 2;
 
@@ -34,7 +34,7 @@ public record CandidateDesign(Architecture architecture, List<PathRequirement> u
     private static final int RETRIES_MAX = 2;
     private static final int WAITING_MIN = 200;
     private static final double CALLS_PER_SECOND_MAX = 3e6;
-    private static final Set<ComponentKind> PROGRAMS = PathRequirement.kinds("service");
+    private static final Set<ComponentKind> PROGRAMS = RequestPathRequirement.kinds("service");
 
     public CandidateDesign {
         unmet = List.copyOf(unmet);
@@ -73,11 +73,11 @@ public record CandidateDesign(Architecture architecture, List<PathRequirement> u
             }
         }
         design = RequestRouting.split(design, rates);
-        List<PathRequirement> unmet = new ArrayList<>();
+        List<RequestPathRequirement> unmet = new ArrayList<>();
         for (int i = 0; i < interview.requests().size(); i++) {
             RequestType type = interview.requests().get(i);
             RequestKind request = design.requests().get(i);
-            for (PathRequirement need : type.needs()) {
+            for (RequestPathRequirement need : type.needs()) {
                 var reach = new RequestPathCheck(design, request, need);
                 double machines =
                         need.machines().map(it -> interview.value(it, scale)).orElse(0.0);
@@ -90,9 +90,9 @@ public record CandidateDesign(Architecture architecture, List<PathRequirement> u
         return new CandidateDesign(design, unmet);
     }
 
-    private static Component standard(Component drawn, Architecture sketch, ComponentSpeeds speeds) {
+    private static Component standard(Component drawn, Architecture sketch, ComponentServiceTimes speeds) {
         ComponentKind kind = kind(drawn, sketch);
-        boolean isCache = ComponentSpeeds.isCache(kind);
+        boolean isCache = ComponentServiceTimes.isCache(kind);
         // A cache's outgoing calls happen only on a miss.
         Component part = isCache && drawn.misses().isEmpty()
                 ? drawn.withSteps(List.of(), drawn.calls())
@@ -220,23 +220,23 @@ public record CandidateDesign(Architecture architecture, List<PathRequirement> u
     }
 
     /// Returns the first unmet requirement without which the design doesn't work.
-    Optional<PathRequirement> broken() {
-        return unmet.stream().filter(PathRequirement::isVital).findFirst();
+    Optional<RequestPathRequirement> broken() {
+        return unmet.stream().filter(RequestPathRequirement::isVital).findFirst();
     }
 
     /// Returns the interviewer's hint about a missing component after a run, or an empty string.
     ///
     /// @param dive empty for the peak-load run, after which any missing component gets a hint
-    public String hint(Optional<DeepDive> dive) {
+    public String hint(Optional<DeepDiveQuestion> dive) {
         return broken().or(() -> dive.isPresent()
                         ? unmet(dive.get().id())
                         : unmet.stream().findFirst())
-                .map(PathRequirement::hint)
+                .map(RequestPathRequirement::hint)
                 .orElse("");
     }
 
     /// Returns the first unmet requirement that fails this deep dive.
-    Optional<PathRequirement> unmet(String dive) {
+    Optional<RequestPathRequirement> unmet(String dive) {
         return unmet.stream()
                 .filter(need -> need.costs().equals(Optional.of(dive)))
                 .findFirst();

@@ -14,14 +14,14 @@ import onsite.design.DesignSession.DiveRun;
 final class DeepDiveRunHistory {
     private final Map<String, List<DiveRun>> runs = new HashMap<>();
     private final Set<String> tried = new HashSet<>();
-    private final Map<String, DeepDive> firstAsked = new HashMap<>();
+    private final Map<String, DeepDiveQuestion> firstAsked = new HashMap<>();
 
     /// Runs that didn't count because a required component was missing. Cleared when the candidate returns to the
     /// drawing.
     private final Map<String, DiveRun> untested = new HashMap<>();
 
     /// @param asked the deep dive as it was worded for the candidate
-    void add(DeepDive dive, DiveRun run, Supplier<DeepDive> asked) {
+    void add(DeepDiveQuestion dive, DiveRun run, Supplier<DeepDiveQuestion> asked) {
         String id = dive.id();
         tried.add(id);
         if (run.unmet().isEmpty() || dive.isGrowth()) {
@@ -38,21 +38,21 @@ final class DeepDiveRunHistory {
     }
 
     /// Returns the deep dive as it was worded before its [#first] run.
-    DeepDive firstAsked(DeepDive dive) {
+    DeepDiveQuestion firstAsked(DeepDiveQuestion dive) {
         return firstAsked.getOrDefault(dive.id(), dive);
     }
 
     /// Whether the candidate ran it, even if a required component was missing.
-    boolean tried(DeepDive dive) {
+    boolean tried(DeepDiveQuestion dive) {
         return tried.contains(dive.id());
     }
 
     /// Returns the first valid run, which the candidate predicted without knowing the outcome.
-    Optional<DiveRun> first(DeepDive dive) {
+    Optional<DiveRun> first(DeepDiveQuestion dive) {
         return runs.getOrDefault(dive.id(), List.of()).stream().findFirst();
     }
 
-    Optional<DiveRun> last(DeepDive dive) {
+    Optional<DiveRun> last(DeepDiveQuestion dive) {
         return Optional.ofNullable(untested.get(dive.id()))
                 .or(() -> runs.getOrDefault(dive.id(), List.of()).reversed().stream()
                         .findFirst());

@@ -53,7 +53,7 @@ public sealed interface DesignEvent {
     record Choose(String id, String text, boolean right) implements DesignEvent {}
 
     /// @param dive empty for the busiest hour
-    /// @param unmet a hint about a [PathRequirement] that the design doesn't meet, or empty
+    /// @param unmet a hint about a [RequestPathRequirement] that the design doesn't meet, or empty
     /// @param predicted the candidate's predictions, by metric name
     record Run(String dive, SimulationOutcome outcome, String unmet, Map<String, String> predicted)
             implements DesignEvent {}

@@ -30,13 +30,13 @@ public record DesignInterview(
         Map<Level, SystemScale> scale,
         List<String> varies,
         List<RequestType> requests,
-        ComponentSpeeds speeds,
-        List<HiddenFact> facts,
+        ComponentServiceTimes speeds,
+        List<HiddenRequirement> facts,
         List<Estimate> estimates,
         List<String> counted,
         ServiceObjectives objectives,
         List<WalkthroughQuiz.Question> walkthrough,
-        List<DeepDive> deepDives,
+        List<DeepDiveQuestion> deepDives,
         List<String> api,
         List<String> data,
         List<String> tradeOffs,
@@ -68,23 +68,23 @@ public record DesignInterview(
     }
 
     /// Returns the facts that the interviewer can reveal at this level.
-    public List<HiddenFact> facts(Level level) {
+    public List<HiddenRequirement> facts(Level level) {
         return facts.stream().filter(fact -> fact.levels().contains(level)).toList();
     }
 
-    public List<DeepDive> deepDives(Level level) {
-        List<DeepDive> faults = faults();
+    public List<DeepDiveQuestion> deepDives(Level level) {
+        List<DeepDiveQuestion> faults = faults();
         return deepDives.stream()
                 .filter(dive -> dive.levels().contains(level) || faults.contains(dive))
                 .toList();
     }
 
-    public Optional<DeepDive> dive(String id) {
+    public Optional<DeepDiveQuestion> dive(String id) {
         return deepDives.stream().filter(dive -> dive.id().equals(id)).findFirst();
     }
 
     /// The deep dives that earn points, at every level: those that a flawed design fails.
-    public List<DeepDive> faults() {
+    public List<DeepDiveQuestion> faults() {
         return flawed.stream()
                 .flatMap(each -> each.fails().flatMap(this::dive).stream())
                 .toList();
@@ -95,7 +95,7 @@ public record DesignInterview(
         return counted.contains(estimate.id());
     }
 
-    public List<PathRequirement> needs() {
+    public List<RequestPathRequirement> needs() {
         return requests.stream().flatMap(each -> each.needs().stream()).toList();
     }
 

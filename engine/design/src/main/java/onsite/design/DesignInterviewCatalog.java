@@ -34,10 +34,10 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
     private static final String WALKTHROUGH = "walkthrough.yaml";
 
     /// The default requirement, for files that list no request types.
-    private static final PathRequirement STORED = new PathRequirement(
+    private static final RequestPathRequirement STORED = new RequestPathRequirement(
             "A request finds its data",
             List.of("service", "database or storage"),
-            PathRequirement.Timing.WAITS,
+            RequestPathRequirement.Timing.WAITS,
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -61,12 +61,12 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
             Map<Level, AtLevel> scale,
             List<String> varies,
             List<RequestType> requests,
-            List<ComponentSpeeds.Known> parts,
-            List<HiddenFact> facts,
+            List<ComponentServiceTimes.Known> parts,
+            List<HiddenRequirement> facts,
             List<Estimate> estimates,
             List<String> counted,
             ServiceObjectives objectives,
-            List<DeepDive> deepDives,
+            List<DeepDiveQuestion> deepDives,
             Optional<YamlValue> rubric,
             Answers answers,
             List<String> flawed) {}
@@ -157,7 +157,7 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
                 whole.requests().isEmpty()
                         ? List.of(new RequestType("request", load.getFirst(), false, List.of(STORED)))
                         : whole.requests(),
-                new ComponentSpeeds(whole.parts()),
+                new ComponentServiceTimes(whole.parts()),
                 whole.facts(),
                 whole.estimates(),
                 whole.counted().isEmpty() ? load : whole.counted(),
@@ -183,7 +183,7 @@ public record DesignInterviewCatalog(SortedMap<Slug, DesignInterview> interviews
                 .defaultValue("counted", List.of())
                 .defaultValue("tradeOffs", List.of())
                 .defaultValue("writes", false)
-                .defaultValue("timing", PathRequirement.Timing.WAITS)
+                .defaultValue("timing", RequestPathRequirement.Timing.WAITS)
                 .defaultValue("slips", List.of())
                 .defaultValue("replies", List.of())
                 .check(InterviewFile.class, DesignInterviewCatalog::check)

@@ -1,9 +1,9 @@
 package onsite.design;
 
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// A phase of a system design interview.
-public enum DesignPhase implements Identified {
+public enum DesignPhase implements KebabCaseEnum {
     CLARIFY("Clarify"),
     ESTIMATE("Estimate"),
     DESIGN("Design"),

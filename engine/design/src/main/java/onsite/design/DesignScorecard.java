@@ -58,7 +58,7 @@ public record DesignScorecard(
     /// @param measured the evidence, with numbers
     /// @param advice what to do next time
     /// @param dive the deep dive that the design has to survive; empty for other flaws
-    public record Flaw(String headline, String measured, String advice, Instant at, Optional<DeepDive> dive) {
+    public record Flaw(String headline, String measured, String advice, Instant at, Optional<DeepDiveQuestion> dive) {
         Flaw(String headline, String measured, String advice, Instant at) {
             this(headline, measured, advice, at, Optional.empty());
         }

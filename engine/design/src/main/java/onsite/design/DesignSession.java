@@ -14,11 +14,11 @@ import java.util.Set;
 import onsite.catalog.yaml.ErrorSink;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
 
-/// The current state of one interview, rebuilt by replaying its [DesignEvent]s. The [Interviewer]'s lines are
+/// The current state of one interview, rebuilt by replaying its [DesignEvent]s. The [DesignInterviewer]'s lines are
 /// derived from them.
 public final class DesignSession implements SessionState {
     private static final int MINUTES_MAX = 600;
@@ -28,7 +28,7 @@ public final class DesignSession implements SessionState {
     private final Instant began;
     private final Level level;
     private final SystemScale scale;
-    private final Interviewer interviewer;
+    private final DesignInterviewer interviewer;
     private final FreeTextAnswers spoken;
     private final Set<String> asked = new LinkedHashSet<>();
     private final Set<String> passed = new HashSet<>();
@@ -43,7 +43,7 @@ public final class DesignSession implements SessionState {
     private Instant latest;
     private Optional<Known> beforeDrawing = Optional.empty();
     private Optional<DiveRun> atPeak = Optional.empty();
-    private Optional<DeepDive> current = Optional.empty();
+    private Optional<DeepDiveQuestion> current = Optional.empty();
     private Optional<DesignEvent.End> end = Optional.empty();
     private Optional<Grade> guess = Optional.empty();
 
@@ -58,20 +58,20 @@ public final class DesignSession implements SessionState {
     }
 
     /// @param predicted the candidate's predictions, by metric name
-    /// @param unmet a hint about a [PathRequirement] that the design didn't meet, or empty
+    /// @param unmet a hint about a [RequestPathRequirement] that the design didn't meet, or empty
     public record DiveRun(Map<String, String> predicted, SimulationOutcome outcome, String unmet, Instant at) {}
 
     /// A snapshot of the candidate's questions and estimates.
     private record Known(Set<String> asked, Map<String, String> estimates, Instant at) {}
 
     /// @param events the first must be a [DesignEvent.Begin]
-    public DesignSession(DesignInterview interview, List<Timed<DesignEvent>> events) {
+    public DesignSession(DesignInterview interview, List<TimedEvent<DesignEvent>> events) {
         this.interview = interview;
         first = (DesignEvent.Begin) events.getFirst().event();
         began = events.getFirst().at();
         level = first.level().orElse(Level.SENIOR);
         scale = interview.scale(level).with(ScaleRandomizer.read(first.numbers()));
-        interviewer = new Interviewer(interview, level, scale);
+        interviewer = new DesignInterviewer(interview, level, scale);
         spoken = new FreeTextAnswers(interview);
         walkthrough = new WalkthroughQuiz(
                 interview.walkthrough().stream()
@@ -91,7 +91,7 @@ public final class DesignSession implements SessionState {
         events.stream().forEach(this::follow);
     }
 
-    private void follow(Timed<DesignEvent> timed) {
+    private void follow(TimedEvent<DesignEvent> timed) {
         latest = isOver() ? latest : timed.at();
         switch (timed.event()) {
             case DesignEvent.Begin _ -> {}
@@ -122,7 +122,7 @@ public final class DesignSession implements SessionState {
     private void talk(DesignEvent.Say message) {
         String text = message.text();
         boolean isStatement = message.facts().isEmpty() && !text.contains("?");
-        Optional<DeepDive> open = current.filter(
+        Optional<DeepDiveQuestion> open = current.filter(
                         dive -> step == DesignPhase.DEEP_DIVE && dive.event().isEmpty())
                 .filter(dive -> !isAnswered(dive));
         boolean wrapsUp = step == DesignPhase.WRAP_UP
@@ -132,11 +132,11 @@ public final class DesignSession implements SessionState {
         if (isStatement && (wrapsUp || open.isPresent())) {
             String question = open.map(dive -> "dive " + dive.id()).orElse("trade-offs");
             FreeTextAnswers.Heard heard =
-                    spoken.hear(question, open.map(DeepDive::ask).orElse(Interviewer.WRAP_UP), text);
+                    spoken.hear(question, open.map(DeepDiveQuestion::ask).orElse(DesignInterviewer.WRAP_UP), text);
             if (heard != FreeTextAnswers.Heard.GIBBERISH) {
                 written.merge(question, text, (old, more) -> old + "\n" + more);
             }
-            String strong = open.map(DeepDive::strong).orElse(String.join(" ", interview.tradeOffs()));
+            String strong = open.map(DeepDiveQuestion::strong).orElse(String.join(" ", interview.tradeOffs()));
             interviewer.hearAnswer(text, heard, strong, latest);
         } else if (spoken.isQuestion(text)) {
             asked.addAll(message.facts());
@@ -205,12 +205,12 @@ public final class DesignSession implements SessionState {
                                 interview.dive(it.failed()).filter(this::failed).isPresent())
                         .orElse(true))
                 .findFirst();
-        interviewer.say(current.map(this::fitted).map(DeepDive::ask).orElse(Interviewer.WRAP_UP), latest);
+        interviewer.say(current.map(this::fitted).map(DeepDiveQuestion::ask).orElse(DesignInterviewer.WRAP_UP), latest);
     }
 
     private void ran(DesignEvent.Run event) {
         var run = new DiveRun(event.predicted(), event.outcome(), event.unmet(), latest);
-        Optional<DeepDive> dive = interview.dive(event.dive());
+        Optional<DeepDiveQuestion> dive = interview.dive(event.dive());
         if (dive.isEmpty()) {
             atPeak = Optional.of(run);
             return;
@@ -222,11 +222,11 @@ public final class DesignSession implements SessionState {
     }
 
     /// Rewords a deep dive to match the current design.
-    public DeepDive fitted(DeepDive dive) {
+    public DeepDiveQuestion fitted(DeepDiveQuestion dive) {
         return dive.event()
                 .filter(InjectedFault::killsCaches)
                 .flatMap(_ -> drawn((_, _) -> {}))
-                .flatMap(it -> SubstituteFaultTarget.forCache(it.architecture()))
+                .flatMap(it -> FallbackFaultTarget.forCache(it.architecture()))
                 .map(part -> dive.withoutCache(MetricFormat.label(part.name())))
                 .orElse(dive);
     }
@@ -249,11 +249,11 @@ public final class DesignSession implements SessionState {
     }
 
     /// Whether the design didn't survive the latest run of a deep dive.
-    public boolean failed(DeepDive dive) {
+    public boolean failed(DeepDiveQuestion dive) {
         return last(dive).filter(this::failed).isPresent();
     }
 
-    public Optional<DiveRun> last(DeepDive dive) {
+    public Optional<DiveRun> last(DeepDiveQuestion dive) {
         return runs.last(dive);
     }
 
@@ -299,7 +299,7 @@ public final class DesignSession implements SessionState {
     /// Runs all scored simulations on the current design, for [DesignEvent.Measure]. Takes seconds. Empty
     /// if the design can't run.
     public Map<String, SimulationOutcome> measure() {
-        List<DeepDive> faults = interview.faults().stream()
+        List<DeepDiveQuestion> faults = interview.faults().stream()
                 .filter(dive -> isRepair() || runs.tried(dive))
                 .toList();
         return drawn((_, _) -> {})
@@ -346,7 +346,7 @@ public final class DesignSession implements SessionState {
     }
 
     /// The facts that the candidate asked for, or was told anyway.
-    public List<HiddenFact> confirmed() {
+    public List<HiddenRequirement> confirmed() {
         return interview.facts(level).stream()
                 .filter(fact -> isRepair()
                         || asked.contains(fact.id())
@@ -372,16 +372,16 @@ public final class DesignSession implements SessionState {
     }
 
     /// Returns the candidate's answer to a question that has no simulation, or an empty string.
-    public String answer(DeepDive dive) {
+    public String answer(DeepDiveQuestion dive) {
         return written("dive " + dive.id());
     }
 
-    public boolean isAnswered(DeepDive dive) {
+    public boolean isAnswered(DeepDiveQuestion dive) {
         return !answer(dive).isEmpty();
     }
 
     /// The question of the deep dive that's being discussed.
-    public Optional<DeepDive> current() {
+    public Optional<DeepDiveQuestion> current() {
         return current;
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.design.DeepDive.Event;
+import onsite.design.DeepDiveQuestion.Event;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.Component;
 import onsite.simulation.design.LoadPattern;
@@ -63,7 +63,7 @@ public final class DesignSimulator {
     }
 
     /// Simulates a deep dive. Growth reuses the peak run: the busiest component at peak saturates first.
-    public SimulationOutcome run(DeepDive dive) {
+    public SimulationOutcome run(DeepDiveQuestion dive) {
         if (dive.event().isEmpty() || dive.isGrowth()) {
             return peak();
         }
@@ -76,7 +76,7 @@ public final class DesignSimulator {
     /// Runs all the simulations that [DesignScorecard] needs for a final design.
     ///
     /// @param faults the deep dives that the candidate tried
-    public Map<String, SimulationOutcome> measure(Collection<DeepDive> faults) {
+    public Map<String, SimulationOutcome> measure(Collection<DeepDiveQuestion> faults) {
         var outcomes = new LinkedHashMap<String, SimulationOutcome>();
         SimulationOutcome peak = peak();
         outcomes.put(PEAK, peak);

@@ -26,7 +26,7 @@ public record Estimate(
 
     /// A common estimation mistake.
     ///
-    /// @param id for [HiddenFact.Consequence#slip]
+    /// @param id for [HiddenRequirement.Consequence#slip]
     /// @param formula computes the mistaken result
     /// @param say the interviewer's response
     public record CommonMistake(Optional<String> id, String formula, String say) {}

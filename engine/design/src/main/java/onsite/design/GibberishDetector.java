@@ -60,7 +60,7 @@ final class GibberishDetector {
                         Stream.of(JARGON, interview.problem()),
                         STOP_WORDS.stream(),
                         interview.facts().stream().flatMap(fact -> fact.asks().stream()),
-                        interview.facts().stream().map(HiddenFact::answer),
+                        interview.facts().stream().map(HiddenRequirement::answer),
                         interview.deepDives().stream().map(it -> it.ask() + " " + it.strong()),
                         interview.tradeOffs().stream())
                 .flatMap(texts -> texts)

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import onsite.design.DeepDive.Event;
-import onsite.design.DeepDive.Setting;
+import onsite.design.DeepDiveQuestion.Event;
+import onsite.design.DeepDiveQuestion.Setting;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.CacheModel;
 import onsite.simulation.design.Call;
@@ -51,7 +51,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         if (event.set().isEmpty()) {
             return none(design);
         }
-        Optional<Component> standIn = SubstituteFaultTarget.forCache(design).filter(_ -> killsCaches(event));
+        Optional<Component> standIn = FallbackFaultTarget.forCache(design).filter(_ -> killsCaches(event));
         if (standIn.isPresent()) {
             return machineLost(design, standIn.get());
         }
@@ -59,8 +59,8 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         ComponentKind kind = CandidateDesign.kind(
                 interview.reference().architecture().component(event.component().orElseThrow()));
         if (set.hits().isPresent()) {
-            Set<ComponentKind> kinds =
-                    new HashSet<>(event.also().map(PathRequirement::kinds).orElse(Set.of()));
+            Set<ComponentKind> kinds = new HashSet<>(
+                    event.also().map(RequestPathRequirement::kinds).orElse(Set.of()));
             kinds.add(kind);
             return emptied(design, kinds, set.errors().isPresent());
         }
@@ -189,13 +189,13 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
         return new InjectedFault(changed, List.of(new Hit(name, settings)), Optional.empty());
     }
 
-    /// Sends a share of the reads to one key, on one machine of a cache or of its [SubstituteFaultTarget]. An
-    /// in-process cache in front absorbs these reads.
+    /// Sends a share of the reads to one key, on one machine of a cache or of its [FallbackFaultTarget]. An in-process
+    /// cache in front absorbs these reads.
     private static InjectedFault hotKey(Architecture design, double share) {
         Set<String> spared = CandidateDesign.behind(design, Set.of(ComponentKind.MEMORY));
         Predicate<Component> exposed = each -> !spared.contains(each.name()) && each.machines() > 1;
         Optional<Component> found =
-                SubstituteFaultTarget.forCache(design).filter(exposed).or(() -> busiestCache(design, exposed));
+                FallbackFaultTarget.forCache(design).filter(exposed).or(() -> busiestCache(design, exposed));
         if (found.isEmpty()) {
             return none(design);
         }
@@ -266,7 +266,7 @@ record InjectedFault(Architecture design, List<Hit> hit, Optional<Burst> burst) 
     private static boolean merges(Architecture design) {
         OfferedLoad demand = OfferedLoad.of(design);
         RequestKind reads = design.requests().getFirst();
-        Set<ComponentKind> kinds = PathRequirement.kinds("cache or memory or database");
+        Set<ComponentKind> kinds = RequestPathRequirement.kinds("cache or memory or database");
         for (Component service : design.components().values()) {
             List<Component> sources = service.calls().stream()
                     .flatMap(step -> step.calls().stream())

@@ -43,14 +43,14 @@ final class MeasurementScorer {
     private boolean keepsUp() {
         return meets(Measure.ERRORS)
                 && peak.capacity() >= peak.load()
-                && drawing.unmet(PathRequirement.PEAK).isEmpty();
+                && drawing.unmet(RequestPathRequirement.PEAK).isEmpty();
     }
 
     private boolean isFast() {
         return meets(Measure.LATENCY) && meets(Measure.FRESHNESS);
     }
 
-    private boolean survived(DeepDive dive) {
+    private boolean survived(DeepDiveQuestion dive) {
         SimulationOutcome outcome = over.measured().get(dive.id());
         return outcome != null
                 && drawing.unmet(dive.id()).isEmpty()
@@ -64,7 +64,7 @@ final class MeasurementScorer {
     Row peak() {
         int points = (keepsUp() ? 1 : 0) + (isFast() ? 1 : 0);
         String measured = "At %s requests a second, %s.".formatted(MetricFormat.count(peak.load()), clause(peak));
-        Optional<PathRequirement> unmet = drawing.unmet(PathRequirement.PEAK);
+        Optional<RequestPathRequirement> unmet = drawing.unmet(RequestPathRequirement.PEAK);
         Flaw flaw = unmet.map(need -> missing(need, Optional.empty()))
                 .orElse(new Flaw(
                         "It fell behind at the busiest hour.",
@@ -79,14 +79,14 @@ final class MeasurementScorer {
                 flaw);
     }
 
-    private Flaw missing(PathRequirement need, Optional<DeepDive> dive) {
+    private Flaw missing(RequestPathRequirement need, Optional<DeepDiveQuestion> dive) {
         return new Flaw(need.missing().orElse("A part is missing."), need.hint(), "", over.latest(), dive);
     }
 
     Row faults() {
         List<String> sentences = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
-        for (DeepDive dive : interview.faults()) {
+        for (DeepDiveQuestion dive : interview.faults()) {
             Flaw flaw = fault(over.fitted(dive));
             sentences.add(flaw.measured());
             if (!survived(dive)) {
@@ -103,7 +103,7 @@ final class MeasurementScorer {
     }
 
     /// Describes a deep dive's result, as the flaw to report if the design failed it.
-    private Flaw fault(DeepDive dive) {
+    private Flaw fault(DeepDiveQuestion dive) {
         SimulationOutcome outcome = over.measured().get(dive.id());
         if (outcome == null) {
             return new Flaw(
@@ -127,7 +127,7 @@ final class MeasurementScorer {
     }
 
     /// A deep dive's own headline describes an outage, so a design that was only slow gets a different one.
-    private String headline(DeepDive dive, SimulationOutcome outcome) {
+    private String headline(DeepDiveQuestion dive, SimulationOutcome outcome) {
         boolean isOnlySlow = outcome.meets(interview.objectives(), Measure.ERRORS, over.scale())
                 && outcome.meets(interview.objectives(), Measure.FRESHNESS, over.scale());
         return isOnlySlow
@@ -182,15 +182,15 @@ final class MeasurementScorer {
     /// requirement.
     Row questions() {
         Map<String, Boolean> met = new LinkedHashMap<>();
-        met.put(HiddenFact.PEAK, keepsUp());
-        met.put(HiddenFact.SPEED, isFast());
+        met.put(HiddenRequirement.PEAK, keepsUp());
+        met.put(HiddenRequirement.SPEED, isFast());
         interview.faults().forEach(dive -> met.put(dive.id(), survived(dive)));
-        met.put(HiddenFact.COST, drawing.cost() <= over.budget());
+        met.put(HiddenRequirement.COST, drawing.cost() <= over.budget());
         Map<String, String> unasked = new LinkedHashMap<>();
         int asked = 0;
         int points = 0;
         for (var requirement : met.entrySet()) {
-            List<HiddenFact> facts = interview.facts(over.level()).stream()
+            List<HiddenRequirement> facts = interview.facts(over.level()).stream()
                     .filter(fact -> fact.requirement().equals(Optional.of(requirement.getKey())))
                     .toList();
             if (facts.stream().anyMatch(fact -> over.askedBeforeDrawing().contains(fact.id()))) {
@@ -219,8 +219,13 @@ final class MeasurementScorer {
     }
 
     private static String askAbout(Set<String> requirements) {
-        Map<String, String> topics =
-                Map.of(HiddenFact.PEAK, "peak traffic", HiddenFact.SPEED, "latency", HiddenFact.COST, "the budget");
+        Map<String, String> topics = Map.of(
+                HiddenRequirement.PEAK,
+                "peak traffic",
+                HiddenRequirement.SPEED,
+                "latency",
+                HiddenRequirement.COST,
+                "the budget");
         List<String> left = requirements.stream()
                 .map(each -> topics.getOrDefault(each, "failure cases"))
                 .distinct()

@@ -62,8 +62,9 @@ public final class MetricFormat {
     }
 
     /// Summarizes a deep dive's run, reporting the delay if the question asked for it and the design survived.
-    public static String clause(DeepDive dive, SimulationOutcome outcome, ServiceObjectives goals, SystemScale scale) {
-        return dive.predicts(DeepDive.Measure.FRESHNESS) && outcome.survives(goals, scale)
+    public static String clause(
+            DeepDiveQuestion dive, SimulationOutcome outcome, ServiceObjectives goals, SystemScale scale) {
+        return dive.predicts(DeepDiveQuestion.Measure.FRESHNESS) && outcome.survives(goals, scale)
                 ? "the delay was " + time(outcome.freshness())
                 : clause(outcome, goals, scale);
     }

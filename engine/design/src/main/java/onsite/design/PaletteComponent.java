@@ -1,10 +1,10 @@
 package onsite.design;
 
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.simulation.design.ComponentKind;
 
 /// A component in the diagram editor's palette. Its [ComponentKind] determines its speed and price.
-public enum PaletteComponent implements Identified {
+public enum PaletteComponent implements KebabCaseEnum {
     LOAD_BALANCER("Load balancer", "balancer", ComponentKind.BALANCER),
     CDN("CDN", "cdn", ComponentKind.CDN),
     GATEWAY("API gateway", "gateway", ComponentKind.SERVICE),
@@ -52,7 +52,7 @@ public enum PaletteComponent implements Identified {
         return "kind: "
                 + kind.word()
                 + (isFree ? isSketch ? "" : ", servers: 1000" : ", machines: 1")
-                + (ComponentSpeeds.isCache(kind) && !isSketch ? ", hits: 0.9" : "");
+                + (ComponentServiceTimes.isCache(kind) && !isSketch ? ", hits: 0.9" : "");
     }
 
     /// Whether callers usually don't wait for it.

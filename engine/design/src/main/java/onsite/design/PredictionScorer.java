@@ -27,8 +27,11 @@ final class PredictionScorer {
 
     /// Only the first run counts: after that, the result is known.
     Row row() {
-        List<DeepDive> dives = new ArrayList<>(interview.faults());
-        interview.deepDives().stream().filter(DeepDive::isGrowth).findFirst().ifPresent(dives::add);
+        List<DeepDiveQuestion> dives = new ArrayList<>(interview.faults());
+        interview.deepDives().stream()
+                .filter(DeepDiveQuestion::isGrowth)
+                .findFirst()
+                .ifPresent(dives::add);
         List<Flaw> surprises = dives.stream()
                 .flatMap(dive -> surprise(over.runs().firstAsked(dive)).stream())
                 .toList();
@@ -42,7 +45,7 @@ final class PredictionScorer {
                 surprises.stream().findFirst());
     }
 
-    private Optional<Flaw> surprise(DeepDive dive) {
+    private Optional<Flaw> surprise(DeepDiveQuestion dive) {
         String advice =
                 "Before each run, multiply requests per second by seconds per request. That's how many are in flight at once.";
         Optional<DiveRun> first = over.runs().first(dive);
@@ -50,37 +53,37 @@ final class PredictionScorer {
             return Optional.of(unpredicted(over.fitted(dive), advice));
         }
         DiveRun run = first.get();
-        List<DeepDive.Prediction> wrong = dive.predict().stream()
-                .filter(each -> !Predictions.isClose(each, dive, run, over))
+        List<DeepDiveQuestion.Prediction> wrong = dive.predict().stream()
+                .filter(each -> !PredictionComparison.isClose(each, dive, run, over))
                 .toList();
         if (wrong.isEmpty()) {
             return Optional.empty();
         }
         Map<String, String> words = MetricFormat.words(run.outcome());
-        DeepDive.Prediction one = wrong.getFirst();
-        boolean isPartial =
-                one.measure() == DeepDive.Measure.LATENCY && run.outcome().errors() > Predictions.FAILING;
+        DeepDiveQuestion.Prediction one = wrong.getFirst();
+        boolean isPartial = one.measure() == DeepDiveQuestion.Measure.LATENCY
+                && run.outcome().errors() > PredictionComparison.FAILING;
         String measured = dive.isGrowth()
                 ? over.scale()
                         .fill(
                                 "As traffic grows, the bottleneck is {bottleneck}, at {capacity} requests a second.",
                                 words)
-                : Predictions.typed(one, run).isBlank()
+                : PredictionComparison.typed(one, run).isBlank()
                         ? "You didn't predict what happened when " + dive.happened() + "."
                         : "When %s, you expected %s %s. It was %s%s."
                                 .formatted(
                                         dive.happened(),
                                         one.measure().noun(),
-                                        Predictions.typed(one, run),
+                                        PredictionComparison.typed(one, run),
                                         words.getOrDefault(one.measure().id(), ""),
                                         isPartial ? " for the requests that succeeded" : "");
         String next = dive.isGrowth()
                 ? drawing.limit(run.outcome()).orElse(dive.strong())
-                : one.measure() == DeepDive.Measure.LATENCY ? LATENCY : advice;
+                : one.measure() == DeepDiveQuestion.Measure.LATENCY ? LATENCY : advice;
         return Optional.of(new Flaw("One of your predictions was off.", measured, next, run.at()));
     }
 
-    private Flaw unpredicted(DeepDive dive, String advice) {
+    private Flaw unpredicted(DeepDiveQuestion dive, String advice) {
         String what = dive.isGrowth() ? "what maxes out first" : "what happened when " + dive.happened();
         return over.runs().tried(dive)
                 ? new Flaw(

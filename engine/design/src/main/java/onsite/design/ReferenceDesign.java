@@ -20,7 +20,7 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
         String text = interview.reference().text();
         Architecture design = read(text, interview, scale).architecture();
         List<OfferedLoad> demands = new ArrayList<>(List.of(OfferedLoad.of(design)));
-        for (DeepDive dive : interview.faults()) {
+        for (DeepDiveQuestion dive : interview.faults()) {
             dive.event()
                     .map(event -> InjectedFault.of(event, design, interview, scale))
                     .ifPresent(fault -> demands.add(OfferedLoad.of(fault.afterward())));
@@ -53,7 +53,8 @@ public record ReferenceDesign(String text, CandidateDesign drawing) {
     /// Returns the minimum machine count: two, unless a requirement needs more.
     private static int least(Component part, DesignInterview interview, SystemScale scale) {
         return interview.needs().stream()
-                .filter(need -> PathRequirement.kinds(need.path().getLast()).contains(CandidateDesign.kind(part)))
+                .filter(need ->
+                        RequestPathRequirement.kinds(need.path().getLast()).contains(CandidateDesign.kind(part)))
                 .flatMap(need -> need.machines().stream())
                 .mapToInt(formula -> (int) Math.ceil(interview.value(formula, scale)))
                 .reduce(2, Math::max);

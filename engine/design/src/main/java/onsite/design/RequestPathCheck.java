@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import onsite.design.PathRequirement.Timing;
+import onsite.design.RequestPathRequirement.Timing;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.CacheModel;
 import onsite.simulation.design.Call;
@@ -16,13 +16,13 @@ import onsite.simulation.design.Component;
 import onsite.simulation.design.ComponentKind;
 import onsite.simulation.design.RequestKind;
 
-/// Traces one request type through a design to check that it meets a [PathRequirement].
+/// Traces one request type through a design to check that it meets a [RequestPathRequirement].
 final class RequestPathCheck {
     private static final double NEARLY_ALL = 0.95;
 
     private final Architecture design;
     private final RequestKind request;
-    private final PathRequirement need;
+    private final RequestPathRequirement need;
     private final List<Set<ComponentKind>> path;
     private final boolean hitsEnd;
     private final Map<Place, Double> shares = new HashMap<>();
@@ -32,17 +32,17 @@ final class RequestPathCheck {
     private record Place(String component, int passed, boolean queued) {}
 
     /// @param design after [RequestRouting#split]
-    RequestPathCheck(Architecture design, RequestKind request, PathRequirement need) {
+    RequestPathCheck(Architecture design, RequestKind request, RequestPathRequirement need) {
         this(design, request, need, false);
     }
 
     /// @param hitsEnd whether a cache hit keeps the request from its destination, as for a write
-    private RequestPathCheck(Architecture design, RequestKind request, PathRequirement need, boolean hitsEnd) {
+    private RequestPathCheck(Architecture design, RequestKind request, RequestPathRequirement need, boolean hitsEnd) {
         this.design = design;
         this.request = request;
         this.need = need;
         this.hitsEnd = hitsEnd;
-        path = need.path().stream().map(PathRequirement::kinds).toList();
+        path = need.path().stream().map(RequestPathRequirement::kinds).toList();
     }
 
     boolean isMet() {

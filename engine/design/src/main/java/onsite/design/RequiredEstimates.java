@@ -20,7 +20,7 @@ record RequiredEstimates(List<Grade> counted, Set<String> derived, boolean isDem
         List<Grade> all = EstimateGrades.ofTexts(interview, scale, texts);
         return new RequiredEstimates(
                 all.stream().filter(grade -> interview.counts(grade.estimate())).toList(),
-                GuessDetector.derived(interview, scale, texts, all),
+                UncalculatedEstimateDetector.derived(interview, scale, texts, all),
                 isDemanded);
     }
 

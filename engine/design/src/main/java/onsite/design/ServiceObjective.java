@@ -1,7 +1,7 @@
 package onsite.design;
 
 import java.util.Optional;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// A service-level objective, such as "99% of feeds load in under 500 ms".
 ///
@@ -10,7 +10,7 @@ import onsite.exercise.Identified;
 /// @param under the limit, such as `500ms`, `0.1%`, or the name of a scale parameter
 public record ServiceObjective(Optional<String> of, Optional<Double> percentile, String under, Optional<String> per) {
 
-    public enum Measure implements Identified {
+    public enum Measure implements KebabCaseEnum {
         LATENCY,
         ERRORS,
         FRESHNESS,

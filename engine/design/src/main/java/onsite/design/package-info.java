@@ -1,11 +1,12 @@
 /// System design interviews. An interview is event-sourced: [DesignSession] replays its [DesignEvent]s, and the
-/// [Interviewer] replies to them.
+/// [DesignInterviewer] replies to them.
 ///
 /// - [ScaleRandomizer] randomizes each interview's numbers, and [ReferenceDesign] sizes the reference design for them.
-/// - [UnitCalculator] and [CalculationStep] parse estimates, and [EstimateGrades] grades them. [GuessDetector] tells
-///   calculations from guesses, and [RequiredEstimates] says which ones must precede a design.
+/// - [UnitCalculator] and [CalculationStep] parse estimates, and [EstimateGrades] grades them.
+///   [UncalculatedEstimateDetector] tells calculations from guesses, and [RequiredEstimates] says which ones must
+///   precede a design.
 /// - [DiagramEditor] edits a design. [CandidateDesign] applies the interviewer's load, speeds and prices, which are the
-///   same for everybody, and [RequestPathCheck] checks each [PathRequirement].
+///   same for everybody, and [RequestPathCheck] checks each [RequestPathRequirement].
 /// - [DesignSimulator] simulates it, with and without a [InjectedFault].
 /// - [DesignScorecard] holds the score: [DesignGrader] decides whether the design works, and [MeasurementScorer] awards
 ///   the points.

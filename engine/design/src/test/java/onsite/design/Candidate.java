@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Level;
 
@@ -16,7 +16,7 @@ final class Candidate {
     static final DesignInterviewCatalog ALL = DesignInterviewCatalog.read(Path.of("../../content"));
 
     private final DesignInterview interview;
-    private final List<Timed<DesignEvent>> acts = new ArrayList<>();
+    private final List<TimedEvent<DesignEvent>> acts = new ArrayList<>();
     private Instant now = Instant.EPOCH;
 
     /// @param numbers those that differ from a senior's own
@@ -68,7 +68,7 @@ final class Candidate {
     }
 
     Candidate does(DesignEvent event) {
-        acts.add(new Timed<>(event, now));
+        acts.add(new TimedEvent<>(event, now));
         return this;
     }
 
@@ -86,7 +86,8 @@ final class Candidate {
 
     /// Asks for every fact, and gets every estimate right.
     Candidate prepares() {
-        asks(String.join(" ", interview.facts().stream().map(HiddenFact::id).toList()));
+        asks(String.join(
+                " ", interview.facts().stream().map(HiddenRequirement::id).toList()));
         now().grades().forEach(grade -> estimates(grade.estimate().id(), grade.calculation()));
         return this;
     }
@@ -111,7 +112,7 @@ final class Candidate {
     Candidate runs(String dive, Map<String, String> predicted) {
         CandidateDesign drawing = ReferenceDesign.read(now().drawing(), interview, now().scale());
         var trial = new DesignSimulator(interview, now().scale(), drawing);
-        Optional<DeepDive> event = interview.dive(dive);
+        Optional<DeepDiveQuestion> event = interview.dive(dive);
         SimulationOutcome outcome = event.map(trial::run).orElseGet(trial::peak);
         return does(new DesignEvent.Run(dive, outcome, drawing.hint(event), predicted));
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,7 +85,7 @@ class DesignSessionTest {
                 new DesignEvent.Go(DesignPhase.DESIGN));
         var now = new DesignSession(
                 candidate.now().interview(),
-                events.map(event -> new Timed<>(event, Instant.EPOCH)).toList());
+                events.map(event -> new TimedEvent<>(event, Instant.EPOCH)).toList());
         assertThat(now.step()).isEqualTo(DesignPhase.DESIGN);
         assertThat(now.didGroundwork()).isTrue();
     }
@@ -136,7 +136,7 @@ class DesignSessionTest {
         for (int i = 0; i < 3; i++) {
             candidate.does(new DesignEvent.Next());
         }
-        DeepDive dive = candidate.now().current().orElseThrow();
+        DeepDiveQuestion dive = candidate.now().current().orElseThrow();
         candidate.says("Random codes never collide.");
         assertThat(candidate.heard()).isEqualTo("Compare that with a strong answer: " + dive.strong());
         assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
@@ -145,11 +145,11 @@ class DesignSessionTest {
     @ParameterizedTest
     @CsvSource({"20, true", "20 ms, true", "0.02 s, true", "15ms, true", "200, false", "fast, false"})
     void aPredictionCanHaveAnyUnit(String typed, boolean close) {
-        DeepDive dive = candidate.now().interview().faults().getFirst();
+        DeepDiveQuestion dive = candidate.now().interview().faults().getFirst();
         var outcome =
                 new SimulationOutcome(-1, 7_014, 0, 0.02, 0.02, "service", 16_000, Map.of(), List.of(), List.of(), 500);
         var run = new DesignSession.DiveRun(Map.of("latency", typed), outcome, Instant.EPOCH);
-        assertThat(Predictions.isClose(dive.predict().getLast(), dive, run, candidate.now()))
+        assertThat(PredictionComparison.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isEqualTo(close);
         assertThat(MetricFormat.words(outcome)).containsEntry("errors", "0%");
     }

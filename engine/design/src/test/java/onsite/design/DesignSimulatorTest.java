@@ -32,7 +32,7 @@ class DesignSimulatorTest {
         List<SystemScale> all = Stream.of(Level.values())
                 .flatMap(level -> ScaleRandomizer.all(interview, level).stream())
                 .toList();
-        assertThat(SampleDesignCheck.complaints(interview, all))
+        assertThat(SampleDesignVerifier.complaints(interview, all))
                 .as(interview.title())
                 .isEmpty();
     }

@@ -65,10 +65,12 @@ class ScaleRandomizerTest {
                 .anyMatch(Estimate::load);
         assertThat(interview.faults()).hasSize(2).allMatch(dive -> dive.when().isPresent());
         for (Level level : Level.values()) {
-            assertThat(interview.deepDives(level)).anyMatch(DeepDive::isGrowth);
+            assertThat(interview.deepDives(level)).anyMatch(DeepDiveQuestion::isGrowth);
             assertThat(interview.facts(level).stream().flatMap(fact -> fact.requirement().stream()))
-                    .contains(HiddenFact.PEAK, HiddenFact.SPEED, HiddenFact.COST)
-                    .containsAll(interview.faults().stream().map(DeepDive::id).toList());
+                    .contains(HiddenRequirement.PEAK, HiddenRequirement.SPEED, HiddenRequirement.COST)
+                    .containsAll(interview.faults().stream()
+                            .map(DeepDiveQuestion::id)
+                            .toList());
         }
     }
 }

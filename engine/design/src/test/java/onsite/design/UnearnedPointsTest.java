@@ -160,7 +160,7 @@ class UnearnedPointsTest {
         limiter.draws(LIMITER.formatted("")).runs("", Map.of()).goes(DesignPhase.DEEP_DIVE);
         assertThat(limiter.heard()).startsWith("Something is missing. Plans are in a database.");
 
-        DeepDive dive = limiter.now().interview().dive("unknown-keys").orElseThrow();
+        DeepDiveQuestion dive = limiter.now().interview().dive("unknown-keys").orElseThrow();
         limiter.runs(dive.id(), Map.of("latency", "900"));
         assertThat(limiter.heard()).startsWith("That run doesn't count");
         assertThat(limiter.goes(DesignPhase.DESIGN).now().last(dive)).isEmpty();
@@ -172,16 +172,16 @@ class UnearnedPointsTest {
     void suggestionsHaveToComeFromSomewhere() {
         var search = new Candidate("search-engine").draws("components: {web: {kind: service, machines: 2}}");
         assertThat(search.now().drawn((_, _) -> {}).orElseThrow().unmet())
-                .extracting(PathRequirement::says)
+                .extracting(RequestPathRequirement::says)
                 .contains("People get suggestions while they type");
     }
 
     @Test
     void failuresDontMakeAnyP99Right() {
-        DeepDive dive = candidate.now().interview().faults().getFirst();
+        DeepDiveQuestion dive = candidate.now().interview().faults().getFirst();
         var outcome = new SimulationOutcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1);
         var run = new DesignSession.DiveRun(Map.of("latency", "1000"), outcome, Instant.EPOCH);
-        assertThat(Predictions.isClose(dive.predict().getLast(), dive, run, candidate.now()))
+        assertThat(PredictionComparison.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isFalse();
     }
 

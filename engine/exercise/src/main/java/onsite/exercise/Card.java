@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public record Card(Slug id, Kind kind, List<String> topics, String question, String answer, Optional<Code> code) {
 
     /// How a card is answered.
-    public enum Kind implements Identified {
+    public enum Kind implements KebabCaseEnum {
         /// Answered mentally or aloud, and self-graded.
         RECALL,
         /// Answered by typing what the code prints.
@@ -21,7 +21,7 @@ public record Card(Slug id, Kind kind, List<String> topics, String question, Str
     }
 
     /// The side of a card.
-    public enum Side implements Identified {
+    public enum Side implements KebabCaseEnum {
         QUESTION,
         ANSWER
     }

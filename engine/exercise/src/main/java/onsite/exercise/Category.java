@@ -3,7 +3,7 @@ package onsite.exercise;
 import java.util.Optional;
 
 /// The eight categories of coding problems. A problem has one category and any number of topics.
-public enum Category implements Identified {
+public enum Category implements KebabCaseEnum {
     ARRAYS_AND_STRINGS("Arrays & strings"),
     LINKED_LISTS("Linked lists"),
     TREES_AND_GRAPHS("Trees & graphs"),
@@ -24,6 +24,6 @@ public enum Category implements Identified {
     }
 
     public static Optional<Category> of(String id) {
-        return Identified.of(Category.class, id);
+        return KebabCaseEnum.of(Category.class, id);
     }
 }

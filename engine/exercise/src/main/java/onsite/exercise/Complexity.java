@@ -9,7 +9,8 @@ import java.util.Optional;
 /// @param sizeMeans what n counts, such as "vertices plus edges"; empty if it's obvious
 /// @param usual the time of the commonly taught solution, if that's slower than `time`. It's accepted, and `time` is
 ///     its follow-up.
-public record Complexity(Growth time, Growth space, String sizeMeans, Optional<Growth> usual) {
+public record Complexity(
+        ComplexityClass time, ComplexityClass space, String sizeMeans, Optional<ComplexityClass> usual) {
 
     public Complexity {
         if (usual.filter(growth -> growth.compareTo(time) <= 0).isPresent()) {
@@ -18,7 +19,7 @@ public record Complexity(Growth time, Growth space, String sizeMeans, Optional<G
     }
 
     /// The worst time complexity that is accepted.
-    public Growth acceptedTime() {
+    public ComplexityClass acceptedTime() {
         return usual.orElse(time);
     }
 }

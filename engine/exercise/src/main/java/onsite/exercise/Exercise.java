@@ -27,7 +27,7 @@ public record Exercise(
         Duration expected,
         Optional<String> link,
         String text,
-        Teaser teaser,
+        ExerciseTeaser teaser,
         List<Language> languages) {
     private static final Duration BRIEF_MAX = Duration.ofMinutes(5);
 
@@ -53,10 +53,22 @@ public record Exercise(
             Duration expected,
             Optional<String> link,
             String text) {
-        this(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, Teaser.NONE, List.of());
+        this(
+                id,
+                name,
+                aliases,
+                difficulty,
+                group,
+                topics,
+                rounds,
+                expected,
+                link,
+                text,
+                ExerciseTeaser.NONE,
+                List.of());
     }
 
-    public Exercise with(Teaser other) {
+    public Exercise with(ExerciseTeaser other) {
         return new Exercise(
                 id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other, languages);
     }

@@ -202,8 +202,8 @@ public record Judgement(
     /// @param timesReference the running time as a multiple of the reference solution's, if that is more than
     ///     usually allowed
     public record MeasuredComplexity(
-            Growth expected,
-            Optional<Growth> measured,
+            ComplexityClass expected,
+            Optional<ComplexityClass> measured,
             double exponent,
             List<Point> points,
             Optional<ComplexityClaim> statement,
@@ -214,7 +214,8 @@ public record Judgement(
         }
 
         /// Creates a result with time measurements only.
-        public MeasuredComplexity(Growth expected, Optional<Growth> measured, double exponent, List<Point> points) {
+        public MeasuredComplexity(
+                ComplexityClass expected, Optional<ComplexityClass> measured, double exponent, List<Point> points) {
             this(expected, measured, exponent, points, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
@@ -223,7 +224,7 @@ public record Judgement(
             return measured.filter(growth -> growth.compareTo(expected) <= 0).isPresent();
         }
 
-        public MeasuredComplexity withExpected(Growth other) {
+        public MeasuredComplexity withExpected(ComplexityClass other) {
             return new MeasuredComplexity(other, measured, exponent, points, statement, memory, timesReference);
         }
 
@@ -246,7 +247,7 @@ public record Judgement(
     /// The result of checking the candidate's stated complexity against the measurements.
     ///
     /// @param others the complexities that also fit if it's confirmed, or that fit instead if it's refuted
-    public record ComplexityClaim(Growth stated, Outcome outcome, List<Growth> others) {
+    public record ComplexityClaim(ComplexityClass stated, Outcome outcome, List<ComplexityClass> others) {
         public ComplexityClaim {
             others = List.copyOf(others);
         }
@@ -274,8 +275,8 @@ public record Judgement(
     /// @param measured empty if the measurement was inconclusive
     /// @param extra the same without the input; empty in judgements from older versions, and in the nested value
     public record MeasuredMemory(
-            Growth expected,
-            Optional<Growth> measured,
+            ComplexityClass expected,
+            Optional<ComplexityClass> measured,
             Kind kind,
             List<Amount> amounts,
             Optional<MeasuredMemory> extra) {
@@ -283,7 +284,8 @@ public record Judgement(
             amounts = List.copyOf(amounts);
         }
 
-        public MeasuredMemory(Growth expected, Optional<Growth> measured, Kind kind, List<Amount> amounts) {
+        public MeasuredMemory(
+                ComplexityClass expected, Optional<ComplexityClass> measured, Kind kind, List<Amount> amounts) {
             this(expected, measured, kind, amounts, Optional.empty());
         }
 

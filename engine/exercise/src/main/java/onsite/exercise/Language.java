@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A language that submissions are written in.
-public enum Language implements Identified {
+public enum Language implements KebabCaseEnum {
     JAVA("Java", "java", "Solution.java"),
     PYTHON("Python", "py", "solution.py"),
     GO("Go", "go", "solution.go");
@@ -34,7 +34,7 @@ public enum Language implements Identified {
     }
 
     public static Optional<Language> of(String id) {
-        return Identified.of(Language.class, id);
+        return KebabCaseEnum.of(Language.class, id);
     }
 
     public static Optional<Language> ofFileName(String fileName) {

@@ -25,8 +25,8 @@ public record Limits(
         long outputBytes,
         int processes,
         int sizesPythonSkips,
-        Set<Ban> bans,
-        Set<Ban> followUpBans) {
+        Set<BannedTechnique> bans,
+        Set<BannedTechnique> followUpBans) {
 
     public static final Limits DEFAULT = new Limits(
             4,

@@ -22,7 +22,7 @@ public record Problem(
         Category category,
         List<String> topics,
         Signature signature,
-        Checker checker,
+        AnswerCheckerType checker,
         Limits limits,
         Complexity complexity,
         String statement,

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 ///     mark is stripped, because the compilers reject it
 /// @param statedTime the time complexity that the candidate claims
 public record Submission(
-        ExerciseId exercise, Language language, SortedMap<String, String> files, Optional<Growth> statedTime) {
+        ExerciseId exercise, Language language, SortedMap<String, String> files, Optional<ComplexityClass> statedTime) {
     public static final int SOURCE_BYTES_MAX = 256 * 1024;
 
     /// A regular expression for the file names that the browser editor accepts.
@@ -66,7 +66,7 @@ public record Submission(
     }
 
     /// Returns a copy with another stated complexity.
-    public Submission withStatedTime(Optional<Growth> stated) {
+    public Submission withStatedTime(Optional<ComplexityClass> stated) {
         return new Submission(exercise, language, files, stated);
     }
 

@@ -127,7 +127,7 @@ final class ExplorerOutputParser {
                 steps.add(new Step("T", new Place("", 0, ""), line[2], Optional.empty()));
             }
         }
-        return worded(first, lines, CallSequences.shown(program(first), calls), steps, List.of());
+        return worded(first, lines, RandomCallSequences.shown(program(first), calls), steps, List.of());
     }
 
     private Place place(String where, String what) {

@@ -9,17 +9,17 @@ import java.util.SortedMap;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
 import onsite.workshop.run.StdioRun;
 
-/// Explores the interleavings of a Go submission. [GoWeaver] instruments it, and `explore.go` and its sibling files run
-/// it in the sandbox.
+/// Explores the interleavings of a Go submission. [GoInstrumenter] instruments it, and `explore.go` and its sibling
+/// files run it in the sandbox.
 final class GoJudge {
     private static final long MEMORY_BYTES = 256L << 20;
-    private static final EngineSource ENGINE = new EngineSource(
+    private static final SchedulerSource ENGINE = new SchedulerSource(
             "go",
             List.of(
                     "atomics.go",
@@ -51,7 +51,7 @@ final class GoJudge {
 
     /// @param times how many times to explore it, each time in a different order
     static KataJudge.Repeated judge(
-            Slot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
+            ExecutionSlot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
         Optional<String> missing = slot.languages().of(Language.GO).missing();
         if (missing.isPresent()) {
@@ -59,7 +59,7 @@ final class GoJudge {
         }
         var report = new ExplorerOutputParser(kata, files);
         byte[] task = ExplorationTask.json(kata, files, times, GoJudge::program);
-        StdioRun woven = GoWeaver.of(slot).weave(slot, task);
+        StdioRun woven = GoInstrumenter.of(slot).weave(slot, task);
         if (!woven.output().text().startsWith(WOVEN)) {
             return report.read(woven);
         }
@@ -98,6 +98,6 @@ final class GoJudge {
                 "sequential", program.isSequential(),
                 "depth", program.depth(),
                 "early", !program.measuresTime(),
-                "sequences", CallSequences.of(program).text());
+                "sequences", RandomCallSequences.of(program).text());
     }
 }

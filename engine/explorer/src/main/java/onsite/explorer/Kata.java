@@ -148,8 +148,8 @@ public record Kata(
             List<String> afterwards,
             Optional<String> prints,
             Depth depth,
-            GuaranteeRules promises,
-            OutputGlossary words) {
+            ViolatedGuaranteeFinder promises,
+            OutputWordDescriptions words) {
         /// The name of the pseudo-thread that makes the `afterwards` calls in results and traces.
         public static final String AFTERWARDS = "Afterwards";
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.Language;
 import onsite.exercise.text.HumanFormat;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 
 /// Content check: judges all of a kata's sample solutions. Those in `correct/` must pass, and those in `broken/` must
 /// fail.
@@ -45,7 +45,7 @@ public final class KataCheck {
     ///
     /// @param depth for `SOLUTIONS`, only the reference in each language runs: all versions of all katas would take
     ///     too long for CI
-    public static List<String> mistakes(Slot slot, Kata kata, Path folder, CheckDepth depth)
+    public static List<String> mistakes(ExecutionSlot slot, Kata kata, Path folder, CheckDepth depth)
             throws IOException, InterruptedException {
         var mistakes = new ArrayList<String>();
         for (Kata translation : kata.translations()) {
@@ -84,7 +84,7 @@ public final class KataCheck {
                                         + program.about()
                                         + "\" can fail without naming a promise: add"
                                         + " `otherwise` to `promises`"),
-                        GuaranteeRules.listed(kata.statement()).values().stream()
+                        ViolatedGuaranteeFinder.listed(kata.statement()).values().stream()
                                 .filter(promise -> !named.contains(promise))
                                 .map(promise -> "no program checks \"" + promise + "\""))
                 .distinct()
@@ -102,7 +102,7 @@ public final class KataCheck {
 
     /// @param file from [#files(Path)]
     /// @param times how many times to explore it
-    public static Version judge(Slot slot, Kata kata, Path folder, String file, int times)
+    public static Version judge(ExecutionSlot slot, Kata kata, Path folder, String file, int times)
             throws IOException, InterruptedException {
         String source = file.equals(STATEMENT) ? kata.starter() : Files.readString(folder.resolve(file));
         var judged = KataJudge.judge(slot, kata, Map.of(kata.file(), source), times);

@@ -18,8 +18,8 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +45,7 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
                     Failure.of("Write your class in " + languages, Optional.empty()),
                     Timings.NONE);
         }
-        try (Slot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
             slot.moveToUntimedPool();
             long start = System.nanoTime();
             KataResult result = KataJudge.judge(slot, translated.get(), files(translated.get(), submission), progress);
@@ -62,7 +62,7 @@ public record KataGrader(Kata kata, Supplier<ProgramRunner> workshop) implements
 
     @Override
     public void prepare(Language language) {
-        try (Slot slot = workshop.get().awaitIdleSlot()) {
+        try (ExecutionSlot slot = workshop.get().awaitIdleSlot()) {
             KataJudge.prepare(slot, language);
         } catch (IOException | InterruptedException e) {
             log.warn("katas in {} aren't prepared", language.label(), e);

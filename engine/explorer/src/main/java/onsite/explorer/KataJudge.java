@@ -16,7 +16,7 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.explorer.inside.Main;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
@@ -48,16 +48,16 @@ public final class KataJudge {
     /// @param files sources by name
     /// @param progress notified once the sources are compiled
     /// @throws IOException if our own infrastructure failed
-    public static KataResult judge(Slot slot, Kata kata, Map<String, String> files, JudgingListener progress)
+    public static KataResult judge(ExecutionSlot slot, Kata kata, Map<String, String> files, JudgingListener progress)
             throws IOException, InterruptedException {
         progress.compiling();
         return judge(slot, kata, files, 1, progress).result();
     }
 
     /// Builds the Go tooling, unless it's already cached.
-    public static void prepare(Slot slot, Language language) throws IOException, InterruptedException {
+    public static void prepare(ExecutionSlot slot, Language language) throws IOException, InterruptedException {
         if (language == Language.GO && slot.languages().of(language).missing().isEmpty()) {
-            var _ = GoWeaver.of(slot);
+            var _ = GoInstrumenter.of(slot);
         }
     }
 
@@ -74,12 +74,13 @@ public final class KataJudge {
     }
 
     /// Explores the programs several times, each time in a different order.
-    static Repeated judge(Slot slot, Kata kata, Map<String, String> files, int times)
+    static Repeated judge(ExecutionSlot slot, Kata kata, Map<String, String> files, int times)
             throws IOException, InterruptedException {
         return judge(slot, kata, files, times, JudgingListener.NONE);
     }
 
-    private static Repeated judge(Slot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
+    private static Repeated judge(
+            ExecutionSlot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
         if (kata.language() == Language.PYTHON) {
             return PythonJudge.judge(slot, kata, files, times, progress);
@@ -101,7 +102,7 @@ public final class KataJudge {
         };
     }
 
-    private static Compilation<StdioProgram> build(Slot slot, Kata kata, Map<String, String> files)
+    private static Compilation<StdioProgram> build(ExecutionSlot slot, Kata kata, Map<String, String> files)
             throws IOException, InterruptedException {
         SortedMap<String, String> sources = new TreeMap<>(kata.given());
         files.forEach((name, text) -> sources.put(name, PastedJavaFixer.compilable(kata, text)));
@@ -129,7 +130,7 @@ public final class KataJudge {
     }
 
     /// Returns the cached jar of the reference solution and its test programs.
-    private static Path reference(Slot slot, Kata kata) throws IOException, InterruptedException {
+    private static Path reference(ExecutionSlot slot, Kata kata) throws IOException, InterruptedException {
         int version = List.of(kata.reference(), TestProgramGenerator.of(kata.programs()), kata.given())
                 .hashCode();
         Path file = slot.cache()
@@ -152,10 +153,10 @@ public final class KataJudge {
         return file;
     }
 
-    private static StdioRun run(Slot slot, Kata kata, StdioProgram submission, Path reference, int times)
+    private static StdioRun run(ExecutionSlot slot, Kata kata, StdioProgram submission, Path reference, int times)
             throws IOException, InterruptedException {
         Path engine = submission.folder().resolve("threads.jar");
-        EngineJar.write(engine);
+        ExplorerJar.write(engine);
         var mounts = new ArrayList<>(submission.mounts());
         mounts.add(new Mount(engine, ENGINE));
         mounts.add(new Mount(reference, REFERENCE));
@@ -179,7 +180,7 @@ public final class KataJudge {
 
     /// Serializes a test program as one line of input for [Main].
     private static String line(Kata.Program program) {
-        var sequences = CallSequences.of(program);
+        var sequences = RandomCallSequences.of(program);
         return String.join(
                         "\t",
                         program.prints().orElse(""),

@@ -42,12 +42,13 @@ final class KataReader {
             Optional<YamlValue> knownAs,
             Optional<YamlValue> promises,
             Optional<YamlValue> words,
-            List<TestProgramEntry> programs) {
-        TestProgramEntry.Shared shared(String statement) {
-            return new TestProgramEntry.Shared(
+            List<TestProgramSpec> programs) {
+        TestProgramSpec.Shared shared(String statement) {
+            return new TestProgramSpec.Shared(
                     statement,
-                    promises.map(value -> GuaranteeRules.read(value, statement)).orElse(GuaranteeRules.NONE),
-                    words.map(OutputGlossary::read).orElse(OutputGlossary.NONE));
+                    promises.map(value -> ViolatedGuaranteeFinder.read(value, statement))
+                            .orElse(ViolatedGuaranteeFinder.NONE),
+                    words.map(OutputWordDescriptions::read).orElse(OutputWordDescriptions.NONE));
         }
 
         Map<String, String> namesElsewhere() {
@@ -60,7 +61,7 @@ final class KataReader {
     }
 
     /// The contents of a language's `programs.yaml`.
-    private record ProgramsFile(List<TestProgramEntry> programs) {}
+    private record ProgramsFile(List<TestProgramSpec> programs) {}
 
     private static YamlBinder binder(Diagnostics diagnostics, Path yaml) {
         return new YamlBinder(diagnostics.in(yaml))
@@ -71,7 +72,7 @@ final class KataReader {
                 .range("pick", 2, 3)
                 .range("minutes", 5, 120)
                 .example("threads", "{P: queue.put(\"A\"), C: queue.take()}")
-                .check(TestProgramEntry.class, TestProgramEntry::check);
+                .check(TestProgramSpec.class, TestProgramSpec::check);
     }
 
     /// @return empty if the kata is invalid
@@ -102,7 +103,7 @@ final class KataReader {
                 return Optional.empty();
             }
             KataFile kata = file.get();
-            TestProgramEntry.Shared shared = kata.shared(statement);
+            TestProgramSpec.Shared shared = kata.shared(statement);
             var java = new Kata(
                     new Slug(path.getFileName().toString()),
                     Language.JAVA,
@@ -113,7 +114,7 @@ final class KataReader {
                     kata.minutes,
                     kata.type,
                     kata.namesElsewhere(),
-                    TestProgramEntry.programs(kata.programs, Language.JAVA, shared),
+                    TestProgramSpec.programs(kata.programs, Language.JAVA, shared),
                     statement,
                     starter.group(1),
                     given,
@@ -141,8 +142,8 @@ final class KataReader {
 
     private static List<Kata> translations(
             Kata java,
-            List<TestProgramEntry> entries,
-            TestProgramEntry.Shared shared,
+            List<TestProgramSpec> entries,
+            TestProgramSpec.Shared shared,
             Path path,
             UntrustedFolder folder,
             Diagnostics diagnostics)
@@ -151,7 +152,7 @@ final class KataReader {
         for (Language language : List.of(Language.PYTHON, Language.GO)) {
             if (folder.has(language.id())) {
                 UntrustedFolder own = folder.folder(language.id());
-                List<Kata.Program> common = TestProgramEntry.programs(entries, language, shared);
+                List<Kata.Program> common = TestProgramSpec.programs(entries, language, shared);
                 var programs = new ArrayList<>(
                         language == Language.GO
                                 ? GoProgramTranslator.programs(common)
@@ -159,7 +160,7 @@ final class KataReader {
                 if (own.has(PROGRAMS)) {
                     binder(diagnostics, path.resolve(language.id()).resolve(PROGRAMS))
                             .read(own.read(PROGRAMS), ProgramsFile.class)
-                            .map(file -> TestProgramEntry.programs(file.programs, language, shared))
+                            .map(file -> TestProgramSpec.programs(file.programs, language, shared))
                             .ifPresent(programs::addAll);
                 }
                 translations.add(java.translated(language, programs, own));

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
@@ -17,7 +17,7 @@ import onsite.workshop.run.LaunchSpec;
 final class PythonJudge {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final String MAIN = "explore.py";
-    private static final EngineSource ENGINE = new EngineSource(
+    private static final SchedulerSource ENGINE = new SchedulerSource(
             "python",
             List.of(
                     MAIN,
@@ -38,7 +38,7 @@ final class PythonJudge {
 
     /// @param times how many times to explore it, each time in a different order
     static KataJudge.Repeated judge(
-            Slot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
+            ExecutionSlot slot, Kata kata, Map<String, String> files, int times, JudgingListener progress)
             throws IOException, InterruptedException {
         Optional<String> missing = slot.languages().of(Language.PYTHON).missing();
         if (missing.isPresent()) {
@@ -66,7 +66,7 @@ final class PythonJudge {
     }
 
     private static Map<String, Object> program(Kata.Program program) {
-        var sequences = CallSequences.of(program);
+        var sequences = RandomCallSequences.of(program);
         return Map.of(
                 "create", program.create(),
                 "threads", program.threads(),

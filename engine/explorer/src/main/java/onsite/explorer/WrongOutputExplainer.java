@@ -85,7 +85,7 @@ final class WrongOutputExplainer {
         return right < printed.size();
     }
 
-    /// Describes the first wrong event and the expected one, for matching against [GuaranteeRules].
+    /// Describes the first wrong event and the expected one, for matching against [ViolatedGuaranteeFinder].
     String symptom() {
         List<String> next = next();
         return "wrong: "

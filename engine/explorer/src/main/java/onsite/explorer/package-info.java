@@ -4,12 +4,12 @@
 /// In: sources and a [Kata]. Out: a [KataResult]: a pass, or a bug with the shortest interleaving that shows it. The
 /// same sources always get the same result.
 ///
-/// Before trying interleavings, each explorer runs single-threaded [onsite.explorer.CallSequences] of calls and
+/// Before trying interleavings, each explorer runs single-threaded [onsite.explorer.RandomCallSequences] of calls and
 /// compares them with the reference solution. That finds logic errors, such as a token that's refilled too late.
 ///
-/// [FailureDescription] describes a failure for all languages: [GuaranteeRules] picks the violated guarantee from the
-/// statement, [WrongOutputExplainer] finds the first wrong printed word, and [StuckThreadExplainer] explains why
-/// threads are stuck.
+/// [FailureDescription] describes a failure for all languages: [ViolatedGuaranteeFinder] picks the violated guarantee
+/// from the statement, [WrongOutputExplainer] finds the first wrong printed word, and [StuckThreadExplainer] explains
+/// why threads are stuck.
 ///
 /// The code that runs in the sandbox is in [onsite.explorer.inside] for Java, and in the resource folders `go` and
 /// `python`. [PythonProgramTranslator] and [GoProgramTranslator] translate a kata's test programs. `weaver.py` lists

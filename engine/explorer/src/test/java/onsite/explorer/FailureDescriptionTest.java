@@ -301,8 +301,8 @@ class FailureDescriptionTest {
                 List.of(),
                 Optional.of("1"),
                 Kata.Depth.LARGE,
-                GuaranteeRules.NONE,
-                OutputGlossary.NONE);
+                ViolatedGuaranteeFinder.NONE,
+                OutputWordDescriptions.NONE);
         var folder = UntrustedFolder.open(Fixture.katas().resolve("hit-counter/python"));
         Kata kata = counter.translated(Language.PYTHON, List.of(faulty), folder);
 

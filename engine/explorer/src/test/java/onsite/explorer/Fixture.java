@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import onsite.exercise.Language;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.Slot;
 
 /// One sandbox for all tests of this module.
 final class Fixture {
     private static final Path ROOT = projectRoot();
-    private static final Slot PLACE = entered(opened());
+    private static final ExecutionSlot PLACE = entered(opened());
 
     private Fixture() {}
 
@@ -38,7 +38,7 @@ final class Fixture {
         }
     }
 
-    private static Slot entered(ProgramRunner programRunner) {
+    private static ExecutionSlot entered(ProgramRunner programRunner) {
         try {
             return programRunner.awaitIdleSlot();
         } catch (InterruptedException e) {
@@ -55,7 +55,7 @@ final class Fixture {
     }
 
     /// Several tests use it at once.
-    static Slot place() {
+    static ExecutionSlot place() {
         return PLACE;
     }
 }

@@ -48,7 +48,7 @@ final class CompilationCache implements AutoCloseable {
     /// Like [#of], but bypasses the cache.
     static Shared unshared(LanguageSupport language, Problem problem, Submission submission) throws IOException {
         Submission adapted =
-                GridCharacterAdapter.replaced(SignatureAdapters.adapted(problem, submission), problem.signature());
+                GridCharLiteralRewriter.replaced(SignatureAdapters.adapted(problem, submission), problem.signature());
         return new Shared(language, adapted, problem.signature());
     }
 

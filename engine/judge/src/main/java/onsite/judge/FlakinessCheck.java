@@ -7,14 +7,15 @@ import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 
 /// Tells state leaks from flakiness by rerunning the tests up to a failing one in fresh processes. Leaked state fails
 /// at the same test every time, and randomness doesn't.
 ///
 /// @param cpuPerTest the CPU time at which a run is killed
-record FlakinessCheck(FunctionRunner runner, Program program, Language language, Limits limits, Duration cpuPerTest) {
+record FlakinessCheck(
+        FunctionSubmissionRunner runner, Program program, Language language, Limits limits, Duration cpuPerTest) {
     private static final int RUNS = 3;
     private static final String UNSTEADY = "it does not fail every time: threads or random numbers may decide";
 

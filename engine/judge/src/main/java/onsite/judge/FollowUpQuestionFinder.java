@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
@@ -16,7 +16,7 @@ import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.TestCase;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 
 /// Finds the follow-up that an interviewer would ask about accepted code: an input beyond the problem's standard
@@ -36,20 +36,20 @@ final class FollowUpQuestionFinder {
     /// How much caches and garbage collection usually add from one size to the next.
     private static final double SLOWDOWN_MAX = 1.4;
 
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final UnoptimizedJavaRunner quickRuns;
     private final AnswerChecker checker;
     private final CpuLimits cpuLimits;
     private final VerdictExplainer explainer;
-    private final BanEnforcer banEnforcer;
+    private final BannedTechniqueCheck banEnforcer;
 
     FollowUpQuestionFinder(
-            FunctionRunner runner,
+            FunctionSubmissionRunner runner,
             UnoptimizedJavaRunner quickRuns,
             AnswerChecker checker,
             CpuLimits cpuLimits,
             VerdictExplainer explainer,
-            BanEnforcer banEnforcer) {
+            BannedTechniqueCheck banEnforcer) {
         this.runner = runner;
         this.quickRuns = quickRuns;
         this.checker = checker;
@@ -102,7 +102,7 @@ final class FollowUpQuestionFinder {
             throws IOException, InterruptedException, BrokenPackageException {
         Problem problem = known.problem();
         var conclusion = new VerdictBuilder(problem, known.submission().language(), checker, cpuLimit);
-        FunctionRunner.Listener listener = (i, outcome) ->
+        FunctionSubmissionRunner.Listener listener = (i, outcome) ->
                 !conclusion.isFailure(tests.get(i), outcome) && !isHopeless(problem, tests, i, outcome, cpuLimit);
         var run = new UnoptimizedJavaRunner.Run(
                 problem, known.submission(), known.program(), known.repetition().limits(), cpuLimit.plus(GRACE), tests);
@@ -145,7 +145,7 @@ final class FollowUpQuestionFinder {
 
     /// The reference solution's expected slowdown from one size to the other.
     private static double factor(Problem problem, int from, int to) {
-        Growth time = problem.complexity().time();
+        ComplexityClass time = problem.complexity().time();
         return Math.exp(time.logOfSteps(to) - time.logOfSteps(from));
     }
 
@@ -195,8 +195,9 @@ final class FollowUpQuestionFinder {
     /// Whether the code's complexity is worse than the reference's. If the timings are inconclusive, the source may
     /// show it by sorting its input.
     private boolean isSlowerThanOurs(JudgedRun judged, Optional<MeasuredComplexity> complexity) {
-        Growth ours = judged.problem().complexity().time();
-        Growth measured = complexity.flatMap(MeasuredComplexity::measured).orElse(ours);
+        ComplexityClass ours = judged.problem().complexity().time();
+        ComplexityClass measured =
+                complexity.flatMap(MeasuredComplexity::measured).orElse(ours);
         var assumed = new MeasuredComplexity(ours, Optional.of(measured), 0, List.of());
         return judged.conclusion().verdict() == Verdict.ACCEPTED
                 && !explainer.settled(judged, assumed).isAsExpected();

@@ -21,21 +21,21 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.explain.CounterexampleFinder;
-import onsite.judge.explain.GrowthMeter;
 import onsite.judge.explain.MemoryMeter;
-import onsite.judge.explain.SlowGrowthMeter;
-import onsite.judge.explain.SmallScaleInputs;
+import onsite.judge.explain.ReducedSizeInputs;
+import onsite.judge.explain.TimeComplexityMeter;
+import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.TestCaseCache;
 import onsite.judge.tests.TestSuitePool;
 import onsite.judge.verify.PackageCheck;
 import onsite.judge.verify.PackageReport;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Toolchain;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.sandbox.HostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,20 +82,20 @@ public final class Judge implements AutoCloseable {
         this.sandbox = programRunner.sandbox();
         this.suites = new TestSuitePool(programRunner.compiler(), programRunner.jdk());
         programRunner.languages().forEach(each -> languages.put(each.language(), each));
-        var runner = new FunctionRunner(sandbox.contains("cgroup"));
+        var runner = new FunctionSubmissionRunner(sandbox.contains("cgroup"));
         var checker = new AnswerChecker(suites);
-        var reference = new AcceptedSolutions(languages, runner, checker);
+        var reference = new ReferenceSolutionRunner(languages, runner, checker);
         String harness = programRunner.jdk().harnessVersion();
         var tests = new TestCaseCache(generated, harness, suites, reference::answer);
         reference.use(tests);
         var limits = new CpuLimits(generated, language -> version(programRunner, language), reference::slowestMicros);
         this.warmup = new ProblemWarmup(programRunner, tests, suites, reference, limits, runner);
-        var smaller = new SmallScaleInputs(suites, tests);
+        var smaller = new ReducedSizeInputs(suites, tests);
         var explainer = new VerdictExplainer(
                 new CounterexampleFinder(
                         suites, checker, runner, reference::reference, SHRINKING, programRunner::someoneWaits),
-                new GrowthMeter(runner, MEASURING),
-                new SlowGrowthMeter(smaller, runner, MEASURING_SLOW),
+                new TimeComplexityMeter(runner, MEASURING),
+                new TimedOutComplexityMeter(smaller, runner, MEASURING_SLOW),
                 new MemoryMeter(smaller, runner, WEIGHING),
                 programRunner::someoneWaits);
         this.pipeline = new JudgingPipeline(
@@ -185,11 +185,11 @@ public final class Judge implements AutoCloseable {
     }
 
     private interface Turn {
-        Judgement take(Slot slot) throws IOException, InterruptedException, BrokenPackageException;
+        Judgement take(ExecutionSlot slot) throws IOException, InterruptedException, BrokenPackageException;
     }
 
     private Judgement inTurn(Submission submission, JudgingListener progress, Turn turn) throws InterruptedException {
-        try (Slot slot = programRunner.acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.acquire(progress)) {
             return turn.take(slot);
         } catch (BrokenPackageException e) {
             return Judgement.error(submission, "the package of this problem is broken: " + e.getMessage(), sandbox);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -24,11 +24,11 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 
 /// The judging pipeline for one submission: compile, run, check, and decide the verdict.
@@ -37,15 +37,15 @@ final class JudgingPipeline {
     private static final int FEWER_SHAPES = 8;
 
     private final Map<Language, LanguageSupport> languages;
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final AnswerChecker checker;
     private final TestCaseCache tests;
     private final CpuLimits cpuLimits;
-    private final AcceptedSolutions reference;
+    private final ReferenceSolutionRunner reference;
     private final VerdictExplainer explainer;
     private final TimeoutRecheck timeoutRecheck;
     private final QuadraticTimeCheck quadraticTime;
-    private final BanEnforcer banEnforcer;
+    private final BannedTechniqueCheck banEnforcer;
     private final FollowUpQuestionFinder followUps;
     private final UnoptimizedJavaRunner quickRuns;
     private final CompilationCache compilations;
@@ -53,11 +53,11 @@ final class JudgingPipeline {
 
     JudgingPipeline(
             Map<Language, LanguageSupport> languages,
-            FunctionRunner runner,
+            FunctionSubmissionRunner runner,
             AnswerChecker checker,
             TestCaseCache tests,
             CpuLimits cpuLimits,
-            AcceptedSolutions reference,
+            ReferenceSolutionRunner reference,
             VerdictExplainer explainer,
             UnoptimizedJavaRunner quickRuns,
             CompilationCache compilations,
@@ -71,7 +71,7 @@ final class JudgingPipeline {
         this.explainer = explainer;
         this.timeoutRecheck = new TimeoutRecheck(cpuLimits, explainer);
         this.quadraticTime = new QuadraticTimeCheck(explainer);
-        this.banEnforcer = new BanEnforcer(reference, new ExtraMemoryMeter(runner));
+        this.banEnforcer = new BannedTechniqueCheck(reference, new ExtraMemoryMeter(runner));
         this.followUps = new FollowUpQuestionFinder(runner, quickRuns, checker, cpuLimits, explainer, banEnforcer);
         this.quickRuns = quickRuns;
         this.compilations = compilations;
@@ -84,7 +84,7 @@ final class JudgingPipeline {
     /// @param limitIsGiven whether the caller chose the CPU limit; if so, a timeout is final
     /// @param verdictOnly whether to stop at the first failing test and skip explanations
     private record Task(
-            Slot slot,
+            ExecutionSlot slot,
             Problem problem,
             Submission submission,
             TestScope scope,
@@ -99,7 +99,8 @@ final class JudgingPipeline {
         }
     }
 
-    Judgement judge(Slot slot, Problem problem, Submission submission, TestScope scope, JudgingListener progress)
+    Judgement judge(
+            ExecutionSlot slot, Problem problem, Submission submission, TestScope scope, JudgingListener progress)
             throws IOException, InterruptedException, BrokenPackageException {
         Duration cpuLimit = cpuLimits.isKnown(problem, submission.language())
                 ? cpuLimits.of(problem, submission.language())
@@ -110,7 +111,7 @@ final class JudgingPipeline {
     /// Judges on all tests, without explanations.
     ///
     /// @param given a CPU limit; empty for the package's own
-    Judgement verdict(Slot slot, Problem problem, Submission submission, Optional<Duration> given)
+    Judgement verdict(ExecutionSlot slot, Problem problem, Submission submission, Optional<Duration> given)
             throws IOException, InterruptedException, BrokenPackageException {
         Duration limit = given.isPresent() ? given.get() : cpuLimits.of(problem, submission.language());
         return judge(new Task(
@@ -200,7 +201,7 @@ final class JudgingPipeline {
         if (all && !task.limitIsGiven()) {
             TimeoutRecheck.Seen seen = timeoutRecheck.at(judged, limit -> judged(task.again(limit), program, cases));
             judged = seen.judged();
-            Growth allowed = task.problem().complexity().acceptedTime();
+            ComplexityClass allowed = task.problem().complexity().acceptedTime();
             complexity = seen.growth().isPresent() ? seen.growth() : quadraticTime.reject(judged, allowed);
         }
         banEnforcer.enforce(judged);
@@ -303,7 +304,7 @@ final class JudgingPipeline {
         return new VerdictExplainer.JudgedRun(problem, task.submission(), program, cases, log, conclusion, repetition);
     }
 
-    private FunctionRunner.Listener listener(Task task, List<TestCase> cases) {
+    private FunctionSubmissionRunner.Listener listener(Task task, List<TestCase> cases) {
         VerdictBuilder conclusion = conclusion(task);
         return (test, outcome) -> {
             task.progress().tested(test + 1, cases.size());
@@ -321,7 +322,7 @@ final class JudgingPipeline {
             Optional<Judgement.FollowUp> followUp,
             Judgement.Timings timings) {
         VerdictBuilder conclusion = judged.conclusion();
-        Growth ours = judged.problem().complexity().time(); // the usual one only decides the verdict
+        ComplexityClass ours = judged.problem().complexity().time(); // the usual one only decides the verdict
         return new Judgement(
                 conclusion.verdict(),
                 judged.submission().exercise(),

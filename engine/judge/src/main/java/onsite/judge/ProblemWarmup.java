@@ -14,7 +14,7 @@ import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 import onsite.judge.tests.TestSuitePool;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +29,9 @@ final class ProblemWarmup implements AutoCloseable {
     private final ProgramRunner programRunner;
     private final TestCaseCache tests;
     private final TestSuitePool suites;
-    private final AcceptedSolutions solutions;
+    private final ReferenceSolutionRunner solutions;
     private final CpuLimits limits;
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final LinkedBlockingDeque<Runnable> waiting = new LinkedBlockingDeque<>() {
         @Override
         public boolean offer(Runnable newest) {
@@ -50,9 +50,9 @@ final class ProblemWarmup implements AutoCloseable {
             ProgramRunner programRunner,
             TestCaseCache tests,
             TestSuitePool suites,
-            AcceptedSolutions solutions,
+            ReferenceSolutionRunner solutions,
             CpuLimits limits,
-            FunctionRunner runner) {
+            FunctionSubmissionRunner runner) {
         this.programRunner = programRunner;
         this.tests = tests;
         this.suites = suites;

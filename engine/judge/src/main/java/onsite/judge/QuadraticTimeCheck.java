@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.judge.explain.SlowGrowthMeter;
+import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.source.SourceText;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.run.RunLog;
@@ -45,10 +45,11 @@ final class QuadraticTimeCheck {
 
     /// @param allowed the worst accepted complexity on these tests
     /// @return the measured complexity, if the submission was rejected for it
-    Optional<MeasuredComplexity> reject(VerdictExplainer.JudgedRun judged, Growth allowed) throws InterruptedException {
+    Optional<MeasuredComplexity> reject(VerdictExplainer.JudgedRun judged, ComplexityClass allowed)
+            throws InterruptedException {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.submission().language() == Language.PYTHON
-                || allowed.compareTo(Growth.QUADRATIC) >= 0) {
+                || allowed.compareTo(ComplexityClass.QUADRATIC) >= 0) {
             return Optional.empty();
         }
         List<TestCase> cases = judged.cases();
@@ -70,7 +71,7 @@ final class QuadraticTimeCheck {
         long micros = outcomes.get(slowest.get()).cpuMicros();
         Optional<MeasuredComplexity> growth = explainer
                 .growthOfSlow(judged, test)
-                .map(each -> SlowGrowthMeter.with(each, test.size(), micros))
+                .map(each -> TimedOutComplexityMeter.with(each, test.size(), micros))
                 .flatMap(QuadraticTimeCheck::ifQuadratic);
         growth.ifPresent(
                 each -> judged.conclusion().tooSlow(slowest.get(), test, VerdictExplainer.describeGrowth(each, test)));
@@ -93,7 +94,7 @@ final class QuadraticTimeCheck {
 
     /// The growth over the sizes at which it's clearly quadratic, if there are enough of them.
     static Optional<MeasuredComplexity> ifQuadratic(MeasuredComplexity growth) {
-        return Stream.of(growth, SlowGrowthMeter.withoutSmallest(growth))
+        return Stream.of(growth, TimedOutComplexityMeter.withoutSmallest(growth))
                 .filter(QuadraticTimeCheck::isQuadratic)
                 .findFirst();
     }
@@ -101,7 +102,7 @@ final class QuadraticTimeCheck {
     static boolean isQuadratic(MeasuredComplexity growth) {
         return growth.exponent() >= EXPONENT_MIN
                 && growth.measured()
-                        .filter(measured -> measured.compareTo(Growth.QUADRATIC) >= 0)
+                        .filter(measured -> measured.compareTo(ComplexityClass.QUADRATIC) >= 0)
                         .isPresent();
     }
 }

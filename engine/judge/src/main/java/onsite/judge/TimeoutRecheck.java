@@ -6,12 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
-import onsite.judge.explain.SlowGrowthMeter;
+import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.TestCase;
@@ -94,7 +94,7 @@ final class TimeoutRecheck {
                 Optional<MeasuredComplexity> upToHere = (test.family().equals(slow.family())
                                 ? growth
                                 : explainer.growthOfSlow(judged, test))
-                        .map(each -> SlowGrowthMeter.with(each, test.size(), micros));
+                        .map(each -> TimedOutComplexityMeter.with(each, test.size(), micros));
                 if (upToHere.filter(MeasuredComplexity::isAsExpected).isEmpty()) {
                     return new Seen(judged, upToHere);
                 }
@@ -130,7 +130,7 @@ final class TimeoutRecheck {
                 ? outcomes.get(slow).cpuMicros()
                 : judged.log().cpuMicrosOfUnanswered();
         long before = Math.max(MICROS_MIN, outcomes.get(slow - 1).cpuMicros());
-        Growth asked = judged.problem().complexity().acceptedTime();
+        ComplexityClass asked = judged.problem().complexity().acceptedTime();
         double growth = Math.exp(asked.logOfSteps(test.size())
                 - asked.logOfSteps(judged.cases().get(slow - 1).size()));
         return micros > GROWTH_TOLERATED * growth * before;

@@ -11,7 +11,7 @@ import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 
 /// Runs Java without the optimizing JIT compiler, which uses more CPU time than most submissions. The result counts
@@ -26,10 +26,10 @@ final class UnoptimizedJavaRunner {
     /// The CPU time per test, including the harness and the runtime. Slow code wastes this much before it's rerun.
     private static final Duration PATIENCE = Duration.ofMillis(400);
 
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final CpuLimits cpuLimits;
 
-    UnoptimizedJavaRunner(FunctionRunner runner, CpuLimits cpuLimits) {
+    UnoptimizedJavaRunner(FunctionSubmissionRunner runner, CpuLimits cpuLimits) {
         this.runner = runner;
         this.cpuLimits = cpuLimits;
     }
@@ -44,7 +44,7 @@ final class UnoptimizedJavaRunner {
             List<TestCase> cases) {}
 
     /// @return empty if the quick run doesn't apply, or its result doesn't count
-    Optional<RunLog> withoutOptimizer(Run run, FunctionRunner.Listener listener)
+    Optional<RunLog> withoutOptimizer(Run run, FunctionSubmissionRunner.Listener listener)
             throws IOException, InterruptedException {
         if (!(run.program() instanceof JavaProgram java) || referenceMicros(run) > LIGHT_MICROS_MAX) {
             return Optional.empty();

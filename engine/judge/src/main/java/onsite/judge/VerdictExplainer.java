@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredComplexity.Point;
@@ -18,10 +18,10 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.judge.explain.CounterexampleFinder;
-import onsite.judge.explain.GrowthMeter;
 import onsite.judge.explain.LogFactorDetector;
 import onsite.judge.explain.MemoryMeter;
-import onsite.judge.explain.SlowGrowthMeter;
+import onsite.judge.explain.TimeComplexityMeter;
+import onsite.judge.explain.TimedOutComplexityMeter;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
@@ -41,8 +41,8 @@ final class VerdictExplainer {
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
     private final CounterexampleFinder counterexamples;
-    private final GrowthMeter meter;
-    private final SlowGrowthMeter slowMeter;
+    private final TimeComplexityMeter meter;
+    private final TimedOutComplexityMeter slowMeter;
     private final MemoryMeter memoryMeter;
     private final BooleanSupplier othersWait;
 
@@ -50,8 +50,8 @@ final class VerdictExplainer {
     ///     code, and over all memory measurements
     VerdictExplainer(
             CounterexampleFinder counterexamples,
-            GrowthMeter meter,
-            SlowGrowthMeter slowMeter,
+            TimeComplexityMeter meter,
+            TimedOutComplexityMeter slowMeter,
             MemoryMeter memoryMeter,
             BooleanSupplier othersWait) {
         this.counterexamples = counterexamples;
@@ -106,7 +106,7 @@ final class VerdictExplainer {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED) {
             return Optional.empty();
         }
-        Optional<Growth> stated = judged.submission().statedTime();
+        Optional<ComplexityClass> stated = judged.submission().statedTime();
         return meter.quickEstimate(judged.problem(), stated, judged.cases(), judged.log())
                 .or(() -> unmeasurable(judged));
     }
@@ -191,7 +191,7 @@ final class VerdictExplainer {
         if (isSettled(glance)) {
             return addMemoryMeasurement(judged, glance, progress);
         }
-        var program = new BackgroundProgram(judged.program(), progress);
+        var program = new LowPriorityProgram(judged.program(), progress);
         try {
             Optional<MeasuredComplexity> time = measured(judged.with(program)).or(() -> glance);
             return program.isAbandoned() ? glance : addMemoryMeasurement(judged, time, progress);
@@ -226,7 +226,7 @@ final class VerdictExplainer {
     private Optional<MeasuredComplexity> addMemoryMeasurement(
             JudgedRun judged, Optional<MeasuredComplexity> known, JudgingListener progress)
             throws InterruptedException {
-        var program = new BackgroundProgram(judged.program(), progress);
+        var program = new LowPriorityProgram(judged.program(), progress);
         if (known.isEmpty() || othersWait.getAsBoolean() || program.isAbandoned()) {
             return known;
         }
@@ -272,7 +272,7 @@ final class VerdictExplainer {
         Point first = complexity.points().getFirst();
         Point last = complexity.points().getLast();
         String range = String.format(Locale.ROOT, " from n=%,d to %,d", first.size(), last.size());
-        Growth expected = complexity.expected();
+        ComplexityClass expected = complexity.expected();
         return complexity
                 .measured()
                 .map(measured -> "its time grows about like "

@@ -3,10 +3,10 @@
 /// [JudgingPipeline] takes one submission from source code to verdict: it compiles the code, runs it on the tests in a
 /// sandbox, and compares the answers outside. Expected answers never enter the sandbox. [VerdictBuilder] decides the
 /// verdict and writes the failure message. [TimeoutRecheck] decides whether slow code with the right complexity passes,
-/// [QuadraticTimeCheck] rejects fast code with the wrong one, and [BanEnforcer] rejects what the statement forbids. All
-/// of that covers the problem's standard version; [FollowUpQuestionFinder] tries accepted code on what goes beyond it.
-/// Only then does `onsite.judge.explain` look for an explanation, which never changes the verdict: the smallest failing
-/// input, and how time and memory grow. The `app` module formats that as a sentence.
+/// [QuadraticTimeCheck] rejects fast code with the wrong one, and [BannedTechniqueCheck] rejects what the statement
+/// forbids. All of that covers the problem's standard version; [FollowUpQuestionFinder] tries accepted code on what
+/// goes beyond it. Only then does `onsite.judge.explain` look for an explanation, which never changes the verdict: the
+/// smallest failing input, and how time and memory grow. The `app` module formats that as a sentence.
 ///
 /// [ProblemWarmup] generates tests and measures time limits as soon as somebody opens a problem.
 /// [onsite.workshop.ProgramRunner] schedules the submissions.

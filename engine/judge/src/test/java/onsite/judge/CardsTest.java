@@ -16,7 +16,7 @@ import onsite.exercise.Card.Kind;
 import onsite.exercise.Card.Side;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
-import onsite.judge.verify.CardCheck;
+import onsite.judge.verify.FlashcardCodeCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,7 @@ class CardsTest {
         var card = new Card(
                 new Slug("card"), Kind.PRINTS, List.of("topic"), "What does this print?", "That.", Optional.of(code));
         try {
-            return new CardCheck(Fixture.workshop()).fault(card);
+            return new FlashcardCodeCheck(Fixture.workshop()).fault(card);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -50,8 +50,8 @@ class CardsTest {
         var faults = new ArrayList<String>();
         try (var workers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             List<Callable<Optional<String>>> checks = new ArrayList<>();
-            withCode.forEach(card -> checks.add(
-                    () -> new CardCheck(Fixture.workshop()).fault(card).map(fault -> card.id() + ": " + fault)));
+            withCode.forEach(card -> checks.add(() ->
+                    new FlashcardCodeCheck(Fixture.workshop()).fault(card).map(fault -> card.id() + ": " + fault)));
             for (Future<Optional<String>> each : workers.invokeAll(checks)) {
                 each.get().ifPresent(faults::add);
             }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import onsite.catalog.PackagedSubmission;
-import onsite.exercise.Growth;
+import onsite.catalog.ExampleSubmission;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.ComplexityClaim.Outcome;
@@ -30,7 +30,7 @@ final class ClaimsMeasurement {
     private final List<Stated> mistakes = new ArrayList<>();
 
     /// How one submission's memory was named.
-    record Weighed(String name, Language language, Growth space, Optional<MeasuredMemory> memory) {
+    record Weighed(String name, Language language, ComplexityClass space, Optional<MeasuredMemory> memory) {
         boolean right() {
             return memory.flatMap(MeasuredMemory::measured)
                     .filter(measured -> measured == memory.get().expected())
@@ -54,7 +54,7 @@ final class ClaimsMeasurement {
         }
     }
 
-    record Stated(String name, Language language, Growth stated, Optional<ComplexityClaim> statement) {
+    record Stated(String name, Language language, ComplexityClass stated, Optional<ComplexityClaim> statement) {
         boolean is(Outcome outcome) {
             return statement.filter(found -> found.outcome() == outcome).isPresent();
         }
@@ -73,10 +73,10 @@ final class ClaimsMeasurement {
     }
 
     void measure(Problem problem) throws IOException, InterruptedException {
-        Growth truth = problem.complexity().time();
-        for (PackagedSubmission packaged : PackagedSubmission.list(problem.directory())) {
+        ComplexityClass truth = problem.complexity().time();
+        for (ExampleSubmission packaged : ExampleSubmission.list(problem.directory())) {
             boolean counts = packaged.expected() == Verdict.ACCEPTED
-                    && !AcceptedSolutions.isBruteForce(packaged)
+                    && !ReferenceSolutionRunner.isBruteForce(packaged)
                     && Fixture.workshop().toolchain(packaged.language()).isPresent();
             if (counts) {
                 String name = problem.slug() + "/" + packaged.file().getFileName();
@@ -85,7 +85,7 @@ final class ClaimsMeasurement {
                 weighed.add(new Weighed(
                         name, language, problem.complexity().space(), complexity.flatMap(MeasuredComplexity::memory)));
                 truths.add(new Stated(name, language, truth, complexity.flatMap(MeasuredComplexity::statement)));
-                Growth mistake = mistake(truth);
+                ComplexityClass mistake = mistake(truth);
                 mistakes.add(new Stated(
                         name,
                         language,
@@ -95,20 +95,21 @@ final class ClaimsMeasurement {
         }
     }
 
-    private static Growth mistake(Growth truth) {
+    private static ComplexityClass mistake(ComplexityClass truth) {
         return switch (truth) {
-            case CONSTANT, LOGARITHMIC -> Growth.LINEAR;
-            case LINEAR, LINEARITHMIC, CUBIC, EXPONENTIAL -> Growth.QUADRATIC;
-            case QUADRATIC, QUADRATIC_LOG -> Growth.LINEAR;
+            case CONSTANT, LOGARITHMIC -> ComplexityClass.LINEAR;
+            case LINEAR, LINEARITHMIC, CUBIC, EXPONENTIAL -> ComplexityClass.QUADRATIC;
+            case QUADRATIC, QUADRATIC_LOG -> ComplexityClass.LINEAR;
         };
     }
 
-    private static Optional<MeasuredComplexity> complexity(Problem problem, PackagedSubmission packaged, Growth stated)
+    private static Optional<MeasuredComplexity> complexity(
+            Problem problem, ExampleSubmission packaged, ComplexityClass stated)
             throws IOException, InterruptedException {
         Judgement judgement = Fixture.judge()
                 .judge(
                         problem,
-                        AcceptedSolutions.read(problem, packaged).withStatedTime(Optional.of(stated)),
+                        ReferenceSolutionRunner.read(problem, packaged).withStatedTime(Optional.of(stated)),
                         new TestScope.All(),
                         JudgingListener.NONE);
         return judgement.complexity();
@@ -147,7 +148,7 @@ final class ClaimsMeasurement {
                                 Locale.ROOT,
                                 ": expected %s, measured %s, %s %s",
                                 memory.expected().notation(),
-                                memory.measured().map(Growth::notation).orElse("not clear"),
+                                memory.measured().map(ComplexityClass::notation).orElse("not clear"),
                                 memory.kind().word(),
                                 memory.amounts().stream()
                                         .map(amount -> amount.size() + ":" + amount.bytes())

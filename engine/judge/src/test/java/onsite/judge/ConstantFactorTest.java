@@ -3,7 +3,7 @@ package onsite.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
@@ -38,7 +38,7 @@ class ConstantFactorTest {
 
         assertThat(judgement.failure()).isEmpty();
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
-        assertThat(judgement.complexity().orElseThrow().measured()).contains(Growth.QUADRATIC);
+        assertThat(judgement.complexity().orElseThrow().measured()).contains(ComplexityClass.QUADRATIC);
     }
 
     @Test

@@ -16,8 +16,8 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.catalog.PackagedSubmission;
-import onsite.exercise.Growth;
+import onsite.catalog.ExampleSubmission;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.JudgingListener;
@@ -38,7 +38,13 @@ final class ExplanationsMeasurement {
     record Shrunk(String name, Optional<Counterexample> smallest, long millis) {}
 
     /// How one submission's growth was named.
-    record Grown(String name, Growth asked, Growth truth, Optional<Growth> measured, double exponent, int points) {
+    record Grown(
+            String name,
+            ComplexityClass asked,
+            ComplexityClass truth,
+            Optional<ComplexityClass> measured,
+            double exponent,
+            int points) {
         boolean right() {
             return measured.equals(Optional.of(truth));
         }
@@ -71,15 +77,14 @@ final class ExplanationsMeasurement {
     void shrink() throws InterruptedException {
         var calls = new ArrayList<Callable<Shrunk>>();
         for (Problem problem : problems) {
-            for (PackagedSubmission packaged : of(problem, Verdict.WRONG_ANSWER)) {
+            for (ExampleSubmission packaged : of(problem, Verdict.WRONG_ANSWER)) {
                 calls.add(() -> shrunk(problem, packaged));
             }
         }
         shrunk.addAll(all(calls));
     }
 
-    private static Shrunk shrunk(Problem problem, PackagedSubmission packaged)
-            throws IOException, InterruptedException {
+    private static Shrunk shrunk(Problem problem, ExampleSubmission packaged) throws IOException, InterruptedException {
         long[] began = {0};
         Judgement judgement = judged(problem, packaged, new JudgingListener() {
             @Override
@@ -99,18 +104,18 @@ final class ExplanationsMeasurement {
         var accepted = new ArrayList<Callable<Grown>>();
         var slow = new ArrayList<Callable<Grown>>();
         for (Problem problem : problems) {
-            for (PackagedSubmission packaged : of(problem, Verdict.ACCEPTED)) {
-                if (!AcceptedSolutions.isBruteForce(packaged)) {
-                    Growth truth = problem.complexity().time();
+            for (ExampleSubmission packaged : of(problem, Verdict.ACCEPTED)) {
+                if (!ReferenceSolutionRunner.isBruteForce(packaged)) {
+                    ComplexityClass truth = problem.complexity().time();
                     accepted.add(() -> grown(problem, packaged, truth));
                 }
             }
-            List<PackagedSubmission> said = of(problem, Verdict.TIME_LIMIT_EXCEEDED).stream()
+            List<ExampleSubmission> said = of(problem, Verdict.TIME_LIMIT_EXCEEDED).stream()
                     .filter(packaged -> growthSaid(packaged).isPresent())
                     .toList();
             if (!said.isEmpty()) {
-                PackagedSubmission packaged = said.get(slow.size() % said.size());
-                Growth truth = growthSaid(packaged).orElseThrow();
+                ExampleSubmission packaged = said.get(slow.size() % said.size());
+                ComplexityClass truth = growthSaid(packaged).orElseThrow();
                 slow.add(() -> grown(problem, packaged, truth));
             }
         }
@@ -131,7 +136,7 @@ final class ExplanationsMeasurement {
     }
 
     /// The growth that a slow submission's comment states, if it is one of ours.
-    private static Optional<Growth> growthSaid(PackagedSubmission packaged) {
+    private static Optional<ComplexityClass> growthSaid(ExampleSubmission packaged) {
         String source;
         try {
             source = Files.readString(packaged.file());
@@ -144,13 +149,13 @@ final class ExplanationsMeasurement {
         }
         return Optional.of(
                 switch (steps.group(1)) {
-                    case "n³" -> Growth.CUBIC;
-                    case "2ⁿ" -> Growth.EXPONENTIAL;
-                    default -> Growth.QUADRATIC;
+                    case "n³" -> ComplexityClass.CUBIC;
+                    case "2ⁿ" -> ComplexityClass.EXPONENTIAL;
+                    default -> ComplexityClass.QUADRATIC;
                 });
     }
 
-    private static Grown grown(Problem problem, PackagedSubmission packaged, Growth truth)
+    private static Grown grown(Problem problem, ExampleSubmission packaged, ComplexityClass truth)
             throws IOException, InterruptedException {
         Judgement judgement = judged(problem, packaged, JudgingListener.NONE);
         return new Grown(
@@ -168,8 +173,8 @@ final class ExplanationsMeasurement {
                         .orElse(0));
     }
 
-    private static List<PackagedSubmission> of(Problem problem, Verdict verdict) {
-        return PackagedSubmission.list(problem.directory()).stream()
+    private static List<ExampleSubmission> of(Problem problem, Verdict verdict) {
+        return ExampleSubmission.list(problem.directory()).stream()
                 .filter(packaged -> packaged.expected() == verdict)
                 .filter(packaged ->
                         Fixture.workshop().toolchain(packaged.language()).isPresent())
@@ -177,12 +182,13 @@ final class ExplanationsMeasurement {
                 .toList();
     }
 
-    private static Judgement judged(Problem problem, PackagedSubmission packaged, JudgingListener progress)
+    private static Judgement judged(Problem problem, ExampleSubmission packaged, JudgingListener progress)
             throws IOException, InterruptedException {
-        return Fixture.judge().judge(problem, AcceptedSolutions.read(problem, packaged), new TestScope.All(), progress);
+        return Fixture.judge()
+                .judge(problem, ReferenceSolutionRunner.read(problem, packaged), new TestScope.All(), progress);
     }
 
-    private static String name(Problem problem, PackagedSubmission packaged) {
+    private static String name(Problem problem, ExampleSubmission packaged) {
         return problem.slug() + "/" + packaged.file().getFileName();
     }
 
@@ -243,7 +249,7 @@ final class ExplanationsMeasurement {
                     Locale.ROOT,
                     "%s %s (exponent %.2f of %d points); ",
                     each.name(),
-                    each.measured().map(Growth::notation).orElse("not clear"),
+                    each.measured().map(ComplexityClass::notation).orElse("not clear"),
                     each.exponent(),
                     each.points()));
         }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Judgement.MeasuredMemory.Kind;
@@ -34,7 +34,7 @@ class MeasuredMemoryTest {
         MeasuredMemory memory = memory("two-sum", Language.PYTHON, Fixture.TWO_SUM_PYTHON);
 
         assertThat(memory.kind()).isEqualTo(Kind.HELD);
-        assertThat(memory.measured()).contains(Growth.LINEAR);
+        assertThat(memory.measured()).contains(ComplexityClass.LINEAR);
         assertThat(memory.amounts().getLast().bytes())
                 .isGreaterThan(8 * memory.amounts().getLast().size());
     }
@@ -48,8 +48,8 @@ class MeasuredMemoryTest {
 
         MeasuredMemory total = memory("reverse-list", language, source);
 
-        assertThat(total.measured()).contains(Growth.LINEAR);
-        assertThat(total.extra().orElseThrow().measured()).contains(Growth.CONSTANT);
+        assertThat(total.measured()).contains(ComplexityClass.LINEAR);
+        assertThat(total.extra().orElseThrow().measured()).contains(ComplexityClass.CONSTANT);
     }
 
     @ParameterizedTest
@@ -86,8 +86,8 @@ class MeasuredMemoryTest {
 
         MeasuredMemory extra = memory("reverse-list", language, source).extra().orElseThrow();
 
-        assertThat(extra.expected()).isEqualTo(Growth.CONSTANT);
-        assertThat(extra.measured()).contains(Growth.LINEAR);
+        assertThat(extra.expected()).isEqualTo(ComplexityClass.CONSTANT);
+        assertThat(extra.measured()).contains(ComplexityClass.LINEAR);
     }
 
     @Test
@@ -104,8 +104,8 @@ class MeasuredMemoryTest {
                         }
                         """);
 
-        assertThat(memory.expected()).isEqualTo(Growth.LINEAR);
-        assertThat(memory.measured()).contains(Growth.LINEAR);
+        assertThat(memory.expected()).isEqualTo(ComplexityClass.LINEAR);
+        assertThat(memory.measured()).contains(ComplexityClass.LINEAR);
         assertThat(memory.kind()).isEqualTo(Kind.ALLOCATED);
         MeasuredMemory.Amount last = memory.amounts().getLast();
         assertThat(last.bytes()).isBetween(4 * last.size(), 12 * last.size() + 100_000);
@@ -125,7 +125,7 @@ class MeasuredMemoryTest {
                         }
                         """);
 
-        assertThat(memory.measured()).contains(Growth.LINEAR);
+        assertThat(memory.measured()).contains(ComplexityClass.LINEAR);
         assertThat(memory.kind()).isEqualTo(Kind.ALLOCATED);
     }
 
@@ -153,9 +153,9 @@ class MeasuredMemoryTest {
                                 return above[-1]
                         """);
 
-        assertThat(table.expected()).isEqualTo(Growth.LINEAR);
-        assertThat(table.measured()).contains(Growth.QUADRATIC);
-        assertThat(row.measured()).isNotEqualTo(Optional.of(Growth.QUADRATIC));
+        assertThat(table.expected()).isEqualTo(ComplexityClass.LINEAR);
+        assertThat(table.measured()).contains(ComplexityClass.QUADRATIC);
+        assertThat(row.measured()).isNotEqualTo(Optional.of(ComplexityClass.QUADRATIC));
     }
 
     private static String javaTable(String row) {
@@ -184,8 +184,8 @@ class MeasuredMemoryTest {
         MeasuredMemory table = memory("longest-common-subsequence", Language.JAVA, javaTable(""));
         MeasuredMemory row = memory("longest-common-subsequence", Language.JAVA, javaTable("table[i] = null;"));
 
-        assertThat(table.measured()).isNotEqualTo(Optional.of(Growth.LINEAR));
-        assertThat(row.measured()).isNotEqualTo(Optional.of(Growth.QUADRATIC));
+        assertThat(table.measured()).isNotEqualTo(Optional.of(ComplexityClass.LINEAR));
+        assertThat(row.measured()).isNotEqualTo(Optional.of(ComplexityClass.QUADRATIC));
     }
 
     @Tag("long")
@@ -205,7 +205,8 @@ class MeasuredMemoryTest {
                 .complexity()
                 .orElseThrow()
                 .memory()
-                .ifPresent(memory -> assertThat(memory.measured()).isIn(Optional.of(Growth.LINEAR), Optional.empty()));
+                .ifPresent(memory ->
+                        assertThat(memory.measured()).isIn(Optional.of(ComplexityClass.LINEAR), Optional.empty()));
     }
 
     @Test

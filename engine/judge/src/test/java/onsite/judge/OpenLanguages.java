@@ -14,7 +14,7 @@ import onsite.workshop.language.JavaToolchain;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.PythonSupport;
 import onsite.workshop.sandbox.Sandbox;
-import onsite.workshop.sandbox.Sandboxes;
+import onsite.workshop.sandbox.SandboxSelector;
 import onsite.workshop.sandbox.SharedLibraries;
 
 /// Compiles and starts submissions as the judge does, for tests that need no verdict. The judge
@@ -28,7 +28,7 @@ public final class OpenLanguages implements AutoCloseable {
     public OpenLanguages() throws IOException {
         Path cache = Files.createDirectories(TestedGo.cache());
         var libraries = new SharedLibraries(cache);
-        sandbox = Sandboxes.open(cache, libraries, new ArrayList<>());
+        sandbox = SandboxSelector.open(cache, libraries, new ArrayList<>());
         var jdk = new JavaToolchain(sandbox, libraries, cache);
         jdk.train();
         compiler = new CompileWorkers(jdk, 1, true);

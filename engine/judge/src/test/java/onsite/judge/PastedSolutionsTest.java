@@ -15,7 +15,7 @@ import onsite.exercise.Submission;
 import onsite.judge.check.AnswerChecker;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,14 +81,14 @@ class PastedSolutionsTest {
 
     private static List<String> complaints(Problem problem, Language language, String source) throws Exception {
         Submission submission =
-                GridCharacterAdapter.replaced(Submission.of(problem.slug(), language, source), problem.signature());
+                GridCharLiteralRewriter.replaced(Submission.of(problem.slug(), language, source), problem.signature());
         Compilation<Program> compilation = languages.get(language).compile(submission, problem.signature());
         if (!(compilation instanceof Compilation.Done(var program))) {
             return List.of(compilation.toString());
         }
         List<Example> examples = problem.examples();
         try (program) {
-            RunLog log = new FunctionRunner(true)
+            RunLog log = new FunctionSubmissionRunner(true)
                     .run(
                             program,
                             problem.limits(),

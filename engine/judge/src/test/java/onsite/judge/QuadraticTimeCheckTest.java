@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.MeasuredComplexity;
-import onsite.judge.explain.SlowGrowthMeter;
+import onsite.judge.explain.TimedOutComplexityMeter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,8 +19,8 @@ class QuadraticTimeCheckTest {
         "LINEAR, 1.6, false",
         ", 2.0, false"
     })
-    void onlyClearlyQuadraticGrowthIsRejected(Growth measured, double exponent, boolean rejected) {
-        var growth = new MeasuredComplexity(Growth.LINEAR, Optional.ofNullable(measured), exponent, List.of());
+    void onlyClearlyQuadraticGrowthIsRejected(ComplexityClass measured, double exponent, boolean rejected) {
+        var growth = new MeasuredComplexity(ComplexityClass.LINEAR, Optional.ofNullable(measured), exponent, List.of());
 
         assertThat(QuadraticTimeCheck.isQuadratic(growth)).isEqualTo(rejected);
     }
@@ -34,9 +34,9 @@ class QuadraticTimeCheckTest {
     })
     void theSmallestSizeDoesNotHideQuadraticGrowth(String times, boolean rejected) {
         var sizes = List.of(3_125, 6_250, 12_500, 25_000, 100_000).iterator();
-        var growth = new MeasuredComplexity(Growth.LINEAR, Optional.empty(), 0, List.of());
+        var growth = new MeasuredComplexity(ComplexityClass.LINEAR, Optional.empty(), 0, List.of());
         for (String micros : times.split(" ", -1)) {
-            growth = SlowGrowthMeter.with(growth, sizes.next(), Long.parseLong(micros));
+            growth = TimedOutComplexityMeter.with(growth, sizes.next(), Long.parseLong(micros));
         }
 
         assertThat(QuadraticTimeCheck.isQuadratic(growth)).isFalse();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.ComplexityClaim.Outcome;
@@ -33,7 +33,7 @@ class StatementsTest {
                                 return [i, j]
             """;
 
-    private static Judgement judged(String source, Growth stated) throws InterruptedException {
+    private static Judgement judged(String source, ComplexityClass stated) throws InterruptedException {
         Submission submission =
                 Submission.of(new Slug("two-sum"), Language.PYTHON, source).withStatedTime(Optional.of(stated));
         return Fixture.judge().judge(Fixture.problem("two-sum"), submission, new TestScope.All(), JudgingListener.NONE);
@@ -45,26 +45,28 @@ class StatementsTest {
 
     @Test
     void truthIsNotRefuted() throws Exception {
-        Judgement judgement = judged(Fixture.TWO_SUM_PYTHON, Growth.LINEAR);
+        Judgement judgement = judged(Fixture.TWO_SUM_PYTHON, ComplexityClass.LINEAR);
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
-        assertThat(statement(judgement).stated()).isEqualTo(Growth.LINEAR);
+        assertThat(statement(judgement).stated()).isEqualTo(ComplexityClass.LINEAR);
         assertThat(statement(judgement).outcome()).isNotEqualTo(Outcome.REFUTED);
     }
 
     @Test
     void whatCanNotBeIsRefuted() throws Exception {
-        assertThat(statement(judged(Fixture.TWO_SUM_PYTHON, Growth.EXPONENTIAL)).outcome())
+        assertThat(statement(judged(Fixture.TWO_SUM_PYTHON, ComplexityClass.EXPONENTIAL))
+                        .outcome())
                 .isEqualTo(Outcome.REFUTED);
-        assertThat(statement(judged(Fixture.TWO_SUM_PYTHON, Growth.CUBIC)).outcome())
+        assertThat(statement(judged(Fixture.TWO_SUM_PYTHON, ComplexityClass.CUBIC))
+                        .outcome())
                 .isNotEqualTo(Outcome.CONFIRMED);
     }
 
     @Tag("long")
     @Test
     void whatIsTooSlowIsComparedToo() throws Exception {
-        Judgement truth = judged(QUADRATIC, Growth.QUADRATIC);
-        Judgement mistake = judged(QUADRATIC, Growth.LINEAR);
+        Judgement truth = judged(QUADRATIC, ComplexityClass.QUADRATIC);
+        Judgement mistake = judged(QUADRATIC, ComplexityClass.LINEAR);
 
         assertThat(truth.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
         assertThat(statement(truth).outcome()).isNotEqualTo(Outcome.REFUTED);

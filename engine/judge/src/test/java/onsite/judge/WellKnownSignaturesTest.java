@@ -25,7 +25,7 @@ import onsite.workshop.language.GoSignatureMismatches;
 import onsite.workshop.language.Program;
 import onsite.workshop.language.SnakeCase;
 import onsite.workshop.language.StarterCode;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,7 +112,7 @@ class WellKnownSignaturesTest {
         }
         Compilation<Program> compilation = languages.get(language).compile(submission, problem.signature());
         try (Program program = ((Compilation.Done<Program>) compilation).program()) {
-            RunLog log = new FunctionRunner(true)
+            RunLog log = new FunctionSubmissionRunner(true)
                     .run(
                             program,
                             problem.limits(),

@@ -20,7 +20,7 @@ import onsite.exercise.Type;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.Program;
 import onsite.workshop.language.StarterCode;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -281,7 +281,7 @@ class WireFormatTest {
             throw new AssertionError(compilation);
         }
         try (Program program = done.program()) {
-            RunLog log = new FunctionRunner(true)
+            RunLog log = new FunctionSubmissionRunner(true)
                     .run(program, Limits.DEFAULT, Limits.DEFAULT.cpuMax(), inputs, (_, _) -> true);
             assertThat(log.ending()).as("%s", log).isEqualTo(RunLog.Ending.COMPLETE);
             return log.outcomes().stream()

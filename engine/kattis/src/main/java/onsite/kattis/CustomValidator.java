@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import onsite.exercise.Judgement.CompilerMessage;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioLanguage;
 import onsite.workshop.language.StdioProgram;
@@ -32,9 +32,10 @@ final class CustomValidator implements AutoCloseable {
     private final StdioProgram program;
     private final StdioRunner runner;
     private final KattisLimits limits;
-    private final Slot slot;
+    private final ExecutionSlot slot;
 
-    private CustomValidator(String name, StdioProgram program, StdioRunner runner, KattisLimits limits, Slot slot) {
+    private CustomValidator(
+            String name, StdioProgram program, StdioRunner runner, KattisLimits limits, ExecutionSlot slot) {
         this.name = name;
         this.program = program;
         this.runner = runner;
@@ -43,7 +44,7 @@ final class CustomValidator implements AutoCloseable {
     }
 
     /// @throws UnusablePackageException if its language isn't available here, or it doesn't compile
-    static CustomValidator build(ProgramSource source, KattisPackage.Contents pack, Slot slot)
+    static CustomValidator build(ProgramSource source, KattisPackage.Contents pack, ExecutionSlot slot)
             throws UnusablePackageException, IOException, InterruptedException {
         StdioLanguage language = switch (source.language()) {
             case ProgramSource.SourceLanguage.Known(var known) ->
@@ -90,15 +91,15 @@ final class CustomValidator implements AutoCloseable {
     /// @param sentence why it failed, or else its report
     record Finding(Optional<Boolean> accepts, String sentence, Map<String, String> feedback) {}
 
-    Finding judge(PackagedTest test, StdinSource output) throws IOException, InterruptedException {
-        try (TestCopies copies = TestCopies.of(test, slot)) {
+    Finding judge(KattisTestCase test, StdinSource output) throws IOException, InterruptedException {
+        try (SandboxedTestFiles copies = SandboxedTestFiles.of(test, slot)) {
             return finding(runner.run(launch(test, copies, Duration.ZERO), output));
         }
     }
 
     /// Runs interactively against a submission.
-    InteractiveRun talk(PackagedTest test, LaunchSpec submission) throws IOException, InterruptedException {
-        try (TestCopies copies = TestCopies.of(test, slot)) {
+    InteractiveRun talk(KattisTestCase test, LaunchSpec submission) throws IOException, InterruptedException {
+        try (SandboxedTestFiles copies = SandboxedTestFiles.of(test, slot)) {
             return InteractiveRun.of(
                     runner,
                     submission,
@@ -107,7 +108,7 @@ final class CustomValidator implements AutoCloseable {
     }
 
     /// Explains why this input validator rejects an input; empty if it accepts it.
-    Optional<String> refusal(PackagedTest test) throws IOException, InterruptedException {
+    Optional<String> refusal(KattisTestCase test) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(test.inputArguments(ProgramSource.baseName(name)));
         arguments.addAll(test.arguments());
         var launch = new LaunchSpec(program, arguments, List.of(), Optional.empty(), allowance(Duration.ZERO));
@@ -119,7 +120,7 @@ final class CustomValidator implements AutoCloseable {
         return Optional.of(how(run) + (said.isEmpty() ? "" : ": " + said));
     }
 
-    private LaunchSpec launch(PackagedTest test, TestCopies copies, Duration besides) {
+    private LaunchSpec launch(KattisTestCase test, SandboxedTestFiles copies, Duration besides) {
         var arguments = new ArrayList<>(List.of(INPUT.toString(), ANSWER.toString(), copies.feedback()));
         arguments.addAll(test.validatorArguments(ProgramSource.baseName(name)));
         return new LaunchSpec(

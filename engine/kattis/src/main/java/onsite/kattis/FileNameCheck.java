@@ -16,11 +16,11 @@ final class FileNameCheck {
             "output_validator",
             "output_validators");
 
-    private final PackageTree tree;
+    private final PackageFolder tree;
     private final FormatVersion format;
     private final PackageDiagnostics findings;
 
-    FileNameCheck(PackageTree tree, FormatVersion format, PackageDiagnostics findings) {
+    FileNameCheck(PackageFolder tree, FormatVersion format, PackageDiagnostics findings) {
         this.tree = tree;
         this.format = format;
         this.findings = findings;
@@ -39,7 +39,7 @@ final class FileNameCheck {
         }
         for (String name : tree.names(path)) {
             String inside = path + "/" + name;
-            if (PackageTree.isAllowed(name)) {
+            if (PackageFolder.isAllowed(name)) {
                 find(inside);
             } else {
                 name(inside);

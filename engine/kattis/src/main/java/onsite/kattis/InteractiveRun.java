@@ -33,7 +33,7 @@ record InteractiveRun(StdioRun submission, StdioRun validator, boolean validator
         try (ProgramGroup job = runner.job()) {
             RunningProgram one = job.start(submission);
             RunningProgram two = job.start(validator);
-            var talk = new InteractionOrder();
+            var talk = new InteractiveRunTracker();
             CompletableFuture<Void> ending = talk.validator().thenAccept(status -> {
                 if (status != CustomValidator.ACCEPTS) {
                     one.kill();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.run.CapturedOutput;
 
 /// Checks a package by running all that is in it: its input validators on the inputs, its output
@@ -21,10 +21,10 @@ import onsite.workshop.run.CapturedOutput;
 final class KattisCheck {
     private static final int FAULTS_MAX = 50;
 
-    private final Slot slot;
+    private final ExecutionSlot slot;
     private final KattisJudge judge;
 
-    KattisCheck(Slot slot, KattisJudge judge) {
+    KattisCheck(ExecutionSlot slot, KattisJudge judge) {
         this.slot = slot;
         this.judge = judge;
     }
@@ -82,7 +82,7 @@ final class KattisCheck {
                     listener.accept("input validator " + source.name());
                     validators.add(CustomValidator.build(source, pack, slot));
                 }
-                for (PackagedTest test : withValidInput(pack)) {
+                for (KattisTestCase test : withValidInput(pack)) {
                     for (CustomValidator validator : validators) {
                         validator
                                 .refusal(test)
@@ -108,7 +108,7 @@ final class KattisCheck {
         }
 
         /// The tests, and those under `valid_output` and `invalid_output`.
-        private static List<PackagedTest> withValidInput(KattisPackage.Contents pack) {
+        private static List<KattisTestCase> withValidInput(KattisPackage.Contents pack) {
             return Stream.concat(pack.tests().tests(), pack.outputs().stream().map(KattisPackage.OutputSample::test))
                     .distinct()
                     .toList();
@@ -121,7 +121,7 @@ final class KattisCheck {
                 expect(session, sample.test(), sample.output(), sample.valid());
             }
             if (pack.validators().isEmpty()) {
-                for (PackagedTest test : pack.tests().tests().toList()) {
+                for (KattisTestCase test : pack.tests().tests().toList()) {
                     var answer = new KattisPackage.OutputSample(test, test.answer(), true);
                     if (!pack.outputs().contains(answer)) {
                         expect(session, test, test.answer(), true);
@@ -130,7 +130,7 @@ final class KattisCheck {
             }
         }
 
-        private void expect(KattisSession session, PackagedTest test, Path output, boolean valid)
+        private void expect(KattisSession session, KattisTestCase test, Path output, boolean valid)
                 throws IOException, InterruptedException {
             TestCaseRunner.Verification verification = TestCaseRunner.verify(
                     session.pack(), session.validators(), test, new CapturedOutput(Files.readAllBytes(output)));
@@ -206,7 +206,7 @@ final class KattisCheck {
                 faults.add(named("earned "
                         + verdict.label()
                         + ", and @EXPECTED_RESULTS@ says "
-                        + Expectation.shown(submission.annotated())
+                        + ExpectedResults.shown(submission.annotated())
                         + why));
             }
             if (result.walk().isEmpty()) {
@@ -217,7 +217,7 @@ final class KattisCheck {
                 }
                 return;
             }
-            for (Expectation expectation : submission.expectations()) {
+            for (ExpectedResults expectation : submission.expectations()) {
                 compare(expectation, result.walk().get(), faults);
             }
             scored(judgement, faults);
@@ -250,7 +250,7 @@ final class KattisCheck {
                                     pack.contents().minimizes());
         }
 
-        private void compare(Expectation expectation, TestTreeRun walk, List<String> faults) {
+        private void compare(ExpectedResults expectation, TestGroupRunner walk, List<String> faults) {
             Optional<Glob> glob = expectation.tests().map(Glob::new);
             List<TestOutcome> outcomes = walk.outcomes().stream()
                     .filter(outcome ->
@@ -262,24 +262,24 @@ final class KattisCheck {
                 return;
             }
             outcomes.stream()
-                    .filter(outcome -> !expectation.permitted().contains(Expectation.coarse(outcome.verdict())))
+                    .filter(outcome -> !expectation.permitted().contains(ExpectedResults.coarse(outcome.verdict())))
                     .findFirst()
                     .ifPresent(outcome -> faults.add(named("earned "
                             + outcome.verdict().label()
                             + " on "
                             + outcome.test().name()
                             + ", where only "
-                            + Expectation.shown(expectation.permitted())
+                            + ExpectedResults.shown(expectation.permitted())
                             + " may be"
                             + tail(outcome.message()))));
             if (outcomes.stream()
-                    .noneMatch(outcome -> expectation.required().contains(Expectation.coarse(outcome.verdict())))) {
+                    .noneMatch(outcome -> expectation.required().contains(ExpectedResults.coarse(outcome.verdict())))) {
                 faults.add(named("earned "
-                        + Expectation.shown(
+                        + ExpectedResults.shown(
                                 outcomes.stream().map(TestOutcome::verdict).collect(Collectors.toSet()))
                         + where
                         + ", and never "
-                        + Expectation.shown(expectation.required())));
+                        + ExpectedResults.shown(expectation.required())));
             }
             expectation
                     .message()
@@ -291,7 +291,7 @@ final class KattisCheck {
             expectation.score().ifPresent(range -> compareScore(expectation, range, faults));
         }
 
-        private void compareScore(Expectation expectation, Expectation.Range range, List<String> faults) {
+        private void compareScore(ExpectedResults expectation, ExpectedResults.Range range, List<String> faults) {
             Optional<Double> score = expectation.tests().isEmpty()
                     ? result.judgement().score().stream().boxed().findFirst()
                     : scoreOf(result.judgement().groups(), expectation.tests().get());
@@ -307,8 +307,8 @@ final class KattisCheck {
             }
         }
 
-        private static Optional<Double> scoreOf(List<GroupResult> groups, String name) {
-            for (GroupResult group : groups) {
+        private static Optional<Double> scoreOf(List<TestGroupResult> groups, String name) {
+            for (TestGroupResult group : groups) {
                 if (group.name().equals(name)) {
                     return group.score().stream().boxed().findFirst();
                 }

@@ -19,7 +19,7 @@ import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.sandbox.HostFailure;
@@ -28,10 +28,10 @@ import onsite.workshop.sandbox.HostFailure;
 final class KattisJudge {
     private static final int SHOWN_BYTES = 2 << 10;
 
-    private final Slot slot;
+    private final ExecutionSlot slot;
     private final TimeLimitResolver limits;
 
-    KattisJudge(Slot slot) {
+    KattisJudge(ExecutionSlot slot) {
         this.slot = slot;
         this.limits = new TimeLimitResolver(slot);
     }
@@ -39,7 +39,7 @@ final class KattisJudge {
     /// The result of judging one submission.
     ///
     /// @param walk every test that was run, even beyond what the judgement needs; empty if nothing ran
-    record Result(KattisJudgement judgement, Optional<TestTreeRun> walk) {}
+    record Result(KattisJudgement judgement, Optional<TestGroupRunner> walk) {}
 
     /// @return Judge Error with the cause if the package fails
     /// @throws IOException if Onsite itself failed
@@ -103,7 +103,7 @@ final class KattisJudge {
                     progress.running(total);
                     long ran = System.nanoTime();
                     var done = new int[1];
-                    TestTreeRun walk = session.run(
+                    TestGroupRunner walk = session.run(
                             program, language, cpu, everyTest, outcome -> progress.tested(++done[0], total));
                     builder.ran = Duration.ofNanos(System.nanoTime() - ran);
                     yield new Result(builder.concluded(walk.asJudged()), Optional.of(walk));
@@ -156,15 +156,15 @@ final class KattisJudge {
             return withoutTests(Verdict.COMPILE_ERROR, Failure.of(first.message(), line), messages);
         }
 
-        KattisJudgement concluded(TestTreeRun walk) throws IOException {
+        KattisJudgement concluded(TestGroupRunner walk) throws IOException {
             Optional<TestOutcome> broken = walk.judgeError();
             if (broken.isPresent()) {
                 return judgeError(failure(broken.get()), walk);
             }
             try {
-                GroupScoring.Grade grade = new GroupScoring(pack.isScoring(), walk)
+                TestGroupScoring.Grade grade = new TestGroupScoring(pack.isScoring(), walk)
                         .grade(pack.contents().tests());
-                GroupResult all = grade.all();
+                TestGroupResult all = grade.all();
                 Optional<Failure> failure = Optional.empty();
                 if (grade.cause().isPresent()) {
                     failure = Optional.of(failure(grade.cause().get()));
@@ -175,7 +175,7 @@ final class KattisJudge {
             }
         }
 
-        private KattisJudgement judgeError(Failure failure, TestTreeRun walk) throws IOException {
+        private KattisJudgement judgeError(Failure failure, TestGroupRunner walk) throws IOException {
             return withTests(Verdict.JUDGE_ERROR, Optional.of(failure), walk, OptionalDouble.empty(), List.of());
         }
 
@@ -214,9 +214,9 @@ final class KattisJudge {
         private KattisJudgement withTests(
                 Verdict verdict,
                 Optional<Failure> failure,
-                TestTreeRun walk,
+                TestGroupRunner walk,
                 OptionalDouble score,
-                List<GroupResult> groups)
+                List<TestGroupResult> groups)
                 throws IOException {
             List<TestOutcome> outcomes = walk.outcomes();
             var cases = new ArrayList<CaseResult>();

@@ -33,7 +33,7 @@ public record KattisJudgement(
         long memoryBytesMax,
         String sandbox,
         OptionalDouble score,
-        List<GroupResult> groups,
+        List<TestGroupResult> groups,
         List<String> notes)
         implements JudgeResult {
     public KattisJudgement {

@@ -39,17 +39,17 @@ public final class KattisPackage {
             List<ProgramSource> validators,
             List<ProgramSource> inputValidators,
             Map<Language, SortedMap<String, String>> included,
-            TestNode.Group tests,
+            TestTreeNode.Group tests,
             List<OutputSample> outputs,
             List<InvalidInput> invalidInputs,
             List<KattisSubmission> submissions,
             String version) {}
 
     /// An output that the validator has to accept or to reject.
-    record OutputSample(PackagedTest test, Path output, boolean valid) {}
+    record OutputSample(KattisTestCase test, Path output, boolean valid) {}
 
     /// An input that some input validator has to reject.
-    record InvalidInput(PackagedTest test) {}
+    record InvalidInput(KattisTestCase test) {}
 
     /// Whether the folder looks like a package of this format rather than one of Onsite's own.
     public static boolean isOne(Path folder) {

@@ -36,7 +36,7 @@ final class KattisReader {
     KattisReadResult read() {
         Optional<KattisPackage> pack = Optional.empty();
         try {
-            PackageTree tree = PackageTree.open(folder);
+            PackageFolder tree = PackageFolder.open(folder);
             Optional<ProblemMetadata> metadata = ProblemMetadata.read(tree, findings);
             if (metadata.isPresent()) {
                 KattisPackage.Contents contents = contents(tree, metadata.get());
@@ -52,13 +52,13 @@ final class KattisReader {
                 findings.notes());
     }
 
-    private KattisPackage.Contents contents(PackageTree tree, ProblemMetadata metadata)
+    private KattisPackage.Contents contents(PackageFolder tree, ProblemMetadata metadata)
             throws UnusablePackageException {
         refuseUnsupported(tree);
         requireStatement(tree, metadata);
         new FileNameCheck(tree, metadata.format(), findings).find();
         var tests = new TestDataReader(tree, metadata, findings);
-        TestNode.Group all = tests.read();
+        TestTreeNode.Group all = tests.read();
         var outputs = new ArrayList<>(tests.outputs("valid_output", true));
         outputs.addAll(tests.outputs("invalid_output", false));
         if (!metadata.format().isLegacy()) {
@@ -91,7 +91,7 @@ final class KattisReader {
                 version(tree));
     }
 
-    private void refuseUnsupported(PackageTree tree) {
+    private void refuseUnsupported(PackageFolder tree) {
         if (tree.hasFolder("static_validator")) {
             findings.block("static_validator", 0, "static validators are not supported");
         }
@@ -103,7 +103,7 @@ final class KattisReader {
     }
 
     /// Early drafts kept statements in the same folder as `legacy`.
-    private void requireStatement(PackageTree tree, ProblemMetadata metadata) throws UnusablePackageException {
+    private void requireStatement(PackageFolder tree, ProblemMetadata metadata) throws UnusablePackageException {
         List<String> folders = switch (metadata.format()) {
             case LEGACY -> List.of("problem_statement");
             case DRAFT_2023_07 -> List.of("statement", "problem_statement");
@@ -121,7 +121,7 @@ final class KattisReader {
         }
     }
 
-    private void requireFlags(TestNode.Group all, ProblemMetadata metadata) {
+    private void requireFlags(TestTreeNode.Group all, ProblemMetadata metadata) {
         all.tests().map(test -> test.validatorArguments("")).distinct().forEach(flags -> {
             try {
                 var _ = DefaultValidator.of(flags, metadata.format());
@@ -132,7 +132,7 @@ final class KattisReader {
     }
 
     /// Rejects arguments for a validator that doesn't exist.
-    private void requireValidators(TestNode.Group all, List<ProgramSource> validators) {
+    private void requireValidators(TestTreeNode.Group all, List<ProgramSource> validators) {
         Set<String> known = validators.stream().map(ProgramSource::baseName).collect(Collectors.toSet());
         all.tests()
                 .flatMap(test -> test.validatorArguments().keySet().stream())
@@ -146,7 +146,8 @@ final class KattisReader {
 
     /// `legacy` has any number of programs in `output_validators`. Later versions have one, directly in
     /// `output_validator` or in a subfolder.
-    private List<ProgramSource> validators(PackageTree tree, ProblemMetadata metadata) throws UnusablePackageException {
+    private List<ProgramSource> validators(PackageFolder tree, ProblemMetadata metadata)
+            throws UnusablePackageException {
         if (!metadata.custom()) {
             if (tree.hasFolder("output_validators")) {
                 findings.note("output_validators is not used: validation is default");
@@ -173,8 +174,8 @@ final class KattisReader {
         return programs;
     }
 
-    private static List<ProgramSource> single(PackageTree tree, String folder) throws UnusablePackageException {
-        List<PackageTree.Entry> entries = tree.entries(folder);
+    private static List<ProgramSource> single(PackageFolder tree, String folder) throws UnusablePackageException {
+        List<PackageFolder.Entry> entries = tree.entries(folder);
         if (entries.isEmpty()) {
             return List.of();
         }
@@ -183,10 +184,11 @@ final class KattisReader {
                 entries.size() == 1
                         ? ProgramSource.read(tree, entries.getFirst())
                         : ProgramSource.read(
-                                tree, new PackageTree.Entry(folder, folder, real == null ? tree.root() : real, true)));
+                                tree,
+                                new PackageFolder.Entry(folder, folder, real == null ? tree.root() : real, true)));
     }
 
-    private List<ProgramSource> inputValidators(PackageTree tree, ProblemMetadata metadata)
+    private List<ProgramSource> inputValidators(PackageFolder tree, ProblemMetadata metadata)
             throws UnusablePackageException {
         String folder = tree.hasFolder("input_validators") || !metadata.format().isLegacy()
                 ? "input_validators"
@@ -207,13 +209,13 @@ final class KattisReader {
         return programs;
     }
 
-    private Map<Language, SortedMap<String, String>> included(PackageTree tree, ProblemMetadata metadata)
+    private Map<Language, SortedMap<String, String>> included(PackageFolder tree, ProblemMetadata metadata)
             throws UnusablePackageException {
         var included = new EnumMap<Language, SortedMap<String, String>>(Language.class);
         for (Language language : Language.values()) {
             var files = new TreeMap<String, String>();
             for (String code : List.of("default", ProblemMetadata.code(language))) {
-                for (PackageTree.Entry entry : tree.entries("include/" + code)) {
+                for (PackageFolder.Entry entry : tree.entries("include/" + code)) {
                     if (entry.folder()) {
                         findings.block(
                                 entry.path(),
@@ -231,7 +233,7 @@ final class KattisReader {
     }
 
     /// A hash of file names, sizes and times. Hashing gigabytes of tests would take longer than judging.
-    private static String version(PackageTree tree) throws UnusablePackageException {
+    private static String version(PackageFolder tree) throws UnusablePackageException {
         try (Stream<Path> files = Files.walk(tree.root())) {
             var digest = MessageDigest.getInstance("SHA-256");
             for (Path file : files.sorted().toList()) {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 
 /// Judges with packages in the Kattis format, and checks them. Thread-safe.
 public record KattisService(ProgramRunner programRunner) {
@@ -16,7 +16,7 @@ public record KattisService(ProgramRunner programRunner) {
     /// @throws IOException if Onsite itself failed
     public KattisJudgement judge(KattisPackage pack, Submission submission, JudgingListener progress)
             throws IOException, InterruptedException {
-        try (Slot slot = programRunner.acquire(progress)) {
+        try (ExecutionSlot slot = programRunner.acquire(progress)) {
             return new KattisJudge(slot).judge(pack, submission, progress);
         }
     }
@@ -26,7 +26,7 @@ public record KattisService(ProgramRunner programRunner) {
     /// @param step notified before each step
     public KattisReport check(KattisReadResult reading, Consumer<String> step)
             throws IOException, InterruptedException {
-        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
             return new KattisCheck(slot, new KattisJudge(slot)).check(reading, step);
         }
     }

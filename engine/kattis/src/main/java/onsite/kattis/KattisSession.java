@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import onsite.exercise.Language;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioLanguage;
 import onsite.workshop.language.StdioProgram;
@@ -20,16 +20,16 @@ final class KattisSession implements AutoCloseable {
     private static final int PROCESSES = 64;
 
     private final KattisPackage.Contents pack;
-    private final Slot slot;
+    private final ExecutionSlot slot;
     private final List<CustomValidator> validators = new ArrayList<>();
 
-    private KattisSession(KattisPackage.Contents pack, Slot slot) {
+    private KattisSession(KattisPackage.Contents pack, ExecutionSlot slot) {
         this.pack = pack;
         this.slot = slot;
     }
 
     /// @throws UnusablePackageException if a validator can't be built
-    static KattisSession open(KattisPackage pack, Slot slot)
+    static KattisSession open(KattisPackage pack, ExecutionSlot slot)
             throws UnusablePackageException, IOException, InterruptedException {
         var session = new KattisSession(pack.contents(), slot);
         boolean opened = false;
@@ -68,11 +68,11 @@ final class KattisSession implements AutoCloseable {
     }
 
     /// Runs a submission on the tests, at most until one ends in Judge Error.
-    TestTreeRun run(
+    TestGroupRunner run(
             StdioProgram program, Language language, Duration cpu, boolean everyTest, Consumer<TestOutcome> done)
             throws IOException, InterruptedException {
         TestCaseRunner one = oneTest(program, language, cpu);
-        var walk = new TestTreeRun(pack.tests(), pack.scoring(), everyTest, one::run, done);
+        var walk = new TestGroupRunner(pack.tests(), pack.scoring(), everyTest, one::run, done);
         walk.run();
         return walk;
     }

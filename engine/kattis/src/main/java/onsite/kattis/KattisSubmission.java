@@ -16,7 +16,7 @@ record KattisSubmission(
         String path,
         ProgramSource source,
         Optional<String> entry,
-        List<Expectation> expectations,
+        List<ExpectedResults> expectations,
         Set<Verdict> annotated,
         boolean partial,
         boolean forTimeLimit,

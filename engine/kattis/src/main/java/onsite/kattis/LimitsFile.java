@@ -43,7 +43,7 @@ final class LimitsFile {
 
     private LimitsFile() {}
 
-    static KattisLimits read(YamlSettings yaml, boolean legacy, PackageTree tree, PackageDiagnostics findings) {
+    static KattisLimits read(YamlSettings yaml, boolean legacy, PackageFolder tree, PackageDiagnostics findings) {
         yaml.requireKnown(legacy ? LEGACY_KEYS : KEYS, "limits");
         for (String unused : List.of("compilation_time", "compilation_memory")) {
             if (yaml.has(unused)) {
@@ -87,7 +87,7 @@ final class LimitsFile {
     }
 
     /// Reads the time limit from DOMjudge's `domjudge-problem.ini` or from `.timelimit`.
-    private static Optional<Duration> elsewhere(PackageTree tree, PackageDiagnostics findings) {
+    private static Optional<Duration> elsewhere(PackageFolder tree, PackageDiagnostics findings) {
         try {
             if (tree.has("domjudge-problem.ini")) {
                 Matcher matcher = INI_TIME.matcher(tree.text("domjudge-problem.ini"));

@@ -17,35 +17,36 @@ final class MaxScoreResolver {
     }
 
     /// @param all the test tree, with the grading that its files state
-    TestNode.Group applied(TestNode.Group all) {
+    TestTreeNode.Group applied(TestTreeNode.Group all) {
         requireEarlier(all, all);
-        var nodes = new ArrayList<TestNode>();
-        for (TestNode node : all.nodes()) {
+        var nodes = new ArrayList<TestTreeNode>();
+        for (TestTreeNode node : all.nodes()) {
             boolean secret = node.name().equals("secret");
             nodes.add(
-                    secret && node instanceof TestNode.Group group
+                    secret && node instanceof TestTreeNode.Group group
                             ? resolved(group, points(group).maxScore())
                             : node);
         }
-        return new TestNode.Group(all.name(), nodes, all.grading());
+        return new TestTreeNode.Group(all.name(), nodes, all.grading());
     }
 
-    private TestNode.Group resolved(TestNode.Group group, double max) {
+    private TestTreeNode.Group resolved(TestTreeNode.Group group, double max) {
         Points points = points(group);
         requireBounded(group, points, max);
         double share = share(group, points.aggregation(), max);
-        var nodes = new ArrayList<TestNode>();
-        for (TestNode node : group.nodes()) {
+        var nodes = new ArrayList<TestTreeNode>();
+        for (TestTreeNode node : group.nodes()) {
             nodes.add(
                     switch (node) {
-                        case PackagedTest test -> test;
-                        case TestNode.Group inner -> resolved(inner, max(group, inner, max, share));
+                        case KattisTestCase test -> test;
+                        case TestTreeNode.Group inner -> resolved(inner, max(group, inner, max, share));
                     });
         }
-        return new TestNode.Group(group.name(), nodes, new Points(points.aggregation(), max, share, points.requires()));
+        return new TestTreeNode.Group(
+                group.name(), nodes, new Points(points.aggregation(), max, share, points.requires()));
     }
 
-    private double max(TestNode.Group group, TestNode.Group inner, double max, double share) {
+    private double max(TestTreeNode.Group group, TestTreeNode.Group inner, double max, double share) {
         Points points = points(inner);
         if (points(group).aggregation() == Aggregation.PASS_FAIL && points.aggregation() != Aggregation.PASS_FAIL) {
             block(inner, "the group around it is pass-fail, so this one has to be, too");
@@ -69,13 +70,13 @@ final class MaxScoreResolver {
     }
 
     /// The maximum score for each child that doesn't state its own.
-    private double share(TestNode.Group group, Aggregation aggregation, double max) {
+    private double share(TestTreeNode.Group group, Aggregation aggregation, double max) {
         if (aggregation != Aggregation.SUM || Double.isInfinite(max)) {
             return max;
         }
         List<Double> stated = group.nodes().stream()
-                .filter(TestNode.Group.class::isInstance)
-                .map(inner -> points((TestNode.Group) inner).maxScore())
+                .filter(TestTreeNode.Group.class::isInstance)
+                .map(inner -> points((TestTreeNode.Group) inner).maxScore())
                 .filter(Double::isFinite)
                 .toList();
         double left = max - stated.stream().mapToDouble(Double::doubleValue).sum();
@@ -92,53 +93,53 @@ final class MaxScoreResolver {
         return sharing == 0 ? 0 : Math.max(0, left) / sharing;
     }
 
-    private void requireBounded(TestNode.Group group, Points points, double max) {
+    private void requireBounded(TestTreeNode.Group group, Points points, double max) {
         if (points.aggregation() == Aggregation.PASS_FAIL && Double.isInfinite(max)) {
             block(group, "a pass-fail group can't be unbounded: say how much it gives");
         }
     }
 
-    private void requireEarlier(TestNode.Group group, TestNode.Group all) {
+    private void requireEarlier(TestTreeNode.Group group, TestTreeNode.Group all) {
         for (String required : points(group).requires()) {
             requireEarlier(group, required, all);
         }
-        for (TestNode node : group.nodes()) {
-            if (node instanceof TestNode.Group inner) {
+        for (TestTreeNode node : group.nodes()) {
+            if (node instanceof TestTreeNode.Group inner) {
                 requireEarlier(inner, all);
             }
         }
     }
 
-    private void requireEarlier(TestNode.Group group, String required, TestNode.Group all) {
+    private void requireEarlier(TestTreeNode.Group group, String required, TestTreeNode.Group all) {
         if (required.equals("sample")) {
             return; // there may be none, and then nothing is asked
         }
         String asked = "require_pass names '" + required + "', ";
         boolean earlier = required.compareTo(group.name()) < 0 && !group.name().startsWith(required + "/");
-        List<TestNode> found = within(all).stream()
+        List<TestTreeNode> found = within(all).stream()
                 .filter(node -> node.name().equals(required))
                 .toList();
         if (found.isEmpty()) {
             block(group, asked + "which is not there");
         } else if (!earlier) {
             block(group, asked + "which does not come before it");
-        } else if (found.getFirst() instanceof TestNode.Group other
+        } else if (found.getFirst() instanceof TestTreeNode.Group other
                 && points(other).aggregation() != Aggregation.PASS_FAIL) {
             block(group, asked + "which is not pass-fail");
         }
     }
 
     /// The nodes that `require_pass` may name: groups, and in the draft single tests.
-    private List<TestNode> within(TestNode.Group group) {
-        var nodes = new ArrayList<TestNode>();
-        for (TestNode node : group.nodes()) {
+    private List<TestTreeNode> within(TestTreeNode.Group group) {
+        var nodes = new ArrayList<TestTreeNode>();
+        for (TestTreeNode node : group.nodes()) {
             switch (node) {
-                case PackagedTest test -> {
+                case KattisTestCase test -> {
                     if (format == FormatVersion.DRAFT_2023_07) {
                         nodes.add(test);
                     }
                 }
-                case TestNode.Group inner -> {
+                case TestTreeNode.Group inner -> {
                     nodes.add(inner);
                     nodes.addAll(within(inner));
                 }
@@ -147,14 +148,14 @@ final class MaxScoreResolver {
         return nodes;
     }
 
-    private static Points points(TestNode.Group group) {
+    private static Points points(TestTreeNode.Group group) {
         return switch (group.grading()) {
             case Points points -> points;
             case GradingRule.Flags flags -> throw new IllegalArgumentException("of legacy: " + flags);
         };
     }
 
-    private void block(TestNode.Group group, String sentence) {
+    private void block(TestTreeNode.Group group, String sentence) {
         findings.block("data/" + group.name(), 0, sentence);
     }
 }

@@ -85,7 +85,7 @@ record ProblemMetadata(
             Set.of("pass-fail", "scoring", "multi-pass", "interactive", "submit-answer");
 
     /// @return empty if the file is missing or its version is unsupported
-    static Optional<ProblemMetadata> read(PackageTree tree, PackageDiagnostics findings) {
+    static Optional<ProblemMetadata> read(PackageFolder tree, PackageDiagnostics findings) {
         if (!tree.has(FILE)) {
             findings.block(FILE, 0, "there is no such file: a package begins with it");
             return Optional.empty();
@@ -104,7 +104,7 @@ record ProblemMetadata(
                 format.get().isLegacy() ? legacy(yaml, tree, findings) : recent(yaml, format.get(), tree, findings));
     }
 
-    private static ProblemMetadata legacy(YamlSettings yaml, PackageTree tree, PackageDiagnostics findings) {
+    private static ProblemMetadata legacy(YamlSettings yaml, PackageFolder tree, PackageDiagnostics findings) {
         yaml.requireKnown(LEGACY_KEYS, FILE, DECIDING);
         String type = yaml.text("type").orElse("pass-fail");
         if (!type.equals("pass-fail") && !type.equals("scoring")) {
@@ -165,7 +165,7 @@ record ProblemMetadata(
     }
 
     private static ProblemMetadata recent(
-            YamlSettings yaml, FormatVersion format, PackageTree tree, PackageDiagnostics findings) {
+            YamlSettings yaml, FormatVersion format, PackageFolder tree, PackageDiagnostics findings) {
         yaml.requireKnown(KEYS, FILE, DECIDING);
         for (String key : List.of("name", "uuid")) {
             if (!yaml.has(key)) {
@@ -204,7 +204,7 @@ record ProblemMetadata(
                 new PackageConstants(values));
     }
 
-    private static String name(YamlSettings yaml, PackageTree tree) {
+    private static String name(YamlSettings yaml, PackageFolder tree) {
         String fallback = String.valueOf(tree.root().getFileName());
         Optional<YamlValue> name = yaml.get("name");
         if (name.isEmpty() || !name.get().isMapping()) {

@@ -76,12 +76,12 @@ record ProgramSource(String name, SourceLanguage language, SortedMap<String, Str
 
     /// @throws UnusablePackageException for a subfolder, an oversized file, or a symlink that points outside the
     ///     package
-    static ProgramSource read(PackageTree tree, PackageTree.Entry entry) throws UnusablePackageException {
+    static ProgramSource read(PackageFolder tree, PackageFolder.Entry entry) throws UnusablePackageException {
         var files = new TreeMap<String, String>();
         if (!entry.folder()) {
             files.put(entry.name(), tree.text(entry.path()));
         } else {
-            for (PackageTree.Entry each : tree.entries(entry.path())) {
+            for (PackageFolder.Entry each : tree.entries(entry.path())) {
                 if (each.folder()) {
                     throw new UnusablePackageException(each.path()
                             + " is a folder inside a program, which is not supported: put its"
@@ -139,9 +139,9 @@ record ProgramSource(String name, SourceLanguage language, SortedMap<String, Str
     }
 
     /// All programs of a folder, each a file or a folder in it.
-    static List<ProgramSource> all(PackageTree tree, String folder) throws UnusablePackageException {
+    static List<ProgramSource> all(PackageFolder tree, String folder) throws UnusablePackageException {
         var programs = new java.util.ArrayList<ProgramSource>();
-        for (PackageTree.Entry entry : tree.entries(folder)) {
+        for (PackageFolder.Entry entry : tree.entries(folder)) {
             if (entry.folder()
                     || !entry.name().toLowerCase(java.util.Locale.ROOT).startsWith("readme")) {
                 programs.add(read(tree, entry));

@@ -6,17 +6,17 @@ import java.util.List;
 /// Collects the sample outputs that validation must accept: a `.out`, or a `.ans` that is shown unchanged (2025-09,
 /// Samples, Validation; the draft says the same).
 final class SampleOutputs {
-    private final PackageTree tree;
+    private final PackageFolder tree;
     private final PackageDiagnostics findings;
 
-    SampleOutputs(PackageTree tree, PackageDiagnostics findings) {
+    SampleOutputs(PackageFolder tree, PackageDiagnostics findings) {
         this.tree = tree;
         this.findings = findings;
     }
 
-    List<KattisPackage.OutputSample> read(TestNode.Group all) throws UnusablePackageException {
+    List<KattisPackage.OutputSample> read(TestTreeNode.Group all) throws UnusablePackageException {
         var outputs = new ArrayList<KattisPackage.OutputSample>();
-        for (PackagedTest test : all.tests().filter(PackagedTest::sample).toList()) {
+        for (KattisTestCase test : all.tests().filter(KattisTestCase::sample).toList()) {
             String base = "data/" + test.name();
             boolean replaced = tree.has(base + ".ans.statement");
             if (tree.has(base + ".out")) {

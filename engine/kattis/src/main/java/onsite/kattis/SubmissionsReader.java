@@ -23,11 +23,11 @@ final class SubmissionsReader {
     private static final Set<Verdict> TLE = EnumSet.of(Verdict.TIME_LIMIT_EXCEEDED);
     private static final Set<Verdict> RTE = EnumSet.of(Verdict.RUN_TIME_ERROR);
 
-    private final PackageTree tree;
+    private final PackageFolder tree;
     private final ProblemMetadata metadata;
     private final PackageDiagnostics findings;
 
-    SubmissionsReader(PackageTree tree, ProblemMetadata metadata, PackageDiagnostics findings) {
+    SubmissionsReader(PackageFolder tree, ProblemMetadata metadata, PackageDiagnostics findings) {
         this.tree = tree;
         this.metadata = metadata;
         this.findings = findings;
@@ -36,7 +36,7 @@ final class SubmissionsReader {
     List<KattisSubmission> read() throws UnusablePackageException {
         YamlSettings settings = YamlSettings.read(tree, FILE, metadata.constants(), findings);
         var submissions = new ArrayList<KattisSubmission>();
-        for (PackageTree.Entry folder : tree.entries(FOLDER)) {
+        for (PackageFolder.Entry folder : tree.entries(FOLDER)) {
             if (folder.folder()) {
                 submissions.addAll(in(folder, settings));
             } else if (!isAbout(folder)) {
@@ -53,13 +53,14 @@ final class SubmissionsReader {
         return submissions;
     }
 
-    private static boolean isAbout(PackageTree.Entry file) {
+    private static boolean isAbout(PackageFolder.Entry file) {
         return file.path().equals(FILE) || file.name().toLowerCase(Locale.ROOT).startsWith("readme");
     }
 
-    private List<KattisSubmission> in(PackageTree.Entry folder, YamlSettings settings) throws UnusablePackageException {
+    private List<KattisSubmission> in(PackageFolder.Entry folder, YamlSettings settings)
+            throws UnusablePackageException {
         var submissions = new ArrayList<KattisSubmission>();
-        for (PackageTree.Entry entry : tree.entries(folder.path())) {
+        for (PackageFolder.Entry entry : tree.entries(folder.path())) {
             try {
                 ProgramSource source = ProgramSource.read(tree, entry).with(metadata.constants());
                 submissions.add(submission(folder.name(), source, settings));
@@ -102,7 +103,7 @@ final class SubmissionsReader {
 
     /// Accumulates a submission's settings from its folder and each matching pattern in `submissions.yaml`.
     private final class SubmissionSettings {
-        private final Map<String, Expectation> expectations = new LinkedHashMap<>();
+        private final Map<String, ExpectedResults> expectations = new LinkedHashMap<>();
         private final String folder;
         private String use = "";
         private Optional<String> entry = Optional.empty();
@@ -136,7 +137,7 @@ final class SubmissionsReader {
                 case "upper", "false" -> false;
                 default ->
                     metadata.format() == FormatVersion.VERSION_2025_09
-                            ? expectations.values().stream().anyMatch(Expectation::forbidsSlowness)
+                            ? expectations.values().stream().anyMatch(ExpectedResults::forbidsSlowness)
                             : folder.equals("accepted");
             };
         }
@@ -174,17 +175,17 @@ final class SubmissionsReader {
         Set<Verdict> possible = overall(folder);
         boolean contradicts = !possible.isEmpty()
                 && !annotated.isEmpty()
-                && annotated.stream().map(Expectation::coarse).noneMatch(possible::contains);
+                && annotated.stream().map(ExpectedResults::coarse).noneMatch(possible::contains);
         if (contradicts) {
             findings.fault(
                     file,
                     0,
                     "@EXPECTED_RESULTS@ says "
-                            + Expectation.shown(annotated)
+                            + ExpectedResults.shown(annotated)
                             + ", and the folder "
                             + folder
                             + " asks for "
-                            + Expectation.shown(possible));
+                            + ExpectedResults.shown(possible));
         }
     }
 
@@ -199,16 +200,18 @@ final class SubmissionsReader {
         return verdicts;
     }
 
-    private Optional<Expectation> byFolder(String folder) {
+    private Optional<ExpectedResults> byFolder(String folder) {
         boolean legacy = metadata.format().isLegacy();
         return switch (folder) {
-            case "accepted" -> metadata.scoring() && legacy ? Optional.empty() : Optional.of(Expectation.of(AC, AC));
-            case "rejected" -> Optional.of(Expectation.of(Expectation.ANY, union(WA, TLE, RTE)));
-            case "wrong_answer" -> Optional.of(Expectation.of(union(AC, WA), WA));
+            case "accepted" ->
+                metadata.scoring() && legacy ? Optional.empty() : Optional.of(ExpectedResults.of(AC, AC));
+            case "rejected" -> Optional.of(ExpectedResults.of(ExpectedResults.ANY, union(WA, TLE, RTE)));
+            case "wrong_answer" -> Optional.of(ExpectedResults.of(union(AC, WA), WA));
             case "time_limit_exceeded" ->
-                Optional.of(Expectation.of(legacy ? union(AC, WA, TLE) : union(AC, TLE), TLE));
-            case "run_time_error" -> Optional.of(Expectation.of(legacy ? Expectation.ANY : union(AC, RTE), RTE));
-            case "brute_force" -> Optional.of(Expectation.of(union(AC, RTE, TLE), union(RTE, TLE)));
+                Optional.of(ExpectedResults.of(legacy ? union(AC, WA, TLE) : union(AC, TLE), TLE));
+            case "run_time_error" ->
+                Optional.of(ExpectedResults.of(legacy ? ExpectedResults.ANY : union(AC, RTE), RTE));
+            case "brute_force" -> Optional.of(ExpectedResults.of(union(AC, RTE, TLE), union(RTE, TLE)));
             default -> Optional.empty();
         };
     }
@@ -234,8 +237,8 @@ final class SubmissionsReader {
             "use_for_time_limit");
 
     /// The expectations of one pattern: for all tests, and for those that its nested patterns select.
-    private Map<String, Expectation> expected(String glob, YamlSettings own, Optional<Expectation> replaced) {
-        var expected = new LinkedHashMap<String, Expectation>();
+    private Map<String, ExpectedResults> expected(String glob, YamlSettings own, Optional<ExpectedResults> replaced) {
+        var expected = new LinkedHashMap<String, ExpectedResults>();
         if (own.has("permitted") || own.has("required") || own.has("score") || own.has("message")) {
             expected.put(glob, expectation(Optional.empty(), own, replaced));
         }
@@ -252,13 +255,14 @@ final class SubmissionsReader {
         return expected;
     }
 
-    private Expectation expectation(Optional<String> tests, YamlSettings yaml, Optional<Expectation> replaced) {
-        return new Expectation(
+    private ExpectedResults expectation(Optional<String> tests, YamlSettings yaml, Optional<ExpectedResults> replaced) {
+        return new ExpectedResults(
                 tests,
                 verdicts(yaml, "permitted")
-                        .orElseGet(() -> replaced.map(Expectation::permitted).orElse(Expectation.ANY)),
+                        .orElseGet(
+                                () -> replaced.map(ExpectedResults::permitted).orElse(ExpectedResults.ANY)),
                 verdicts(yaml, "required")
-                        .orElseGet(() -> replaced.map(Expectation::required).orElse(Expectation.ANY)),
+                        .orElseGet(() -> replaced.map(ExpectedResults::required).orElse(ExpectedResults.ANY)),
                 score(yaml),
                 yaml.text("message"));
     }
@@ -269,7 +273,7 @@ final class SubmissionsReader {
         }
         var verdicts = EnumSet.noneOf(Verdict.class);
         for (String code : yaml.texts(key)) {
-            Optional<Verdict> verdict = Verdict.ofCode(code).filter(Expectation.ANY::contains);
+            Optional<Verdict> verdict = Verdict.ofCode(code).filter(ExpectedResults.ANY::contains);
             if (verdict.isEmpty()) {
                 findings.block(FILE, 0, "'" + code + "' is no verdict: write AC, WA, TLE or RTE");
             }
@@ -278,7 +282,7 @@ final class SubmissionsReader {
         return Optional.of(verdicts);
     }
 
-    private Optional<Expectation.Range> score(YamlSettings yaml) {
+    private Optional<ExpectedResults.Range> score(YamlSettings yaml) {
         List<Double> bounds = yaml.texts("score").stream()
                 .flatMap(text -> DecimalNumbers.parse(text).stream())
                 .toList();
@@ -288,6 +292,6 @@ final class SubmissionsReader {
             }
             return Optional.empty();
         }
-        return Optional.of(new Expectation.Range(bounds.getFirst(), bounds.getLast()));
+        return Optional.of(new ExpectedResults.Range(bounds.getFirst(), bounds.getLast()));
     }
 }

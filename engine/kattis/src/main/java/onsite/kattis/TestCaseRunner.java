@@ -42,7 +42,7 @@ final class TestCaseRunner {
         this.allowance = allowance;
     }
 
-    TestOutcome run(PackagedTest test) throws IOException, InterruptedException {
+    TestOutcome run(KattisTestCase test) throws IOException, InterruptedException {
         var launch = new LaunchSpec(program, test.arguments(), List.of(), Optional.empty(), allowance);
         if (pack.interactive()) {
             return talk(test, launch);
@@ -52,7 +52,7 @@ final class TestCaseRunner {
         return crash.isPresent() ? crashed(test, run, crash.get(), Map.of()) : validated(test, run);
     }
 
-    private TestOutcome validated(PackagedTest test, StdioRun run) throws IOException, InterruptedException {
+    private TestOutcome validated(KattisTestCase test, StdioRun run) throws IOException, InterruptedException {
         Verification verification = verify(pack, validators, test, run.output());
         return outcome(test, run, verification.verdict(), verification.message(), verification.feedback());
     }
@@ -62,7 +62,7 @@ final class TestCaseRunner {
 
     /// All validators have to accept.
     static Verification verify(
-            KattisPackage.Contents pack, List<CustomValidator> validators, PackagedTest test, CapturedOutput output)
+            KattisPackage.Contents pack, List<CustomValidator> validators, KattisTestCase test, CapturedOutput output)
             throws IOException, InterruptedException {
         if (validators.isEmpty()) {
             return compared(pack, test, output);
@@ -88,7 +88,7 @@ final class TestCaseRunner {
         return new Verification(Verdict.ACCEPTED, report, feedback);
     }
 
-    private static Verification compared(KattisPackage.Contents pack, PackagedTest test, CapturedOutput output)
+    private static Verification compared(KattisPackage.Contents pack, KattisTestCase test, CapturedOutput output)
             throws IOException {
         try {
             var answer = new CapturedOutput(Files.readAllBytes(test.answer()));
@@ -104,7 +104,7 @@ final class TestCaseRunner {
     /// Runs an interactive test, and assigns blame by who exited first and how. A submission that timed out or
     /// crashed by itself gets that verdict; one whose validator exited first gets the validator's. If the validator
     /// fails because the submission crashed, the crash counts and the message mentions both.
-    private TestOutcome talk(PackagedTest test, LaunchSpec launch) throws IOException, InterruptedException {
+    private TestOutcome talk(KattisTestCase test, LaunchSpec launch) throws IOException, InterruptedException {
         CustomValidator validator = validators.getFirst();
         InteractiveRun talk = validator.talk(test, launch);
         StdioRun run = talk.submission();
@@ -150,12 +150,12 @@ final class TestCaseRunner {
                 });
     }
 
-    private TestOutcome rejected(PackagedTest test, StdioRun run, CustomValidator.Finding finding) {
+    private TestOutcome rejected(KattisTestCase test, StdioRun run, CustomValidator.Finding finding) {
         String message = finding.sentence().isEmpty() ? "the validator rejects what it said" : finding.sentence();
         return outcome(test, run, Verdict.WRONG_ANSWER, message, finding.feedback());
     }
 
-    private TestOutcome crashed(PackagedTest test, StdioRun run, RunFailure crash, Map<String, String> feedback) {
+    private TestOutcome crashed(KattisTestCase test, StdioRun run, RunFailure crash, Map<String, String> feedback) {
         return new TestOutcome(
                 test,
                 crash.verdict(),
@@ -169,7 +169,7 @@ final class TestCaseRunner {
     }
 
     private TestOutcome outcome(
-            PackagedTest test, StdioRun run, Verdict verdict, String message, Map<String, String> feedback) {
+            KattisTestCase test, StdioRun run, Verdict verdict, String message, Map<String, String> feedback) {
         return new TestOutcome(
                 test,
                 verdict,

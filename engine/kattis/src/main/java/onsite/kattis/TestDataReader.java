@@ -16,28 +16,28 @@ final class TestDataReader {
     private static final String DATA = "data";
     private static final int DEPTH_MAX = 8;
 
-    private final PackageTree tree;
+    private final PackageFolder tree;
     private final ProblemMetadata metadata;
     private final PackageDiagnostics findings;
-    private final GroupSettings settings;
+    private final TestGroupSettings settings;
 
-    TestDataReader(PackageTree tree, ProblemMetadata metadata, PackageDiagnostics findings) {
+    TestDataReader(PackageFolder tree, ProblemMetadata metadata, PackageDiagnostics findings) {
         this.tree = tree;
         this.metadata = metadata;
         this.findings = findings;
-        this.settings = new GroupSettings(tree, metadata, findings);
+        this.settings = new TestGroupSettings(tree, metadata, findings);
     }
 
-    TestNode.Group read() throws UnusablePackageException {
-        InheritedSettings inherited = settings(DATA, InheritedSettings.of(metadata));
-        var groups = new ArrayList<TestNode>();
+    TestTreeNode.Group read() throws UnusablePackageException {
+        InheritedTestGroupSettings inherited = settings(DATA, InheritedTestGroupSettings.of(metadata));
+        var groups = new ArrayList<TestTreeNode>();
         for (String name : List.of("sample", "secret")) {
             String folder = DATA + "/" + name;
             if (tree.hasFolder(folder)) {
                 groups.add(outer(folder, inherited));
             }
         }
-        var all = new TestNode.Group(DATA, groups, whole(inherited));
+        var all = new TestTreeNode.Group(DATA, groups, whole(inherited));
         if (all.tests().noneMatch(test -> !test.sample())) {
             findings.block(DATA + "/secret", 0, "there is no test: put NAME.in and NAME.ans there");
         }
@@ -46,29 +46,30 @@ final class TestDataReader {
                 : all;
     }
 
-    private TestNode.Group outer(String folder, InheritedSettings inherited) throws UnusablePackageException {
+    private TestTreeNode.Group outer(String folder, InheritedTestGroupSettings inherited)
+            throws UnusablePackageException {
         if (metadata.format() != FormatVersion.VERSION_2025_09) {
             return nested(folder, inherited, 1);
         }
         return folder.endsWith("/sample") ? samples(folder, inherited) : secret(folder, inherited);
     }
 
-    private GradingRule whole(InheritedSettings inherited) {
+    private GradingRule whole(InheritedTestGroupSettings inherited) {
         return metadata.format().isLegacy()
                 ? inherited.flags()
                 : new GradingRule.Points(GradingRule.Aggregation.SUM, 100, 0, List.of());
     }
 
     /// The tests and subfolders directly in one folder.
-    private record Level(List<PackagedTest> tests, List<String> folders) {}
+    private record Level(List<KattisTestCase> tests, List<String> folders) {}
 
-    private Level level(String folder, InheritedSettings inherited) throws UnusablePackageException {
-        var tests = new ArrayList<PackagedTest>();
+    private Level level(String folder, InheritedTestGroupSettings inherited) throws UnusablePackageException {
+        var tests = new ArrayList<KattisTestCase>();
         var folders = new ArrayList<String>();
-        List<PackageTree.Entry> entries = tree.entries(folder);
+        List<PackageFolder.Entry> entries = tree.entries(folder);
         var names = new HashSet<String>();
         entries.forEach(entry -> names.add(entry.name()));
-        for (PackageTree.Entry entry : entries) {
+        for (PackageFolder.Entry entry : entries) {
             if (entry.folder() && entry.name().endsWith(".files")) {
                 findings.block(
                         entry.path(),
@@ -86,20 +87,22 @@ final class TestDataReader {
     }
 
     /// Reads every subfolder as a subgroup, as the versions before 2025-09 do.
-    private TestNode.Group nested(String folder, InheritedSettings around, int depth) throws UnusablePackageException {
+    private TestTreeNode.Group nested(String folder, InheritedTestGroupSettings around, int depth)
+            throws UnusablePackageException {
         requireShallow(folder, depth);
-        InheritedSettings inherited = settings(folder, around);
+        InheritedTestGroupSettings inherited = settings(folder, around);
         Level level = level(folder, inherited);
-        var nodes = new ArrayList<TestNode>(level.tests());
+        var nodes = new ArrayList<TestTreeNode>(level.tests());
         for (String inner : level.folders()) {
             nodes.add(nested(inner, inherited, depth + 1));
         }
         return group(folder, nodes, inherited);
     }
 
-    private TestNode.Group samples(String folder, InheritedSettings around) throws UnusablePackageException {
-        InheritedSettings inherited = settings(folder, around);
-        List<PackagedTest> tests = flat(folder, inherited, 1);
+    private TestTreeNode.Group samples(String folder, InheritedTestGroupSettings around)
+            throws UnusablePackageException {
+        InheritedTestGroupSettings inherited = settings(folder, around);
+        List<KattisTestCase> tests = flat(folder, inherited, 1);
         if (tests.stream().anyMatch(test -> test.name().lastIndexOf('/') > "sample".length())) {
             findings.fault(folder, 0, "samples have no groups");
         }
@@ -107,16 +110,17 @@ final class TestDataReader {
     }
 
     /// Since 2025-09, only the direct subfolders of `secret` are groups (2025-09, Test data groups).
-    private TestNode.Group secret(String folder, InheritedSettings around) throws UnusablePackageException {
-        InheritedSettings inherited = settings(folder, around);
+    private TestTreeNode.Group secret(String folder, InheritedTestGroupSettings around)
+            throws UnusablePackageException {
+        InheritedTestGroupSettings inherited = settings(folder, around);
         Level level = level(folder, inherited);
         if (!level.tests().isEmpty() && !level.folders().isEmpty()) {
             refuse(folder, "tests and groups are not allowed beside one another");
         }
-        var nodes = new ArrayList<TestNode>(level.tests());
+        var nodes = new ArrayList<TestTreeNode>(level.tests());
         for (String inner : level.folders()) {
-            InheritedSettings own = settings(inner, inherited);
-            List<PackagedTest> tests = flat(inner, own, 2);
+            InheritedTestGroupSettings own = settings(inner, inherited);
+            List<KattisTestCase> tests = flat(inner, own, 2);
             if (tests.isEmpty()) {
                 refuse(inner, "there is no test in this group");
             }
@@ -136,7 +140,7 @@ final class TestDataReader {
     }
 
     /// All tests in and under a folder.
-    private List<PackagedTest> flat(String folder, InheritedSettings inherited, int depth)
+    private List<KattisTestCase> flat(String folder, InheritedTestGroupSettings inherited, int depth)
             throws UnusablePackageException {
         requireShallow(folder, depth);
         Level level = level(folder, inherited);
@@ -157,15 +161,16 @@ final class TestDataReader {
         }
     }
 
-    private TestNode.Group group(String folder, List<? extends TestNode> nodes, InheritedSettings inherited) {
-        List<TestNode> inOrder = nodes.stream()
-                .<TestNode>map(node -> node)
-                .sorted(Comparator.comparing(TestNode::name))
+    private TestTreeNode.Group group(
+            String folder, List<? extends TestTreeNode> nodes, InheritedTestGroupSettings inherited) {
+        List<TestTreeNode> inOrder = nodes.stream()
+                .<TestTreeNode>map(node -> node)
+                .sorted(Comparator.comparing(TestTreeNode::name))
                 .toList();
-        return new TestNode.Group(name(folder), inOrder, grading(folder, inherited));
+        return new TestTreeNode.Group(name(folder), inOrder, grading(folder, inherited));
     }
 
-    private GradingRule grading(String folder, InheritedSettings inherited) {
+    private GradingRule grading(String folder, InheritedTestGroupSettings inherited) {
         if (metadata.format().isLegacy()) {
             return inherited.flags();
         }
@@ -179,19 +184,19 @@ final class TestDataReader {
         return GradingFile.points(yaml, metadata.format(), folder.equals(DATA + "/secret"), findings);
     }
 
-    private Optional<PackagedTest> test(
-            String folder, PackageTree.Entry input, Set<String> names, InheritedSettings around)
+    private Optional<KattisTestCase> test(
+            String folder, PackageFolder.Entry input, Set<String> names, InheritedTestGroupSettings around)
             throws UnusablePackageException {
         String base = folder + "/" + input.base();
         if (!names.contains(input.base() + ".ans")) {
             findings.block(input.path(), 0, "there is no " + input.base() + ".ans beside it");
             return Optional.empty();
         }
-        InheritedSettings inherited = around;
+        InheritedTestGroupSettings inherited = around;
         if (!metadata.format().isLegacy() && names.contains(input.base() + ".yaml")) {
             inherited = around.withArguments(settings.ofTest(base));
         }
-        return Optional.of(new PackagedTest(
+        return Optional.of(new KattisTestCase(
                 name(base),
                 base.startsWith(DATA + "/sample/"),
                 tree.file(input.path()),
@@ -205,7 +210,7 @@ final class TestDataReader {
         return path.substring(DATA.length() + 1);
     }
 
-    private InheritedSettings settings(String folder, InheritedSettings around) {
+    private InheritedTestGroupSettings settings(String folder, InheritedTestGroupSettings around) {
         YamlSettings yaml = settings.of(folder);
         if (metadata.format().isLegacy()) {
             return around.withWords(yaml, metadata.flags())
@@ -226,8 +231,8 @@ final class TestDataReader {
         if (metadata.format().isLegacy() || !tree.hasFolder(folder)) {
             return samples;
         }
-        InheritedSettings inherited = settings(DATA, InheritedSettings.of(metadata));
-        for (PackagedTest test : nested(folder, inherited, 1).tests().toList()) {
+        InheritedTestGroupSettings inherited = settings(DATA, InheritedTestGroupSettings.of(metadata));
+        for (KattisTestCase test : nested(folder, inherited, 1).tests().toList()) {
             String output = DATA + "/" + test.name() + ".out";
             if (tree.has(output)) {
                 samples.add(new KattisPackage.OutputSample(test, tree.file(output), valid));
@@ -240,11 +245,11 @@ final class TestDataReader {
 
     /// The inputs under `invalid_input` and the folders in it, which have no answers.
     List<KattisPackage.InvalidInput> invalidInputs() throws UnusablePackageException {
-        var none = new InheritedSettings(List.of(), Map.of(), Map.of(), GradingRule.Flags.DEFAULT);
+        var none = new InheritedTestGroupSettings(List.of(), Map.of(), Map.of(), GradingRule.Flags.DEFAULT);
         return invalidInputs(DATA + "/invalid_input", none, 1);
     }
 
-    private List<KattisPackage.InvalidInput> invalidInputs(String folder, InheritedSettings around, int depth)
+    private List<KattisPackage.InvalidInput> invalidInputs(String folder, InheritedTestGroupSettings around, int depth)
             throws UnusablePackageException {
         var inputs = new ArrayList<KattisPackage.InvalidInput>();
         if (!tree.hasFolder(folder)) {
@@ -253,8 +258,8 @@ final class TestDataReader {
         if (depth > DEPTH_MAX) {
             throw new UnusablePackageException(folder + " is nested deeper than " + DEPTH_MAX + " folders");
         }
-        InheritedSettings inherited = settings(folder, around);
-        for (PackageTree.Entry entry : tree.entries(folder)) {
+        InheritedTestGroupSettings inherited = settings(folder, around);
+        for (PackageFolder.Entry entry : tree.entries(folder)) {
             if (entry.folder() && entry.name().endsWith(".files")) {
                 findings.note(entry.path() + " is not used: files beside standard input are not supported");
             } else if (entry.folder()) {
@@ -266,14 +271,14 @@ final class TestDataReader {
         return inputs;
     }
 
-    private KattisPackage.InvalidInput invalidInput(String base, PackageTree.Entry input, InheritedSettings around)
-            throws UnusablePackageException {
-        InheritedSettings inherited = around;
+    private KattisPackage.InvalidInput invalidInput(
+            String base, PackageFolder.Entry input, InheritedTestGroupSettings around) throws UnusablePackageException {
+        InheritedTestGroupSettings inherited = around;
         if (!metadata.format().isLegacy()) {
             inherited = around.withArguments(settings.ofTest(base));
         }
         Path file = tree.file(input.path());
-        return new KattisPackage.InvalidInput(new PackagedTest(
+        return new KattisPackage.InvalidInput(new KattisTestCase(
                 name(base), false, file, file, inherited.arguments(), Map.of(), inherited.inputArguments()));
     }
 }

@@ -11,7 +11,7 @@ import onsite.exercise.Verdict;
 /// @param actual the start of its output; empty for an interactive problem
 /// @param feedback the validator's reports by file name
 record TestOutcome(
-        PackagedTest test,
+        KattisTestCase test,
         Verdict verdict,
         String message,
         Optional<Integer> line,

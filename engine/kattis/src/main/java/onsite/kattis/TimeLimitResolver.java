@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 
 /// Determines a package's CPU time limit: the stated one, or a multiple of the time that its slowest must-pass
@@ -18,9 +18,9 @@ final class TimeLimitResolver {
     private static final Duration LONGEST = Duration.ofSeconds(30);
     private static final Duration UNKNOWN = Duration.ofSeconds(10);
 
-    private final Slot slot;
+    private final ExecutionSlot slot;
 
-    TimeLimitResolver(Slot slot) {
+    TimeLimitResolver(ExecutionSlot slot) {
         this.slot = slot;
     }
 

@@ -20,7 +20,7 @@ final class TimeMarginCheck {
 
     /// @param walk a run of all tests
     /// @return a note about the submission, if it violates a margin
-    Optional<String> remark(KattisSubmission submission, Language language, TestTreeRun walk)
+    Optional<String> remark(KattisSubmission submission, Language language, TestGroupRunner walk)
             throws IOException, InterruptedException {
         Optional<Duration> stated = session.pack().limits().time();
         if (session.pack().format().isLegacy() || stated.isEmpty()) {
@@ -32,7 +32,7 @@ final class TimeMarginCheck {
         return submission.tooSlow() ? notSlowEnough(submission, language, walk, stated.get()) : Optional.empty();
     }
 
-    private Optional<String> tooClose(TestTreeRun walk, Duration stated) {
+    private Optional<String> tooClose(TestGroupRunner walk, Duration stated) {
         long slowest = walk.outcomes().stream()
                 .filter(outcome -> outcome.verdict() != Verdict.TIME_LIMIT_EXCEEDED)
                 .mapToLong(TestOutcome::cpuMicros)
@@ -53,9 +53,9 @@ final class TimeMarginCheck {
 
     /// Reruns the tests that timed out under the limit times the required margin, until one times out again.
     private Optional<String> notSlowEnough(
-            KattisSubmission submission, Language language, TestTreeRun walk, Duration stated)
+            KattisSubmission submission, Language language, TestGroupRunner walk, Duration stated)
             throws IOException, InterruptedException {
-        List<PackagedTest> slow = walk.outcomes().stream()
+        List<KattisTestCase> slow = walk.outcomes().stream()
                 .filter(outcome -> outcome.verdict() == Verdict.TIME_LIMIT_EXCEEDED)
                 .map(TestOutcome::test)
                 .toList();
@@ -74,7 +74,7 @@ final class TimeMarginCheck {
         return Duration.ofNanos((long) (duration.toNanos() * factor));
     }
 
-    private boolean exceeds(Duration limit, KattisSubmission submission, Language language, List<PackagedTest> tests)
+    private boolean exceeds(Duration limit, KattisSubmission submission, Language language, List<KattisTestCase> tests)
             throws IOException, InterruptedException {
         var build = session.build(language, submission.source().files(), submission.entry());
         if (!(build instanceof Compilation.Done(var program))) {
@@ -82,7 +82,7 @@ final class TimeMarginCheck {
         }
         try (program) {
             TestCaseRunner one = session.oneTest(program, language, limit);
-            for (PackagedTest test : tests) {
+            for (KattisTestCase test : tests) {
                 if (one.run(test).verdict() == Verdict.TIME_LIMIT_EXCEEDED) {
                     return true;
                 }

@@ -20,7 +20,7 @@ record YamlSettings(String file, Map<String, YamlValue> values, PackageDiagnosti
     }
 
     /// Empty settings if the file doesn't exist.
-    static YamlSettings read(PackageTree tree, String file, PackageConstants constants, PackageDiagnostics findings) {
+    static YamlSettings read(PackageFolder tree, String file, PackageConstants constants, PackageDiagnostics findings) {
         if (!tree.has(file)) {
             return empty(file, findings);
         }

@@ -14,7 +14,7 @@ import onsite.workshop.run.LaunchSpec;
 import onsite.workshop.run.RunLimits;
 import onsite.workshop.run.StdioRunner;
 import onsite.workshop.sandbox.Sandbox;
-import onsite.workshop.sandbox.Sandboxes;
+import onsite.workshop.sandbox.SandboxSelector;
 import onsite.workshop.sandbox.SharedLibraries;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.RepeatedTest;
@@ -42,7 +42,7 @@ class InteractiveRunTest {
     InteractiveRunTest(@TempDir Path scratch) throws IOException {
         var libraries = new SharedLibraries(scratch);
         this.scratch = scratch;
-        this.sandbox = Sandboxes.open(scratch, libraries, new ArrayList<>());
+        this.sandbox = SandboxSelector.open(scratch, libraries, new ArrayList<>());
         this.runner = new StdioRunner(sandbox, libraries);
     }
 

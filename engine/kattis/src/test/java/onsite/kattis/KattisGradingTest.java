@@ -85,7 +85,7 @@ class KattisGradingTest {
         assertThat(judgement.testsPassed()).isEqualTo(1);
         assertThat(judgement.testsTotal()).isEqualTo(2);
         assertThat(judgement.groups())
-                .extracting(GroupResult::verdict)
+                .extracting(TestGroupResult::verdict)
                 .containsExactly(Verdict.WRONG_ANSWER, Verdict.ACCEPTED);
     }
 

@@ -174,7 +174,7 @@ class KattisReadResultTest {
                 .write("data/secret/c/3.in", "")
                 .write("data/secret/c/3.ans", ""));
 
-        assertThat(contents.tests().tests().map(PackagedTest::name))
+        assertThat(contents.tests().tests().map(KattisTestCase::name))
                 .containsExactly("secret/1", "secret/b/2", "secret/c/3");
         assertThat(contents.tests().tests().map(test -> test.validatorArguments("")))
                 .containsExactly(

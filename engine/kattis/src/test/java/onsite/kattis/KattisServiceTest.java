@@ -137,19 +137,19 @@ class KattisServiceTest {
 
         assertThat(judgement.score()).isEqualTo(OptionalDouble.of(score));
         assertThat(judgement.verdict()).isEqualTo(graded);
-        assertThat(judgement.groups()).extracting(GroupResult::name).containsExactly("sample", "secret");
+        assertThat(judgement.groups()).extracting(TestGroupResult::name).containsExactly("sample", "secret");
         assertThat(judgement.groups().getLast().groups())
-                .extracting(GroupResult::name)
+                .extracting(TestGroupResult::name)
                 .containsExactly("secret/1-small", "secret/2-large");
     }
 
     @Tag("long")
     @Test
     void aGroupIsNotRunWithoutWhatItRequires() throws IOException, InterruptedException {
-        List<GroupResult> groups =
+        List<TestGroupResult> groups =
                 packaged("points", "wrong_answer/none.py").groups().getLast().groups();
 
-        assertThat(groups).extracting(GroupResult::run).containsExactly(true, false);
+        assertThat(groups).extracting(TestGroupResult::run).containsExactly(true, false);
     }
 
     @Tag("long")

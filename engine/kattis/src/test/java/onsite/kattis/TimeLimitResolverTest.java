@@ -22,7 +22,7 @@ class TimeLimitResolverTest {
 
     private static TestOutcome outcome(Verdict verdict, long cpuMicros) {
         var test =
-                new PackagedTest("secret/1", false, Path.of("1.in"), Path.of("1.ans"), List.of(), Map.of(), Map.of());
+                new KattisTestCase("secret/1", false, Path.of("1.in"), Path.of("1.ans"), List.of(), Map.of(), Map.of());
         return new TestOutcome(test, verdict, "", Optional.empty(), Optional.empty(), "", Map.of(), cpuMicros, 0);
     }
 

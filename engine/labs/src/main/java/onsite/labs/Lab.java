@@ -26,7 +26,7 @@ public record Lab(
         int order,
         String type,
         Map<Language, String> starters,
-        List<Stage> stages,
+        List<LabStage> stages,
         String interview,
         String editorial) {
     public Lab {

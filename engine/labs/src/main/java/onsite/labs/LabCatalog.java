@@ -139,7 +139,7 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
                     text("editorial.md"));
         }
 
-        private Stage stage(int number, String type, Set<Language> languages) throws UnreadableFileException {
+        private LabStage stage(int number, String type, Set<Language> languages) throws UnreadableFileException {
             String folder = "stage-" + number + "/";
             String statement = text(folder + "statement.md");
             if (!statement.startsWith("# ") || !statement.contains("\n")) {
@@ -159,7 +159,7 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
                         language,
                         new LabSource(language, type, text(folder + "solution/" + LabSource.file(type, language))));
             }
-            var broken = new ArrayList<Stage.Broken>();
+            var broken = new ArrayList<LabStage.Broken>();
             for (String file : names(folder + "broken")) {
                 if (!file.endsWith(".json")) {
                     broken.add(
@@ -167,7 +167,7 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
                 }
             }
             int firstLine = statement.indexOf('\n');
-            return new Stage(
+            return new LabStage(
                     number,
                     statement.substring(2, firstLine).strip(),
                     statement.substring(firstLine).strip(),
@@ -179,14 +179,14 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
                     alternatives(folder + ALTERNATIVES + "/", type));
         }
 
-        private List<Stage.Alternative> alternatives(String folder, String type) throws UnreadableFileException {
-            var alternatives = new ArrayList<Stage.Alternative>();
+        private List<LabStage.Alternative> alternatives(String folder, String type) throws UnreadableFileException {
+            var alternatives = new ArrayList<LabStage.Alternative>();
             for (String file : has(folder) ? names(folder) : List.<String>of()) {
                 if (!file.endsWith(".json")) {
                     String text = text(folder + file);
                     var source = new LabSource(language(file, "an alternative"), type, text);
-                    alternatives.add(new Stage.Alternative(
-                            file, about(text, "how it works"), source, measured(folder + Stage.recordedFor(file))));
+                    alternatives.add(new LabStage.Alternative(
+                            file, about(text, "how it works"), source, measured(folder + LabStage.recordedFor(file))));
                 }
             }
             return alternatives;
@@ -205,13 +205,13 @@ public record LabCatalog(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics
             return first.substring(first.indexOf(' ') + 1);
         }
 
-        private Stage.Broken broken(String folder, String file, LabSource python) throws UnreadableFileException {
+        private LabStage.Broken broken(String folder, String file, LabSource python) throws UnreadableFileException {
             String text = text(folder + file);
             Language language = language(file, "a broken version");
             String about = about(text, "what's wrong");
-            String storyFile = folder + Stage.recordedFor(file);
+            String storyFile = folder + LabStage.recordedFor(file);
             try {
-                return new Stage.Broken(
+                return new LabStage.Broken(
                         file,
                         about,
                         new LabSource(language, python.type(), text, Optional.of(python.text())),

@@ -16,10 +16,10 @@ import onsite.labs.program.CodeRejectedException;
 import onsite.labs.program.LabSource;
 import onsite.labs.search.FailureSearch;
 import onsite.labs.world.JsonValues;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 
 /// Content check: verifies a lab's solutions and broken versions, and generates their recorded files.
-public record LabCheck(Slot slot, Lab lab) {
+public record LabCheck(ExecutionSlot slot, Lab lab) {
     private static final int BROKEN_MIN = 5;
 
     /// Recording searches this many times as many stories as judging does.
@@ -44,7 +44,7 @@ public record LabCheck(Slot slot, Lab lab) {
             mistakes.add(
                     "A lab needs at least %d broken versions, and this one has %d.".formatted(BROKEN_MIN, broken()));
         }
-        Stage first = lab.stages().getFirst();
+        LabStage first = lab.stages().getFirst();
         for (Language language : lab.languages()) {
             LabSource starter =
                     lab.source(language, Objects.requireNonNull(lab.starters().get(language)));
@@ -53,17 +53,17 @@ public record LabCheck(Slot slot, Lab lab) {
                 mistakes.add("starter/%s should run and fail: %s".formatted(starter.file(), describe(result)));
             }
         }
-        for (Stage stage : lab.stages()) {
+        for (LabStage stage : lab.stages()) {
             var found = new ArrayList<String>();
             for (Language language : lab.languages()) {
                 solution(stage, language).ifPresent(found::add);
             }
             if (depth == CheckDepth.PROOF) {
-                for (Stage.Broken broken : stage.broken()) {
+                for (LabStage.Broken broken : stage.broken()) {
                     broken(stage, broken).ifPresent(found::add);
                 }
             }
-            for (Stage.Alternative other : stage.alternatives()) {
+            for (LabStage.Alternative other : stage.alternatives()) {
                 alternative(stage, other).ifPresent(found::add);
             }
             found.forEach(each -> mistakes.add("stage-" + stage.number() + "/" + each));
@@ -71,7 +71,7 @@ public record LabCheck(Slot slot, Lab lab) {
         return mistakes;
     }
 
-    private Optional<String> solution(Stage stage, Language language) throws IOException, InterruptedException {
+    private Optional<String> solution(LabStage stage, Language language) throws IOException, InterruptedException {
         LabSource source = Objects.requireNonNull(stage.solutions().get(language));
         LabResult result = judged(stage, source, LabJudge.plan(stage), false);
         if (!(result instanceof LabResult.Passed passed)) {
@@ -82,7 +82,7 @@ public record LabCheck(Slot slot, Lab lab) {
                 : Optional.empty();
     }
 
-    private Optional<String> alternative(Stage stage, Stage.Alternative other)
+    private Optional<String> alternative(LabStage stage, LabStage.Alternative other)
             throws IOException, InterruptedException {
         String file = LabCatalog.ALTERNATIVES + "/" + other.file();
         LabResult result = judged(stage, other.source(), LabJudge.plan(stage), false);
@@ -91,10 +91,10 @@ public record LabCheck(Slot slot, Lab lab) {
         }
         return measured(passed).equals(other.measured())
                 ? Optional.empty()
-                : Optional.of(Stage.recordedFor(file) + " is out of date. " + recordIt());
+                : Optional.of(LabStage.recordedFor(file) + " is out of date. " + recordIt());
     }
 
-    private Optional<String> broken(Stage stage, Stage.Broken broken) throws IOException, InterruptedException {
+    private Optional<String> broken(LabStage stage, LabStage.Broken broken) throws IOException, InterruptedException {
         String file = "broken/" + broken.file();
         if (broken.story().isEmpty()) {
             return Optional.of(file + " has no story. " + recordIt());
@@ -115,9 +115,9 @@ public record LabCheck(Slot slot, Lab lab) {
     /// @return a sentence for each broken version
     public List<String> record(Path folder) throws IOException, InterruptedException {
         var sentences = new ArrayList<String>();
-        for (Stage stage : lab.stages()) {
+        for (LabStage stage : lab.stages()) {
             Path files = folder.resolve("stage-" + stage.number());
-            for (Stage.Broken broken : stage.broken()) {
+            for (LabStage.Broken broken : stage.broken()) {
                 LabResult result = broken.story().isPresent() ? replayed(stage, broken) : new LabResult.Undecided("");
                 if (!(result instanceof LabResult.Failed)) {
                     var plan = new FailureSearch.Plan(
@@ -133,17 +133,17 @@ public record LabCheck(Slot slot, Lab lab) {
             }
             LabSource java = Objects.requireNonNull(stage.solutions().get(Language.JAVA));
             measure(stage, java, files.resolve("solution").resolve(LabCatalog.MEASURED));
-            for (Stage.Alternative other : stage.alternatives()) {
+            for (LabStage.Alternative other : stage.alternatives()) {
                 measure(
                         stage,
                         other.source(),
-                        files.resolve(LabCatalog.ALTERNATIVES).resolve(Stage.recordedFor(other.file())));
+                        files.resolve(LabCatalog.ALTERNATIVES).resolve(LabStage.recordedFor(other.file())));
             }
         }
         return sentences;
     }
 
-    private void measure(Stage stage, LabSource source, Path file) throws IOException, InterruptedException {
+    private void measure(LabStage stage, LabSource source, Path file) throws IOException, InterruptedException {
         if (judged(stage, source, FailureSearch.Plan.CALM_ONLY, false) instanceof LabResult.Passed passed) {
             Files.writeString(file, JsonValues.json(measured(passed)) + "\n");
         }
@@ -155,7 +155,7 @@ public record LabCheck(Slot slot, Lab lab) {
         return measured;
     }
 
-    private LabResult judged(Stage stage, LabSource source, FailureSearch.Plan plan, boolean shrinks)
+    private LabResult judged(LabStage stage, LabSource source, FailureSearch.Plan plan, boolean shrinks)
             throws IOException, InterruptedException {
         try (var judge = LabJudge.open(slot, stage, source)) {
             return judge.judge(plan, JudgingListener.NONE, _ -> shrinks);
@@ -164,7 +164,7 @@ public record LabCheck(Slot slot, Lab lab) {
         }
     }
 
-    private LabResult replayed(Stage stage, Stage.Broken broken) throws IOException, InterruptedException {
+    private LabResult replayed(LabStage stage, LabStage.Broken broken) throws IOException, InterruptedException {
         try (var judge = LabJudge.open(slot, stage, broken.source())) {
             return judge.replay(broken.story().orElseThrow());
         } catch (CodeRejectedException rejected) {

@@ -21,15 +21,15 @@ import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.Replay;
 import onsite.labs.world.Story;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Grades submissions for one stage, and converts a [LabResult] to a judgement and [back][#read].
 ///
 /// Samples are a few stories without injected faults, and a custom input is one [story][Story#json]. Each story counts
 /// as a test. A judgement's cases hold the story that's shown, the measurements, and the number of undecided stories.
-public record LabGrader(Lab lab, Stage stage, Supplier<ProgramRunner> workshop) implements Grader {
+public record LabGrader(Lab lab, LabStage stage, Supplier<ProgramRunner> workshop) implements Grader {
     private static final String STORY = "story";
     private static final String UNDECIDED = "undecided";
     private static final String VARIES = "The same story doesn't always end this way.";
@@ -48,7 +48,7 @@ public record LabGrader(Lab lab, Stage stage, Supplier<ProgramRunner> workshop) 
                 .getOrDefault(
                         lab.file(submission.language()),
                         submission.files().firstEntry().getValue());
-        try (Slot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
             slot.moveToUntimedPool();
             progress.compiling();
             LabResult result;

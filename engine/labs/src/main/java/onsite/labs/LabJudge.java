@@ -18,7 +18,7 @@ import onsite.labs.world.Replay;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 
 /// Judges one compiled program at one stage. Reusable for several searches and replays.
 public final class LabJudge implements AutoCloseable {
@@ -30,11 +30,11 @@ public final class LabJudge implements AutoCloseable {
     /// There's no verdict if more than one story in this many is undecided.
     private static final int UNDECIDED_SHARE = 20;
 
-    private final Stage stage;
+    private final LabStage stage;
     private final LabRules rules;
     private final LabProcess program;
 
-    private LabJudge(Stage stage, LabProcess program) {
+    private LabJudge(LabStage stage, LabProcess program) {
         this.stage = stage;
         this.rules = stage.rules();
         this.program = program;
@@ -43,13 +43,13 @@ public final class LabJudge implements AutoCloseable {
     /// Compiles the code.
     ///
     /// @throws IOException if the language isn't installed, or our own infrastructure failed
-    public static LabJudge open(Slot slot, Stage stage, LabSource source)
+    public static LabJudge open(ExecutionSlot slot, LabStage stage, LabSource source)
             throws IOException, InterruptedException, CodeRejectedException {
         return new LabJudge(stage, LabProcess.of(slot, source));
     }
 
     /// Returns the search plan that a submission has to pass.
-    public static FailureSearch.Plan plan(Stage stage) {
+    public static FailureSearch.Plan plan(LabStage stage) {
         return new FailureSearch.Plan(stage.known(), stage.rules().settings().stories(), 0);
     }
 

@@ -12,7 +12,7 @@ import onsite.labs.program.CodeRejectedException;
 import onsite.labs.program.LabSource;
 import onsite.labs.search.FailureSearch;
 import onsite.labs.world.Story;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -27,12 +27,12 @@ class FindingTest {
     @Test
     void solutionsAreNeverAccusedInAnyOrder() throws Exception {
         for (Lab lab : Fixture.LABS.labs().values()) {
-            for (Stage stage : lab.stages()) {
+            for (LabStage stage : lab.stages()) {
                 LabSource solution = Objects.requireNonNull(stage.solutions().get(Language.GO));
                 assertThat(failures(stage, solution, stage.known()))
                         .as("%s %d", lab.slug(), stage.number())
                         .isZero();
-                for (Stage.Broken broken : stage.broken()) {
+                for (LabStage.Broken broken : stage.broken()) {
                     var others = new ArrayList<>(stage.known());
                     broken.story().ifPresent(others::remove);
                     System.out.printf(
@@ -47,10 +47,10 @@ class FindingTest {
         }
     }
 
-    private static int failures(Stage stage, LabSource source, List<Story> known)
+    private static int failures(LabStage stage, LabSource source, List<Story> known)
             throws IOException, InterruptedException, CodeRejectedException {
         int failures = 0;
-        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, stage, source)) {
             for (int order = 1; order <= ORDERS; order++) {
                 var plan =

@@ -24,7 +24,7 @@ class LabCatalogTest {
         assertThat(Fixture.LABS.diagnostics()).isEmpty();
         assertThat(Fixture.LABS.labs()).isNotEmpty();
         for (Lab lab : Fixture.LABS.labs().values()) {
-            for (Stage stage : lab.stages()) {
+            for (LabStage stage : lab.stages()) {
                 String name = lab.slug() + " " + stage.number();
                 assertThat(stage.hints()).as(name).hasSizeGreaterThan(1);
                 assertThat(stage.known()).as(name).hasSameSizeAs(stage.broken()).allMatch(stage.rules()::isFair);

@@ -97,7 +97,7 @@ class LabGraderTest {
     void aSolutionPassesWithGradesBesideOurs() throws InterruptedException {
         var passed = (LabResult.Passed) result(1, Language.PYTHON, solution(1, Language.PYTHON), new TestScope.All());
 
-        Stage first = LAB.stages().getFirst();
+        LabStage first = LAB.stages().getFirst();
         assertThat(passed.stories()).isEqualTo(LabJudge.plan(first).total(first.rules()));
         assertThat(passed.grades()).isNotEmpty().allMatch(grade -> grade.ours().equals(Optional.of(grade.value())));
     }

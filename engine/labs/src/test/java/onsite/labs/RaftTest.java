@@ -22,12 +22,13 @@ import onsite.labs.world.RandomFaultInjector;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import org.junit.jupiter.api.Test;
 
 /// What the lab's own solutions and broken versions don't show about its rules.
 class RaftTest {
-    private static final Stage LAST = Objects.requireNonNull(Fixture.LABS.labs().get(new Slug("raft")))
+    private static final LabStage LAST = Objects.requireNonNull(
+                    Fixture.LABS.labs().get(new Slug("raft")))
             .stages()
             .getLast();
     private static final String SOLUTION =
@@ -39,7 +40,7 @@ class RaftTest {
     }
 
     private static String verdict(String text, int stories) throws Exception {
-        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, LAST, python(text))) {
             return LabCheck.describe(
                     judge.judge(new FailureSearch.Plan(List.of(), stories, 1), JudgingListener.NONE, _ -> false));
@@ -48,7 +49,7 @@ class RaftTest {
 
     private static String replayed(String methods, Story story) throws Exception {
         String text = "from solution import Raft as Solution\nclass Raft(Solution):\n" + methods.indent(4);
-        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, LAST, python(text))) {
             return LabCheck.describe(judge.replay(story));
         }
@@ -141,7 +142,7 @@ class RaftTest {
                             new RandomFaultInjector(rules, random, 2, Map.of()),
                             director)));
         }
-        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
                 var judge = LabJudge.open(slot, LAST, python(SOLUTION))) {
             judge.program().play(directed.iterator(), _ -> {});
             List<SimulatedRun> again = directed.stream()

@@ -14,7 +14,7 @@ import onsite.labs.world.DiskEvent;
 import onsite.labs.world.Fault;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.Story;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -91,7 +91,7 @@ class StoreDriversTest {
                 List.of());
         SimulatedRun run = SimulatedRun.of(LAB.stages().getLast().rules(), story);
 
-        try (Slot slot = Fixture.workshop().acquire(JudgingListener.NONE);
+        try (ExecutionSlot slot = Fixture.workshop().acquire(JudgingListener.NONE);
                 LabProcess program = LabProcess.of(slot, LAB.source(language, code))) {
             program.play(List.of(run).iterator(), _ -> {});
         }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A number that starts at 0. `read` returns it. `add`, `increment` and `decrement` change it by
 /// their argument, or by 1 if they have none; in that case, they may return the new number.
-final class CounterModel implements Model<Value> {
+final class CounterModel implements SequentialModel<Value> {
     private static final Value ZERO = new Value(0L);
 
     @Override

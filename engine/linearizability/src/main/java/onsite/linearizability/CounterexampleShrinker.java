@@ -14,10 +14,10 @@ import onsite.linearizability.LinearizationFinder.Outcome;
 final class CounterexampleShrinker<S> {
     private static final int STATES_MAX = 100_000;
 
-    private final Model<S> model;
+    private final SequentialModel<S> model;
     private final SearchBudget budget;
 
-    CounterexampleShrinker(Model<S> model, SearchBudget budget) {
+    CounterexampleShrinker(SequentialModel<S> model, SearchBudget budget) {
         this.model = model;
         this.budget = budget.atMost(STATES_MAX);
     }

@@ -73,18 +73,18 @@ final class FastQueueCheck {
         }
     }
 
-    Model.Projections projections(QueueModel model) {
+    SequentialModel.Projections projections(QueueModel model) {
         List<Operation> suspects = Stream.of(strange, tooEarly(), notEmpty())
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
         if (suspects.isEmpty()) {
-            return new Model.Projections(List.of(), true);
+            return new SequentialModel.Projections(List.of(), true);
         }
         List<Operation> part = Stream.concat(suspects.stream(), unfinished.stream())
                 .sorted(Comparator.comparingInt(Operation::call))
                 .toList();
-        return new Model.Projections(List.of(new Model.Projection(model, part)), false);
+        return new SequentialModel.Projections(List.of(new SequentialModel.Projection(model, part)), false);
     }
 
     /// Finds a FIFO violation: a later value was dequeued before any dequeue of an earlier one began.

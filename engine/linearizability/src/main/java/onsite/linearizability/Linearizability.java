@@ -19,8 +19,8 @@ public final class Linearizability {
 
     private Linearizability() {}
 
-    /// Never guesses: if the budget runs out, the result is [Result.Undecided].
-    public static <S> Result check(History history, Model<S> model, SearchBudget budget) {
+    /// Never guesses: if the budget runs out, the result is [LinearizabilityResult.Undecided].
+    public static <S> LinearizabilityResult check(History history, SequentialModel<S> model, SearchBudget budget) {
         Map<String, List<Operation>> byKey = history.operations().stream()
                 .collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
         List<List<Operation>> open = byKey.values().stream()
@@ -29,16 +29,16 @@ public final class Linearizability {
         for (SearchBudget round : List.of(budget.atMost(FIRST_ROUND), budget)) {
             var undecided = new ArrayList<List<Operation>>();
             for (List<Operation> object : open) {
-                switch (new SingleObjectCheck<>(model, round).check(object)) {
-                    case Result.Linearizable _ -> {}
-                    case Result.Violation violation -> {
+                switch (new SingleObjectChecker<>(model, round).check(object)) {
+                    case LinearizabilityResult.Linearizable _ -> {}
+                    case LinearizabilityResult.Violation violation -> {
                         return violation;
                     }
-                    case Result.Undecided _ -> undecided.add(object);
+                    case LinearizabilityResult.Undecided _ -> undecided.add(object);
                 }
             }
             open = undecided;
         }
-        return open.isEmpty() ? new Result.Linearizable() : new Result.Undecided();
+        return open.isEmpty() ? new LinearizabilityResult.Linearizable() : new LinearizabilityResult.Undecided();
     }
 }

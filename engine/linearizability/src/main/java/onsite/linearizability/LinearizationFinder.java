@@ -35,7 +35,7 @@ final class LinearizationFinder<S> {
     private static final int[] NOTHING = {};
     private static final int CLOCK_INTERVAL = 1024;
 
-    private final Model<S> model;
+    private final SequentialModel<S> model;
 
     /// The finished operations by end, then the unfinished ones by start.
     private final Operation[] operations;
@@ -50,7 +50,7 @@ final class LinearizationFinder<S> {
 
     private int furthest;
 
-    LinearizationFinder(Model<S> model, List<Operation> all) {
+    LinearizationFinder(SequentialModel<S> model, List<Operation> all) {
         this.model = model;
         List<Operation> ended = all.stream()
                 .filter(Operation::finished)

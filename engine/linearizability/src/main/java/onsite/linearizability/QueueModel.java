@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// `take` and `poll` work, too.
 ///
 /// If all values are distinct, [FastQueueCheck] decides quickly. Otherwise, checking a long history may be intractable.
-final class QueueModel implements Model<QueueModel.Items> {
+final class QueueModel implements SequentialModel<QueueModel.Items> {
     /// A persistent queue. Versions share their older items, so adding one takes constant time.
     ///
     /// @param last null if the queue is empty
@@ -105,7 +105,8 @@ final class QueueModel implements Model<QueueModel.Items> {
     public List<List<Operation>> groups(List<Operation> operations) {
         return operations.stream().anyMatch(each -> !enqueues(each) && !each.finished())
                 ? List.of(operations)
-                : OperationGroups.by(operations, each -> onlyReads(each) ? List.of() : List.of(new Value(value(each))));
+                : OperationPartitioner.by(
+                        operations, each -> onlyReads(each) ? List.of() : List.of(new Value(value(each))));
     }
 
     static @Nullable Object value(Operation operation) {
@@ -116,7 +117,7 @@ final class QueueModel implements Model<QueueModel.Items> {
     public Projections projections(List<Operation> operations) {
         return FastQueueCheck.of(operations)
                 .map(order -> order.projections(this))
-                .orElseGet(() -> Model.super.projections(operations));
+                .orElseGet(() -> SequentialModel.super.projections(operations));
     }
 
     @Override

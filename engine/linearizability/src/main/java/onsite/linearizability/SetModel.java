@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// A set with `add`, `remove`, `contains`, and `read`, which returns all elements as a list.
 ///
 /// Unless somebody reads the whole set, each element is checked as a separate object ([Membership]).
-final class SetModel implements Model<SetModel.Elements> {
+final class SetModel implements SequentialModel<SetModel.Elements> {
     /// A bitset of the elements.
     ///
     /// @param numbers each element's bit index; shared by all states of one search, and not part of the state

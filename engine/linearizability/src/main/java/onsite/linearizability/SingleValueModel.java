@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The shared model of objects that hold one value, which operations read or replace.
-abstract class SingleValueModel implements Model<Value> {
+abstract class SingleValueModel implements SequentialModel<Value> {
     /// A value that equals no other.
     static final Value UNKNOWN = new Value(new Object());
 
@@ -51,7 +51,7 @@ abstract class SingleValueModel implements Model<Value> {
     /// Groups operations by value: dropping a value with all its reads and writes doesn't affect the others.
     @Override
     public List<List<Operation>> groups(List<Operation> operations) {
-        return OperationGroups.by(
+        return OperationPartitioner.by(
                 operations,
                 each -> Stream.concat(valueRead(each).stream(), valueWritten(each).stream())
                         .toList());

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LinearizabilityTest {
     private static final SearchBudget BUDGET = SearchBudget.states(100_000);
 
-    private static Result check(String model, SearchBudget budget, String... lines) {
+    private static LinearizabilityResult check(String model, SearchBudget budget, String... lines) {
         return Linearizability.check(
-                history(lines), Objects.requireNonNull(Model.byName().get(model)), budget);
+                history(lines), Objects.requireNonNull(SequentialModel.byName().get(model)), budget);
     }
 
     /// Separates events with semicolons.
@@ -47,7 +47,7 @@ class LinearizabilityTest {
                 "counter | 1 increment; 2 increment; 1 = 2; 2 = 1; 2 read = 2",
             })
     void acceptsWhatCouldHaveHappened(String model, String events) {
-        assertThat(check(model, BUDGET, events.split("; ?"))).isEqualTo(new Result.Linearizable());
+        assertThat(check(model, BUDGET, events.split("; ?"))).isEqualTo(new LinearizabilityResult.Linearizable());
     }
 
     @ParameterizedTest
@@ -94,7 +94,7 @@ class LinearizabilityTest {
     void saysWhatCouldNotHaveHappened(String model, String events, String reason) {
         assertThat(check(model, BUDGET, events.split("; ?")))
                 .isInstanceOfSatisfying(
-                        Result.Violation.class,
+                        LinearizabilityResult.Violation.class,
                         violation -> assertThat(violation.reason()).isEqualTo(reason));
     }
 
@@ -116,7 +116,7 @@ class LinearizabilityTest {
             lines[i] = i + " " + starts[i];
         }
         lines[starts.length] = "9 " + last;
-        assertThat(check(model, SearchBudget.states(0), lines)).isEqualTo(new Result.Undecided());
+        assertThat(check(model, SearchBudget.states(0), lines)).isEqualTo(new LinearizabilityResult.Undecided());
     }
 
     @Test
@@ -127,12 +127,12 @@ class LinearizabilityTest {
         }
         lines[20] = "20 read = 101";
         assertThat(check("counter", new SearchBudget(Integer.MAX_VALUE, () -> true), lines))
-                .isEqualTo(new Result.Undecided());
+                .isEqualTo(new LinearizabilityResult.Undecided());
     }
 
     @Test
     void showsOnlyWhatMatters() {
-        Result result = check(
+        LinearizabilityResult result = check(
                 "register",
                 BUDGET,
                 "1 write 7 =",
@@ -146,7 +146,7 @@ class LinearizabilityTest {
                 "1 write 3 =");
         assertThat(result)
                 .isInstanceOfSatisfying(
-                        Result.Violation.class,
+                        LinearizabilityResult.Violation.class,
                         violation -> assertThat(violation.proof())
                                 .extracting(Operation::toString)
                                 .isEqualTo(List.of("read → 2", "read → 1")));
@@ -165,7 +165,7 @@ class LinearizabilityTest {
         }
         assertThat(Linearizability.check(recorder.history(), new RegisterModel(false), BUDGET))
                 .isInstanceOfSatisfying(
-                        Result.Violation.class,
+                        LinearizabilityResult.Violation.class,
                         violation -> assertThat(violation.proof())
                                 .extracting(Operation::toString)
                                 .containsExactly("write 1000", "read → 1000", "read → 999"));

@@ -85,12 +85,12 @@ enum Plain {
     /// Changes the object, and returns what its client gets back.
     interface Body extends Function<Call, @Nullable Object> {}
 
-    final Model<?> model;
+    final SequentialModel<?> model;
     final Supplier<Body> create;
     final Function<Random, Call> calls;
 
     Plain(String model, Supplier<Body> create, Function<Random, Call> calls) {
-        this.model = Objects.requireNonNull(Model.byName().get(model));
+        this.model = Objects.requireNonNull(SequentialModel.byName().get(model));
         this.create = create;
         this.calls = calls;
     }

@@ -16,7 +16,7 @@ class RandomHistoriesTest {
             History history = RandomHistories.of(plain, new Random(seed), 3, 30, 0.03);
             assertThat(Linearizability.check(history, plain.model, BUDGET))
                     .as("seed %d: %s", seed, history)
-                    .isEqualTo(new Result.Linearizable());
+                    .isEqualTo(new LinearizabilityResult.Linearizable());
         }
     }
 
@@ -30,11 +30,11 @@ class RandomHistoriesTest {
             History history = RandomHistories.of(plain, random, 3, 3 + seed % 5, 0.1);
             History changed = RandomHistories.changed(history, random);
             boolean linearizable = BruteForce.linearizable(plain, changed);
-            Result result = Linearizability.check(changed, plain.model, BUDGET);
-            assertThat(result instanceof Result.Linearizable)
+            LinearizabilityResult result = Linearizability.check(changed, plain.model, BUDGET);
+            assertThat(result instanceof LinearizabilityResult.Linearizable)
                     .as("seed %d: %s is %s", seed, changed, result)
                     .isEqualTo(linearizable);
-            assertThat(result).isNotInstanceOf(Result.Undecided.class);
+            assertThat(result).isNotInstanceOf(LinearizabilityResult.Undecided.class);
             violations += linearizable ? 0 : 1;
         }
         assertThat(violations).isBetween(10, 490);

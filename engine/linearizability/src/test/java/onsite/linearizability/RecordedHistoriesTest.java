@@ -40,7 +40,7 @@ class RecordedHistoriesTest {
         recorder.ok(thread, call.run());
     }
 
-    private Result check(String model, int calls, Work work) throws Exception {
+    private LinearizabilityResult check(String model, int calls, Work work) throws Exception {
         var start = new CyclicBarrier(THREADS);
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<?>> running = new ArrayList<>();
@@ -59,13 +59,15 @@ class RecordedHistoriesTest {
             }
         }
         return Linearizability.check(
-                recorder.history(), Objects.requireNonNull(Model.byName().get(model)), SearchBudget.states(1_000_000));
+                recorder.history(),
+                Objects.requireNonNull(SequentialModel.byName().get(model)),
+                SearchBudget.states(1_000_000));
     }
 
     @Test
     void aConcurrentLinkedQueueIsLinearizable() throws Exception {
         var queue = new ConcurrentLinkedQueue<Integer>();
-        Result result = check("queue", CALLS, (thread, turn) -> {
+        LinearizabilityResult result = check("queue", CALLS, (thread, turn) -> {
             int value = turn * THREADS + thread;
             if (turn % 2 == 0) {
                 record(thread, "offer", value, () -> queue.offer(value));
@@ -73,13 +75,13 @@ class RecordedHistoriesTest {
                 record(thread, "poll", null, queue::poll);
             }
         });
-        assertThat(result).isEqualTo(new Result.Linearizable());
+        assertThat(result).isEqualTo(new LinearizabilityResult.Linearizable());
     }
 
     @Test
     void anAtomicReferenceIsLinearizable() throws Exception {
         var reference = new AtomicReference<@Nullable String>();
-        Result result = check("cas-register", CALLS, (thread, turn) -> {
+        LinearizabilityResult result = check("cas-register", CALLS, (thread, turn) -> {
             String value = VALUES.get(turn % 4);
             String next = VALUES.get((turn + 1) % 4);
             switch ((turn + thread) % 3) {
@@ -92,13 +94,13 @@ class RecordedHistoriesTest {
                     });
             }
         });
-        assertThat(result).isEqualTo(new Result.Linearizable());
+        assertThat(result).isEqualTo(new LinearizabilityResult.Linearizable());
     }
 
     @Test
     void aConcurrentSetIsLinearizable() throws Exception {
         Set<Integer> set = ConcurrentHashMap.newKeySet();
-        Result result = check("set", CALLS, (thread, turn) -> {
+        LinearizabilityResult result = check("set", CALLS, (thread, turn) -> {
             int element = turn % 5;
             switch ((turn + thread) % 3) {
                 case 0 -> record(thread, "add", element, () -> set.add(element));
@@ -106,20 +108,20 @@ class RecordedHistoriesTest {
                 default -> record(thread, "contains", element, () -> set.contains(element));
             }
         });
-        assertThat(result).isEqualTo(new Result.Linearizable());
+        assertThat(result).isEqualTo(new LinearizabilityResult.Linearizable());
     }
 
     @Test
     void anAtomicLongIsLinearizable() throws Exception {
         var counter = new AtomicLong();
-        Result result = check("counter", CALLS, (thread, turn) -> {
+        LinearizabilityResult result = check("counter", CALLS, (thread, turn) -> {
             if (turn % 2 == 0) {
                 record(thread, "increment", null, counter::incrementAndGet);
             } else {
                 record(thread, "read", null, counter::get);
             }
         });
-        assertThat(result).isEqualTo(new Result.Linearizable());
+        assertThat(result).isEqualTo(new LinearizabilityResult.Linearizable());
     }
 
     /// All threads read the number before one of them writes it, in every run.
@@ -127,7 +129,7 @@ class RecordedHistoriesTest {
     void aCounterWithoutALockLosesIncrements() throws Exception {
         var number = new AtomicInteger();
         var allHaveRead = new CyclicBarrier(THREADS);
-        Result result = check(
+        LinearizabilityResult result = check(
                 "counter",
                 3,
                 (thread, _) -> record(thread, "increment", null, () -> {
@@ -137,6 +139,6 @@ class RecordedHistoriesTest {
                     allHaveRead.await();
                     return read + 1;
                 }));
-        assertThat(result).isInstanceOf(Result.Violation.class);
+        assertThat(result).isInstanceOf(LinearizabilityResult.Violation.class);
     }
 }

@@ -29,14 +29,14 @@ final class Speed {
 
     private static void print(Plain plain, History history) {
         long start = nanos();
-        Result result = Linearizability.check(
+        LinearizabilityResult result = Linearizability.check(
                 history, plain.model, new SearchBudget(1_000_000, () -> nanos() - start > LIMIT.toNanos()));
         System.out.printf(
                 "%-26s %6d operations %8.1f ms  %s%n",
                 plain,
                 history.operations().size(),
                 (nanos() - start) / 1e6,
-                result instanceof Result.Violation violation
+                result instanceof LinearizabilityResult.Violation violation
                         ? violation.reason() + " " + violation.proof().size() + " operations"
                         : result.getClass().getSimpleName());
     }

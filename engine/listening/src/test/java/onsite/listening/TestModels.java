@@ -1,8 +1,8 @@
 package onsite.listening;
 
 import java.nio.file.Path;
-import onsite.listening.models.Model;
 import onsite.listening.models.ModelStore;
+import onsite.listening.models.PretrainedModel;
 
 /// The real models, which `./check install` fetches once.
 public final class TestModels {
@@ -15,7 +15,7 @@ public final class TestModels {
 
     /// Fails the test if they're missing.
     public static ModelStore models() {
-        for (Model model : Model.values()) {
+        for (PretrainedModel model : PretrainedModel.values()) {
             if (MODELS.find(model).isEmpty()) {
                 throw new AssertionError("Run ./check install, which fetches the models into " + FOLDER);
             }

@@ -24,7 +24,7 @@ public record ObjectDesign(
         Optional<String> refactoring,
         int minutes,
         List<DesignStage> stages,
-        SetupLegend legend,
+        ScenarioSetupLegend legend,
         String talk,
         Map<Language, Edition> editions) {
     public ObjectDesign {
@@ -42,7 +42,7 @@ public record ObjectDesign(
             Optional<String> refactoring,
             int minutes,
             List<DesignStage> stages,
-            SetupLegend legend,
+            ScenarioSetupLegend legend,
             String talk) {
         this(
                 slug,

@@ -83,7 +83,7 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
                         && stages.stream().anyMatch(stage -> stage.tangled().isEmpty())) {
                     diagnostics.add(shown, 0, "a refactoring starts with the code in tangled/stage-1");
                 }
-                SetupLegend legend = SetupLegend.read(folder.read("scenarios.md"));
+                ScenarioSetupLegend legend = ScenarioSetupLegend.read(folder.read("scenarios.md"));
                 String talk = folder.read("interview.md");
                 var java = new Edition(stages, talk);
                 var editions = new EnumMap<>(Map.of(Language.JAVA, java));
@@ -155,7 +155,7 @@ public record ObjectDesignCatalog(SortedMap<Slug, ObjectDesign> designs, List<Di
         private Edition translated(Edition java, Language language) throws UnreadableFileException {
             UntrustedFolder root = folder.folder(language.id());
             Path where = shown.resolve(language.id());
-            PhraseTranslations wording = PhraseTranslations.read(
+            LanguageSpecificWording wording = LanguageSpecificWording.read(
                     root.read("wording.md"),
                     java.stages().stream()
                             .map(DesignStage::statement)

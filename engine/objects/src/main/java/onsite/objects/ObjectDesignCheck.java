@@ -8,13 +8,13 @@ import onsite.exercise.CheckDepth;
 import onsite.exercise.JudgingListener;
 import onsite.objects.DesignStage.Wrong;
 import onsite.objects.StageResult.Failure;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 
 /// Content check: a design's reference and tangled solutions must pass every stage, and each wrong one must fail a
 /// scenario of its own stage.
 ///
 /// @param depth for `SOLUTIONS`, only the reference runs, and a failing scenario isn't shrunk
-public record ObjectDesignCheck(StageCheck check, Slot slot, CheckDepth depth) {
+public record ObjectDesignCheck(StageScenarioRunner check, ExecutionSlot slot, CheckDepth depth) {
 
     /// Checks the design in one language: Java, unless it comes from [ObjectDesign#in].
     ///

@@ -10,7 +10,7 @@ import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import onsite.objects.StageResult.Failure;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
 import onsite.workshop.run.RunLimits;
@@ -29,7 +29,7 @@ record ScenarioRun(List<ScenarioOutput> played, RunLog.Ending ending, List<Compi
     private static final RunLimits ALLOWANCE =
             new RunLimits(Duration.ofSeconds(5), Duration.ofSeconds(60), MEMORY_BYTES, 8 << 20, 32);
 
-    static ScenarioRun of(Slot slot, Language language, StdioProgram program, List<Scenario> scenarios)
+    static ScenarioRun of(ExecutionSlot slot, Language language, StdioProgram program, List<Scenario> scenarios)
             throws IOException, InterruptedException {
         var input = new StringBuilder();
         for (Scenario scenario : scenarios) {
@@ -48,7 +48,7 @@ record ScenarioRun(List<ScenarioOutput> played, RunLog.Ending ending, List<Compi
     }
 
     /// @param input as `Acts.java` reads it
-    static ScenarioRun of(Slot slot, Language language, StdioProgram program, String input)
+    static ScenarioRun of(ExecutionSlot slot, Language language, StdioProgram program, String input)
             throws IOException, InterruptedException {
         var launch = new LaunchSpec(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
         StdioRun run = slot.runner().run(launch, out -> out.write(input.getBytes(StandardCharsets.UTF_8)));

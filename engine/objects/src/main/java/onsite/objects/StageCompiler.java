@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 
@@ -43,7 +43,7 @@ final class StageCompiler {
         return List.of(play(language), acts(language));
     }
 
-    static Compilation<StdioProgram> build(Slot slot, DesignStage stage, Map<String, String> files)
+    static Compilation<StdioProgram> build(ExecutionSlot slot, DesignStage stage, Map<String, String> files)
             throws IOException, InterruptedException {
         Language language = stage.language();
         SortedMap<String, String> all = new TreeMap<>(files);

@@ -26,9 +26,9 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.objects.StageResult.Failure;
-import onsite.objects.review.Finding;
+import onsite.objects.review.DesignFlaw;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.sandbox.HostFailure;
 
 /// Grades a submission by running a stage's scenarios.
@@ -37,7 +37,8 @@ import onsite.workshop.sandbox.HostFailure;
 /// list of the setup and the steps before the last. Its warnings are the design review's comments, for Java only.
 ///
 /// @param stage in any language: each submission is judged in its own
-public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck check, Supplier<ProgramRunner> workshop)
+public record StageGrader(
+        ObjectDesign design, DesignStage stage, StageScenarioRunner check, Supplier<ProgramRunner> workshop)
         implements Grader {
     private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
     private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
@@ -71,10 +72,10 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
         if (isUnchanged(submission)) {
             return unchanged(submission);
         }
-        try (Slot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
             slot.moveToUntimedPool();
             long start = System.nanoTime();
-            BackgroundReview reviewing = BackgroundReview.start(submission.files(), stage);
+            BackgroundDesignReview reviewing = BackgroundDesignReview.start(submission.files(), stage);
             StageResult result = check.check(
                     slot,
                     stage,
@@ -152,7 +153,7 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
         return Optional.empty();
     }
 
-    private Judgement judgement(Submission submission, StageResult result, List<Finding> findings, long start) {
+    private Judgement judgement(Submission submission, StageResult result, List<DesignFlaw> findings, long start) {
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         Verdict verdict = result.isPassed()
                 ? Verdict.ACCEPTED
@@ -167,7 +168,7 @@ public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck che
                         .map(this::failure)
                         .or(() -> result.messages().stream().findFirst().map(StageGrader::failure)),
                 cases(result),
-                Stream.concat(result.messages().stream(), findings.stream().map(DesignRemark::warning))
+                Stream.concat(result.messages().stream(), findings.stream().map(DesignReviewComment::warning))
                         .toList(),
                 Optional.empty(),
                 new Timings(Duration.ZERO, took, took),

@@ -77,7 +77,8 @@ class EditionsTest {
                 "| Java | Go |\n|---|---|\n| `a` | `b` |\n| `a` and `b` | both |\n| `b` | `c` |\n| `gone` | x |\nnonsense";
         String text = "`a`, `b`, `a` and `b`";
 
-        PhraseTranslations wording = PhraseTranslations.read(table, text, diagnostics.in(Path.of("wording.md")));
+        LanguageSpecificWording wording =
+                LanguageSpecificWording.read(table, text, diagnostics.in(Path.of("wording.md")));
 
         assertThat(wording.of(text)).isEqualTo("`b`, `c`, both");
         assertThat(diagnostics.all()).hasSize(2);

@@ -15,9 +15,9 @@ import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
 import onsite.objects.DesignStage.Wrong;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.Slot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +35,8 @@ class ObjectDesignCatalogTest {
     private static Path cache;
 
     private static ProgramRunner programRunner;
-    private static Slot slot;
-    private static final StageCheck CHECK = new StageCheck();
+    private static ExecutionSlot slot;
+    private static final StageScenarioRunner CHECK = new StageScenarioRunner();
 
     @BeforeAll
     static void open() throws Exception {
@@ -108,14 +108,15 @@ class ObjectDesignCatalogTest {
 
     @Test
     void setupsAreSaidInWords() {
-        SetupLegend spots = SetupLegend.read("S, R, and L are small, regular, and large spots. Vans need a large one.");
+        ScenarioSetupLegend spots =
+                ScenarioSetupLegend.read("S, R, and L are small, regular, and large spots. Vans need a large one.");
 
         assertThat(spots.say("R L R")).isEqualTo("Spots: regular, large, regular. Vans need a large one.");
         assertThat(spots.say("")).isEqualTo("No spots. Vans need a large one.");
-        assertThat(SetupLegend.read("Each scenario starts with the items in the machine.")
+        assertThat(ScenarioSetupLegend.read("Each scenario starts with the items in the machine.")
                         .say("gum cola"))
                 .isEqualTo("Items: gum, cola");
-        assertThat(SetupLegend.read("# Scenarios").say("4 floors")).isEqualTo("4 floors");
+        assertThat(ScenarioSetupLegend.read("# Scenarios").say("4 floors")).isEqualTo("4 floors");
     }
 
     /// Greedy change fails here only if somebody paid with many coins.

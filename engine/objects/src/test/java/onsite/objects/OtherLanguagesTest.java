@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherLanguagesTest {
     private static final ObjectDesignCatalog ALL = ObjectDesignCatalog.read(Path.of("../../content"));
     private static final ObjectDesign LOT = design("parking-lot");
-    private static final StageCheck CHECK = new StageCheck();
+    private static final StageScenarioRunner CHECK = new StageScenarioRunner();
 
     @TempDir
     private static Path cache;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import onsite.simulation.advice.Bottleneck;
-import onsite.simulation.advice.Headroom;
+import onsite.simulation.advice.CapacityHeadroom;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
@@ -79,7 +79,8 @@ class AdviceTest {
                   api: {servers: 20, blocking: true, service: constant 1ms, calls: [db]}
                   db: {servers: 100, service: exponential 9ms}
                 """;
-        Headroom headroom = Headroom.of(run(design.formatted(1000.0))).orElseThrow();
+        CapacityHeadroom headroom =
+                CapacityHeadroom.of(run(design.formatted(1000.0))).orElseThrow();
         assertThat(headroom.component()).isEqualTo("api");
         assertThat(run(design.formatted(1000 * headroom.factor()))
                         .whole()

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import onsite.simulation.advice.Headroom;
+import onsite.simulation.advice.CapacityHeadroom;
 import onsite.simulation.advice.SuggestedFix;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.Simulation;
@@ -42,7 +42,7 @@ class FirstAttemptsTest {
     @ParameterizedTest
     @CsvSource({"hot-shard, shard-a, 1.11", "viral-link, hot, 1.43"})
     void theHotPartIsFullWhereArithmeticSays(String name, String part, double factor) throws IOException {
-        Headroom headroom = Headroom.of(run(name)).orElseThrow();
+        CapacityHeadroom headroom = CapacityHeadroom.of(run(name)).orElseThrow();
         assertThat(headroom.component()).isEqualTo(part);
         assertThat(headroom.factor()).isBetween(factor - 0.05, factor + 0.1);
     }

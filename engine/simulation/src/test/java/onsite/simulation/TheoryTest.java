@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import onsite.simulation.run.Estimate;
+import onsite.simulation.run.ConfidenceInterval;
 import onsite.simulation.run.Simulation;
 import onsite.simulation.run.SimulationResult;
 import onsite.simulation.theory.QueueingFormulas;
@@ -24,7 +24,7 @@ class TheoryTest {
     private static final int REQUESTS = 400_000;
     private static final double NARROW = 0.16;
 
-    record Case(String name, String design, Function<SimulationResult, Estimate> measured, double theory) {
+    record Case(String name, String design, Function<SimulationResult, ConfidenceInterval> measured, double theory) {
         @Override
         public String toString() {
             return name;
@@ -227,11 +227,11 @@ class TheoryTest {
         return new Case(name + ", busy " + busy, one(servers, busy, service, ""), api(), theory);
     }
 
-    private static Function<SimulationResult, Estimate> api() {
+    private static Function<SimulationResult, ConfidenceInterval> api() {
         return wait("api");
     }
 
-    private static Function<SimulationResult, Estimate> wait(String component) {
+    private static Function<SimulationResult, ConfidenceInterval> wait(String component) {
         return run -> run.whole().component(component).meanWait();
     }
 
@@ -255,7 +255,7 @@ class TheoryTest {
     @ParameterizedTest
     @MethodSource("cases")
     void measurementAgreesWithTheory(Case each) {
-        Estimate measured = each.measured.apply(Simulation.run(Designs.read(each.design)));
+        ConfidenceInterval measured = each.measured.apply(Simulation.run(Designs.read(each.design)));
         assertThat(each.theory).isBetween(measured.low(), measured.high());
         // Relative to a service time, because waits can be arbitrarily short.
         assertThat(measured.high() - measured.low()).isLessThan(2 * NARROW * Math.max(1, each.theory));

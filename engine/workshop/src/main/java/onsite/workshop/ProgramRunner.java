@@ -23,7 +23,7 @@ import onsite.workshop.language.Toolchain;
 import onsite.workshop.run.StdioRunner;
 import onsite.workshop.sandbox.HostFailure;
 import onsite.workshop.sandbox.Sandbox;
-import onsite.workshop.sandbox.Sandboxes;
+import onsite.workshop.sandbox.SandboxSelector;
 import onsite.workshop.sandbox.SharedLibraries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /// Schedules and runs all untrusted programs: [#acquire] waits for a slot. All kinds of exercises share one queue.
 ///
 /// At most one timed program runs per worker. Separate bounded pools run slow untimed programs
-/// ([Slot#moveToUntimedPool]) and explanations of verdicts ([Slot#explain]), so neither delays anyone else's verdict.
-/// Owns the warm processes. Thread-safe.
+/// ([ExecutionSlot#moveToUntimedPool]) and explanations of verdicts ([ExecutionSlot#explain]), so neither delays anyone
+/// else's verdict. Owns the warm processes. Thread-safe.
 public final class ProgramRunner implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ProgramRunner.class);
 
@@ -48,8 +48,8 @@ public final class ProgramRunner implements AutoCloseable {
     private final JavaSupport java;
     private final PythonSupport python;
     private final GoSupport go;
-    private final Slot.Tools tools;
-    private final WorkerPermits verdicts;
+    private final ExecutionSlot.Tools tools;
+    private final PriorityWorkerSemaphore verdicts;
     private final ExecutorService warming = Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("warming-", 1).factory());
 
@@ -67,15 +67,15 @@ public final class ProgramRunner implements AutoCloseable {
         this.java = new JavaSupport(jdk, compiler, warm);
         this.python = new PythonSupport(sandbox, libraries, toolchains, warm);
         this.go = new GoSupport(sandbox, libraries, toolchains, cache, settings.go());
-        this.tools = new Slot.Tools(
+        this.tools = new ExecutionSlot.Tools(
                 new StdioLanguages(jdk, compiler, python, go, sandbox, libraries, cache),
                 new StdioRunner(sandbox, libraries),
                 sandbox,
                 cache,
                 toolchains,
-                new WorkerPermits(UNTIMED_PER_WORKER * settings.workers(), new FairQueue<>()),
-                new WorkerPermits(settings.workers(), new FairQueue<>()));
-        this.verdicts = new WorkerPermits(settings.workers(), new FairQueue<>());
+                new PriorityWorkerSemaphore(UNTIMED_PER_WORKER * settings.workers(), new RoundRobinUserQueue<>()),
+                new PriorityWorkerSemaphore(settings.workers(), new RoundRobinUserQueue<>()));
+        this.verdicts = new PriorityWorkerSemaphore(settings.workers(), new RoundRobinUserQueue<>());
     }
 
     /// Finds the toolchains and a sandbox, and starts warming them up.
@@ -85,7 +85,7 @@ public final class ProgramRunner implements AutoCloseable {
         Files.createDirectories(settings.cacheDir());
         var libraries = new SharedLibraries(settings.toolchains());
         List<String> warnings = Collections.synchronizedList(new ArrayList<>());
-        Sandbox sandbox = Sandboxes.open(settings.toolchains(), libraries, warnings);
+        Sandbox sandbox = SandboxSelector.open(settings.toolchains(), libraries, warnings);
         var programRunner = new ProgramRunner(settings, sandbox, libraries, warnings);
         programRunner.warm(settings.only());
         return programRunner;
@@ -121,16 +121,16 @@ public final class ProgramRunner implements AutoCloseable {
     }
 
     /// Waits for a free slot. Users are served round-robin, however many programs each has queued.
-    public Slot acquire(JudgingListener progress) throws InterruptedException {
+    public ExecutionSlot acquire(JudgingListener progress) throws InterruptedException {
         verdicts.acquire(progress.owner(), progress::queued);
-        return new Slot(tools, progress, Optional.of(verdicts));
+        return new ExecutionSlot(tools, progress, Optional.of(verdicts));
     }
 
     /// Returns a slot for background work once a worker is idle. It holds no permit, so ask for a new one before
     /// each step.
-    public Slot awaitIdleSlot() throws InterruptedException {
+    public ExecutionSlot awaitIdleSlot() throws InterruptedException {
         verdicts.awaitIdle();
-        return new Slot(tools, JudgingListener.NONE, Optional.empty());
+        return new ExecutionSlot(tools, JudgingListener.NONE, Optional.empty());
     }
 
     /// Whether anything is queued for a verdict or an explanation.
@@ -162,8 +162,8 @@ public final class ProgramRunner implements AutoCloseable {
         return java;
     }
 
-    /// The languages for function-style submissions. [Slot#languages] has those for programs that read standard
-    /// input.
+    /// The languages for function-style submissions. [ExecutionSlot#languages] has those for programs that read
+    /// standard input.
     public List<LanguageSupport> languages() {
         return List.of(java, python, go);
     }

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /// The queue of work that waits for a worker.
 ///
-/// [FairQueue] keeps it in memory. Workers on several machines can share a database-backed queue, because they only
-/// ever ask for the next item.
+/// [RoundRobinUserQueue] keeps it in memory. Workers on several machines can share a database-backed queue, because
+/// they only ever ask for the next item.
 ///
 /// @param <T> the work item, compared with `equals`
 public interface WorkQueue<T> {

@@ -53,12 +53,12 @@ class ProgramRunnerTest {
             }
         };
         try (ProgramRunner programRunner = open();
-                Slot slow = programRunner.acquire(JudgingListener.NONE)) {
+                ExecutionSlot slow = programRunner.acquire(JudgingListener.NONE)) {
             slow.moveToUntimedPool();
-            try (Slot explained = programRunner.acquire(waiting)) {
+            try (ExecutionSlot explained = programRunner.acquire(waiting)) {
                 explained.explain(VERDICT);
                 assertThat(announced).containsExactly(VERDICT);
-                try (Slot quick = programRunner.acquire(JudgingListener.NONE)) {
+                try (ExecutionSlot quick = programRunner.acquire(JudgingListener.NONE)) {
                     assertThat(quick.cache()).isEqualTo(cache);
                 }
             }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 public record Application(
         String company,
         String role,
-        Stage stage,
-        Outcome outcome,
+        ApplicationStage stage,
+        ApplicationOutcome outcome,
         String contact,
         String email,
         String topic,
@@ -58,8 +58,8 @@ public record Application(
         return new Application(
                 company,
                 role,
-                Stage.APPLIED,
-                Outcome.OPEN,
+                ApplicationStage.APPLIED,
+                ApplicationOutcome.OPEN,
                 "",
                 "",
                 "",
@@ -70,26 +70,26 @@ public record Application(
     }
 
     /// Returns a copy at this stage, with no appointments. Also reopens a closed application.
-    public Application at(Stage stage) {
-        return with(stage, Outcome.OPEN, List.of());
+    public Application at(ApplicationStage stage) {
+        return with(stage, ApplicationOutcome.OPEN, List.of());
     }
 
     /// Changes the stage and keeps the upcoming dates that still apply: people often enter an onsite's date before
     /// they change the stage.
-    public Application movedTo(Stage to, LocalDate today) {
+    public Application movedTo(ApplicationStage to, LocalDate today) {
         LocalDate first = stage.isAnswered() ? today.plusDays(1) : today;
         return at(to).with(dates().stream()
                 .filter(each -> !each.date().isBefore(first))
                 .filter(each -> switch (each.kind()) {
-                    case INTERVIEW -> to.compareTo(Stage.OFFER) < 0;
-                    case ANSWER -> to != Stage.SIGNED;
+                    case INTERVIEW -> to.compareTo(ApplicationStage.OFFER) < 0;
+                    case ANSWER -> to != ApplicationStage.SIGNED;
                     case DECISION, CHECK_IN -> false;
                     case OTHER -> true;
                 })
                 .toList());
     }
 
-    public Application ended(Outcome outcome) {
+    public Application ended(ApplicationOutcome outcome) {
         return with(stage, outcome, List.of());
     }
 
@@ -97,7 +97,7 @@ public record Application(
         return with(stage, outcome, dates);
     }
 
-    private Application with(Stage stage, Outcome outcome, List<Appointment> dates) {
+    private Application with(ApplicationStage stage, ApplicationOutcome outcome, List<Appointment> dates) {
         return new Application(
                 company,
                 role,
@@ -113,14 +113,14 @@ public record Application(
     }
 
     public boolean isOpen() {
-        return outcome == Outcome.OPEN;
+        return outcome == ApplicationOutcome.OPEN;
     }
 
     /// Returns the application after the candidate sent this email, without the appointments that the email
     /// settles.
     public Application after(EmailType sent, LocalDate today) {
         return sent == EmailType.DECLINE
-                ? ended(stage == Stage.OFFER ? Outcome.DECLINED : Outcome.WITHDRAWN)
+                ? ended(stage == ApplicationStage.OFFER ? ApplicationOutcome.DECLINED : ApplicationOutcome.WITHDRAWN)
                 : with(dates().stream()
                         .filter(date -> !isDone(date, sent, today))
                         .toList());

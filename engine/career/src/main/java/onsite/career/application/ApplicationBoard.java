@@ -43,7 +43,7 @@ public final class ApplicationBoard {
         this.all = List.copyOf(all);
         this.today = today;
         this.signed = all.stream()
-                .filter(each -> each.now().isOpen() && each.now().stage() == Stage.SIGNED)
+                .filter(each -> each.now().isOpen() && each.now().stage() == ApplicationStage.SIGNED)
                 .findFirst();
         this.scheduled = all.stream()
                 .filter(each -> each.now().isOpen() && !each.now().dates().isEmpty())
@@ -52,7 +52,7 @@ public final class ApplicationBoard {
         this.onsites = new TreeMap<>();
         for (TrackedApplication each : all) {
             companies.computeIfAbsent(each.company(), _ -> new ArrayList<>()).add(each);
-            if (each.now().isOpen() && each.now().stage() == Stage.ONSITE) {
+            if (each.now().isOpen() && each.now().stage() == ApplicationStage.ONSITE) {
                 lastInterviewOrDecision(each)
                         .map(next -> onsites.computeIfAbsent(next.date(), _ -> new ArrayList<>()))
                         .ifPresent(sameDay -> sameDay.add(each));
@@ -108,7 +108,7 @@ public final class ApplicationBoard {
         return new FollowUpRules(this).of(application, role(application));
     }
 
-    /// The follow-ups for one application, keyed by calendar event number; see [CalendarEventNumbers].
+    /// The follow-ups for one application, keyed by calendar event number; see [CalendarEventIds].
     public Map<Integer, FollowUp> events(TrackedApplication application) {
         return new FollowUpRules(this).numbered(application, role(application));
     }

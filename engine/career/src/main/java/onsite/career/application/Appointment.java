@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Comparator;
 import java.util.Optional;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// A date that the candidate entered for an application.
 ///
@@ -15,7 +15,7 @@ public record Appointment(Kind kind, LocalDate date, Optional<LocalTime> time, S
             .thenComparing(each -> each.time().orElse(LocalTime.MAX));
 
     /// The type of appointment.
-    public enum Kind implements Identified {
+    public enum Kind implements KebabCaseEnum {
         INTERVIEW("Interview"),
         DECISION("They decide"),
         ANSWER("They want my answer"),

@@ -1,9 +1,9 @@
 package onsite.career.application;
 
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// The types of email that a candidate sends during an application.
-public enum EmailType implements Identified {
+public enum EmailType implements KebabCaseEnum {
     THANKS("Send a thank-you note", "Sent a thank-you note"),
     STATUS("Check in", "Checked in"),
     MORE_TIME("Ask for more time", "Asked for more time"),

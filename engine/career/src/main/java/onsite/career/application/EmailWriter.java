@@ -14,7 +14,7 @@ public record EmailWriter(ApplicationBoard board, String sender) {
 
     /// The emails that make sense now, the most likely one first.
     public static List<EmailType> fitting(Application now) {
-        if (now.stage() == Stage.SAVED) {
+        if (now.stage() == ApplicationStage.SAVED) {
             return List.of();
         }
         return switch (now.outcome()) {
@@ -33,7 +33,7 @@ public record EmailWriter(ApplicationBoard board, String sender) {
 
     /// The action label for an email, such as `Check in` or `Withdraw`.
     public static String title(EmailType letter, Application now) {
-        return letter == EmailType.DECLINE && now.stage() != Stage.OFFER ? "Withdraw" : letter.label();
+        return letter == EmailType.DECLINE && now.stage() != ApplicationStage.OFFER ? "Withdraw" : letter.label();
     }
 
     public Email write(EmailType letter, TrackedApplication about) {
@@ -57,7 +57,7 @@ public record EmailWriter(ApplicationBoard board, String sender) {
             case DEADLINE -> "An update on my timeline";
             case FEEDBACK -> "Thank you, and a question";
             case REAPPLY -> "Reconnecting about a role at " + now.company();
-            case DECLINE -> now.stage() == Stage.OFFER ? "Your offer" : "Withdrawing my application";
+            case DECLINE -> now.stage() == ApplicationStage.OFFER ? "Your offer" : "Withdrawing my application";
             case ACCEPT -> "Accepting your offer";
         };
     }
@@ -198,7 +198,7 @@ public record EmailWriter(ApplicationBoard board, String sender) {
     private String decline(TrackedApplication about) {
         Application now = about.now();
         boolean signed = board.signed().filter(each -> !each.equals(about)).isPresent();
-        if (now.stage() != Stage.OFFER) {
+        if (now.stage() != ApplicationStage.OFFER) {
             return "Thank you for considering me"
                     + (now.role().isEmpty() ? "" : " for " + theRole(now))
                     + ". "

@@ -59,7 +59,7 @@ final class FollowUpRules {
     }
 
     private boolean signedElsewhere(TrackedApplication each) {
-        return each.now().stage() != Stage.SIGNED && signed.isPresent();
+        return each.now().stage() != ApplicationStage.SIGNED && signed.isPresent();
     }
 
     private Stream<FollowUp> all(TrackedApplication each) {
@@ -208,7 +208,7 @@ final class FollowUpRules {
                 : Optional.of(checkIn(
                         each,
                         on,
-                        (each.now().stage() == Stage.APPLIED && news.equals(each.since())
+                        (each.now().stage() == ApplicationStage.APPLIED && news.equals(each.since())
                                         ? "You applied "
                                         : "You last heard from them ")
                                 + DateLabels.in(news, today)
@@ -246,7 +246,7 @@ final class FollowUpRules {
 
     /// After signing with one company, the candidate declines or withdraws from the others.
     private Optional<FollowUp> goodbye(TrackedApplication each, TrackedApplication signed) {
-        boolean offer = each.now().stage() == Stage.OFFER;
+        boolean offer = each.now().stage() == ApplicationStage.OFFER;
         return !each.now().stage().isAnswered()
                 ? Optional.empty()
                 : Optional.of(todo(

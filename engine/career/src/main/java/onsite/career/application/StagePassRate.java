@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 ///
 /// @param passed how many of `decided` passed
 /// @param waiting how many are pending
-public record StagePassRate(Stage stage, int passed, int decided, int waiting) {
+public record StagePassRate(ApplicationStage stage, int passed, int decided, int waiting) {
     /// The z-score for 95% confidence.
     private static final double NINETY_FIVE_PERCENT = 1.959964;
 
@@ -21,12 +21,12 @@ public record StagePassRate(Stage stage, int passed, int decided, int waiting) {
 
     /// The pass rate of each stage at which the company decides.
     public static List<StagePassRate> of(List<TrackedApplication> all, LocalDate today) {
-        return Stream.of(Stage.APPLIED, Stage.SCREEN, Stage.ONSITE)
+        return Stream.of(ApplicationStage.APPLIED, ApplicationStage.SCREEN, ApplicationStage.ONSITE)
                 .map(stage -> of(stage, all, today))
                 .toList();
     }
 
-    private static StagePassRate of(Stage stage, List<TrackedApplication> all, LocalDate today) {
+    private static StagePassRate of(ApplicationStage stage, List<TrackedApplication> all, LocalDate today) {
         int passed = 0;
         int failed = 0;
         int waiting = 0;
@@ -35,7 +35,7 @@ public record StagePassRate(Stage stage, int passed, int decided, int waiting) {
             if (now.stage().compareTo(stage) > 0) {
                 passed++;
             } else if (now.stage() == stage) {
-                if (now.outcome() == Outcome.REJECTED || each.isSilent(today)) {
+                if (now.outcome() == ApplicationOutcome.REJECTED || each.isSilent(today)) {
                     failed++;
                 } else if (now.isOpen()) {
                     waiting++;

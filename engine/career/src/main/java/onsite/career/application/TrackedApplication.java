@@ -17,7 +17,7 @@ public record TrackedApplication(String id, List<Change> changes) {
     /// @param after the application after the change
     /// @param sent the email that the candidate sent
     /// @param on the date of the change, in the candidate's time zone
-    /// @param events the [CalendarEventNumbers] of its dates, in order
+    /// @param events the [CalendarEventIds] of its dates, in order
     public record Change(Application after, Optional<EmailType> sent, Instant at, LocalDate on, List<Integer> events) {
         public Change {
             events = List.copyOf(events);
@@ -47,7 +47,7 @@ public record TrackedApplication(String id, List<Change> changes) {
     /// The day the candidate applied, or saved the job if they haven't applied.
     LocalDate appliedOn() {
         return changes.stream()
-                .filter(change -> change.after().stage() != Stage.SAVED)
+                .filter(change -> change.after().stage() != ApplicationStage.SAVED)
                 .findFirst()
                 .orElse(changes.getFirst())
                 .on();
@@ -114,8 +114,8 @@ public record TrackedApplication(String id, List<Change> changes) {
     /// Whether the company seems to have ghosted the candidate.
     public boolean isSilent(LocalDate today) {
         return now().isOpen()
-                && now().stage() != Stage.SAVED
-                && now().stage().compareTo(Stage.OFFER) < 0
+                && now().stage() != ApplicationStage.SAVED
+                && now().stage().compareTo(ApplicationStage.OFFER) < 0
                 && now().dates().stream().allMatch(next -> next.date().isBefore(today))
                 && lastNews(today).plusDays(SILENT_DAYS).isBefore(today);
     }

@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.career.offer.CounterOfferRaise;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
-import onsite.career.offer.Raise;
 import onsite.career.typed.InputParser;
 
 /// A counteroffer by email.
 ///
 /// @param setup what they offered
 /// @param top the upper end of each range that is asked for; otherwise the same as `wanted`
-public record CounterOffer(Setup setup, OfferTerms wanted, OfferTerms top, Details details, Note note) {
+public record CounterOffer(NegotiationSetup setup, OfferTerms wanted, OfferTerms top, Details details, Note note) {
     /// Offer details that [OfferTerms] doesn't cover.
     ///
     /// @param stockYears the vesting period
@@ -49,10 +49,10 @@ public record CounterOffer(Setup setup, OfferTerms wanted, OfferTerms top, Detai
                 wanted.signOn());
     }
 
-    /// One warning for each pay component that exceeds the limit in [Raise].
+    /// One warning for each pay component that exceeds the limit in [CounterOfferRaise].
     public List<String> warnings() {
         OfferTerms offered = setup.opening();
-        Raise limit = Raise.limit(offered.base(), offered.stock());
+        CounterOfferRaise limit = CounterOfferRaise.limit(offered.base(), offered.stock());
         List<String> warnings = new ArrayList<>();
         for (PayComponent part : PayComponent.values()) {
             Money more = switch (part) {

@@ -2,22 +2,22 @@ package onsite.career.negotiation;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.career.negotiation.Move.Kind;
-import onsite.career.negotiation.Step.Answer;
+import onsite.career.negotiation.NegotiationMove.Kind;
+import onsite.career.negotiation.NegotiationTurn.Answer;
 import onsite.career.offer.Money;
 
 /// Builds the dialogue lines of both the candidate and the recruiter.
 final class DialogueWriter {
-    private final Setup setup;
+    private final NegotiationSetup setup;
     private final RecruiterBudget budget;
 
-    DialogueWriter(Setup setup, RecruiterBudget budget) {
+    DialogueWriter(NegotiationSetup setup, RecruiterBudget budget) {
         this.setup = setup;
         this.budget = budget;
     }
 
     /// @param state after the answer
-    String answer(Answer answer, State state, Move.Kind to) {
+    String answer(Answer answer, NegotiationState state, NegotiationMove.Kind to) {
         String now = setup.words(answer.amount());
         return answer.reply()
                 .by(setup.recruiter())
@@ -31,7 +31,7 @@ final class DialogueWriter {
     }
 
     private String rival() {
-        return setup.rival().map(Setup.Rival::company).orElse("that");
+        return setup.rival().map(NegotiationSetup.Rival::company).orElse("that");
     }
 
     /// Such as `a $190K base`.
@@ -58,14 +58,14 @@ final class DialogueWriter {
     }
 
     /// The suggested amount for a move; zero if it takes none.
-    static Money suggested(Kind kind, State state) {
+    static Money suggested(Kind kind, NegotiationState state) {
         return kind == Kind.BLUFF
                 ? PayComponent.up(state.table().average().cents() / 10 * 11)
                 : kind.part().map(part -> part.more(state.table(), 1)).orElse(Money.ZERO);
     }
 
     /// The candidate's line for a move, with a suggested amount.
-    MoveOption saying(Kind kind, State state) {
+    MoveOption saying(Kind kind, NegotiationState state) {
         return switch (kind) {
             case SIGN -> new MoveOption(kind, "That works for me. I’m ready to sign.");
             case WRITING -> new MoveOption(kind, "Thank you! Could you send me the details in writing?");
@@ -125,7 +125,7 @@ final class DialogueWriter {
         };
     }
 
-    String said(Step step) {
+    String said(NegotiationTurn step) {
         MoveOption saying = saying(step.move().kind(), step.before());
         if (saying.amount().isEmpty()) {
             return saying.before();
@@ -141,14 +141,14 @@ final class DialogueWriter {
                 + after;
     }
 
-    private static String raise(PayComponent part, State state) {
+    private static String raise(PayComponent part, NegotiationState state) {
         boolean isNew = state.table().get(part).cents() == 0;
         String name = part == PayComponent.STOCK ? "stock grant" : "sign-on bonus";
         return isNew ? "Could you add a " + name + " of" : "Could you raise the " + name + " to";
     }
 
     /// Acknowledges an earlier refusal before asking for something else.
-    private static String understanding(State state) {
+    private static String understanding(NegotiationState state) {
         return state.refused().isEmpty() ? "" : "I understand. ";
     }
 }

@@ -1,6 +1,6 @@
 package onsite.career.negotiation;
 
-import onsite.career.negotiation.Move.Kind;
+import onsite.career.negotiation.NegotiationMove.Kind;
 import onsite.career.offer.Money;
 
 /// One sentence about each move, for the debrief.
@@ -14,7 +14,7 @@ final class MoveCommentary {
     }
 
     /// @param isWorst whether no other move missed more
-    String about(Step step, Money missed, boolean isWorst) {
+    String about(NegotiationTurn step, Money missed, boolean isWorst) {
         boolean hasMissed = missed.cents() > 0;
         Recruiter.Temper temper = practice.setup().recruiter().temper();
         String note = note(step, hasMissed, isWorst, temper);
@@ -23,7 +23,7 @@ final class MoveCommentary {
                 : note;
     }
 
-    private String note(Step step, boolean hasMissed, boolean isWorst, Recruiter.Temper temper) {
+    private String note(NegotiationTurn step, boolean hasMissed, boolean isWorst, Recruiter.Temper temper) {
         return switch (step.reply()) {
             case OPENING -> throw new IllegalStateException("no move leads to an opening");
             case WRITING -> "That got you one more day.";
@@ -79,7 +79,7 @@ final class MoveCommentary {
             case HEARD -> "Repeating yourself doesn’t help.";
             case TOO_LATE -> "You’d run out of days. Ask for more time first.";
             case PROOF ->
-                step.after().end() == State.End.WITHDRAWN
+                step.after().end() == NegotiationState.End.WITHDRAWN
                         ? "You lost the offer over a lie."
                         : "You had no letter to show, so the offer became final.";
             case NO_PROOF, WITHDRAWN -> throw new IllegalStateException("proof comes first");
@@ -91,7 +91,7 @@ final class MoveCommentary {
         };
     }
 
-    private Money most(Step step) {
+    private Money most(NegotiationTurn step) {
         return practice.most().get(step.move().kind().part().orElseThrow());
     }
 }

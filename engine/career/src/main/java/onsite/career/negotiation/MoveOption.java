@@ -6,8 +6,8 @@ import onsite.career.offer.Money;
 /// A line that the candidate can choose, possibly with a blank for an amount.
 ///
 /// @param amount the suggested amount; empty if the sentence needs none
-public record MoveOption(Move.Kind kind, String before, Optional<Money> amount, String after) {
-    MoveOption(Move.Kind kind, String text) {
+public record MoveOption(NegotiationMove.Kind kind, String before, Optional<Money> amount, String after) {
+    MoveOption(NegotiationMove.Kind kind, String text) {
         this(kind, text, Optional.empty(), "");
     }
 }

@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.career.negotiation.Move.Kind;
-import onsite.career.negotiation.Step.Answer;
+import onsite.career.negotiation.NegotiationMove.Kind;
+import onsite.career.negotiation.NegotiationTurn.Answer;
 import onsite.career.offer.Money;
 
 /// A practice negotiation, with its moves so far. Immutable.
 public final class Negotiation {
-    private final Setup setup;
+    private final NegotiationSetup setup;
     private final RecruiterRules rules;
     private final DialogueWriter words;
-    private final List<Step> steps;
+    private final List<NegotiationTurn> steps;
 
-    private Negotiation(Setup setup, RecruiterRules rules, List<Step> steps) {
+    private Negotiation(NegotiationSetup setup, RecruiterRules rules, List<NegotiationTurn> steps) {
         this.setup = setup;
         this.rules = rules;
         this.words = new DialogueWriter(setup, rules.budget());
@@ -23,11 +23,11 @@ public final class Negotiation {
     }
 
     /// @param moves any after the negotiation ends are ignored
-    public static Negotiation replay(Setup setup, List<Move> moves) {
+    public static Negotiation replay(NegotiationSetup setup, List<NegotiationMove> moves) {
         var rules = new RecruiterRules(setup);
-        List<Step> steps = new ArrayList<>();
-        State state = State.first(setup);
-        for (Move move : moves) {
+        List<NegotiationTurn> steps = new ArrayList<>();
+        NegotiationState state = NegotiationState.first(setup);
+        for (NegotiationMove move : moves) {
             if (state.isOpen()) {
                 steps.add(rules.step(state, move));
                 state = steps.getLast().after();
@@ -38,11 +38,11 @@ public final class Negotiation {
 
     /// Plays a move with its suggested amount.
     Negotiation say(Kind kind) {
-        State state = state();
+        NegotiationState state = state();
         if (!state.isOpen()) {
             return this;
         }
-        Move move = new Move(kind, DialogueWriter.suggested(kind, state));
+        NegotiationMove move = new NegotiationMove(kind, DialogueWriter.suggested(kind, state));
         return new Negotiation(
                 setup,
                 rules,
@@ -50,15 +50,15 @@ public final class Negotiation {
                         .toList());
     }
 
-    public Setup setup() {
+    public NegotiationSetup setup() {
         return setup;
     }
 
-    public State state() {
-        return steps.isEmpty() ? State.first(setup) : steps.getLast().after();
+    public NegotiationState state() {
+        return steps.isEmpty() ? NegotiationState.first(setup) : steps.getLast().after();
     }
 
-    List<Step> steps() {
+    List<NegotiationTurn> steps() {
         return steps;
     }
 
@@ -78,9 +78,9 @@ public final class Negotiation {
 
     public List<DialogueLine> lines() {
         List<DialogueLine> lines = new ArrayList<>();
-        State first = State.first(setup);
+        NegotiationState first = NegotiationState.first(setup);
         lines.add(new DialogueLine(0, false, words.answer(Answer.of(RecruiterReply.OPENING), first, Kind.SIGN)));
-        for (Step step : steps) {
+        for (NegotiationTurn step : steps) {
             lines.add(new DialogueLine(step.before().day(), true, words.said(step)));
             for (Answer answer : step.answers()) {
                 String text = words.answer(answer, step.after(), step.move().kind());
@@ -102,7 +102,7 @@ public final class Negotiation {
 
     /// The moves that the candidate can choose from now.
     public List<MoveOption> sayings() {
-        State state = state();
+        NegotiationState state = state();
         return Stream.of(Kind.values())
                 .filter(kind -> makesSense(kind, state))
                 .map(kind -> words.saying(kind, state))
@@ -111,7 +111,7 @@ public final class Negotiation {
 
     /// The facts that the recruiter has revealed so far.
     public List<String> told() {
-        State state = state();
+        NegotiationState state = state();
         List<String> told = new ArrayList<>();
         if (state.used().contains(Kind.RANGE) && setup.recruiter().temper().sharesRange()) {
             told.add("The base goes up to " + setup.words(most().base()) + ".");
@@ -143,7 +143,7 @@ public final class Negotiation {
 
     /// The questions that the candidate could still get answered.
     public List<String> unknown() {
-        State state = state();
+        NegotiationState state = state();
         List<String> unknown = new ArrayList<>();
         if (state.isFinal()) {
             return unknown;
@@ -154,7 +154,7 @@ public final class Negotiation {
             }
         }
         if (state.timeAsked() == 0) {
-            unknown.add("Is " + State.dayName(state.deadline()) + " a hard deadline?");
+            unknown.add("Is " + NegotiationState.dayName(state.deadline()) + " a hard deadline?");
         }
         if (!state.used().contains(Kind.BEST)) {
             unknown.add("Is this their best offer?");
@@ -162,7 +162,7 @@ public final class Negotiation {
         return unknown;
     }
 
-    private boolean makesSense(Kind kind, State state) {
+    private boolean makesSense(Kind kind, NegotiationState state) {
         boolean isNew = !state.used().contains(kind);
         boolean isTalking = state.isOpen() && !state.isFinal();
         return switch (kind) {
@@ -188,23 +188,23 @@ public final class Negotiation {
         };
     }
 
-    private boolean rivalIsHigher(State state) {
+    private boolean rivalIsHigher(NegotiationState state) {
         return setup.rival()
                 .filter(rival -> rival.average().compareTo(state.table().average()) > 0)
                 .isPresent();
     }
 
     /// The best total achievable from this state, found by playing on with perfect knowledge of the budget.
-    Money best(State from) {
-        State state = from;
-        for (Optional<Move> next = advice(state); next.isPresent(); next = advice(state)) {
+    Money best(NegotiationState from) {
+        NegotiationState state = from;
+        for (Optional<NegotiationMove> next = advice(state); next.isPresent(); next = advice(state)) {
             state = rules.step(state, next.get()).after();
         }
         return state.table().total();
     }
 
     /// The best next move, given full knowledge of the budget: reasons first, then exact numbers.
-    Optional<Move> advice(State state) {
+    Optional<NegotiationMove> advice(NegotiationState state) {
         if (!state.isOpen() || state.isFinal()) {
             return Optional.empty();
         }
@@ -218,20 +218,20 @@ public final class Negotiation {
         boolean hasReason = RecruiterRules.hasReason(state);
         if (!hasReason && state.isLastDay()) {
             if (!state.used().contains(Kind.WRITING)) {
-                return Optional.of(Move.of(Kind.WRITING));
+                return Optional.of(NegotiationMove.of(Kind.WRITING));
             }
             if (state.timeAsked() < setup.recruiter().temper().extendsAt()) {
-                return Optional.of(Move.of(Kind.TIME));
+                return Optional.of(NegotiationMove.of(Kind.TIME));
             }
         }
         if (!hasReason && !state.isLastDay()) {
-            return Optional.of(Move.of(rivalIsHigher(state) ? Kind.RIVAL : Kind.DATA));
+            return Optional.of(NegotiationMove.of(rivalIsHigher(state) ? Kind.RIVAL : Kind.DATA));
         }
         if (!state.used().contains(Kind.BEST)) {
-            return Optional.of(Move.of(Kind.BEST));
+            return Optional.of(NegotiationMove.of(Kind.BEST));
         }
         return left.stream()
-                .map(part -> Move.ask(part, rules.unlocked(state, part)))
+                .map(part -> NegotiationMove.ask(part, rules.unlocked(state, part)))
                 .filter(move -> move.amount()
                                 .compareTo(state.table().get(move.kind().part().orElseThrow()))
                         > 0)

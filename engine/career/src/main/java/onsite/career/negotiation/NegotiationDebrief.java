@@ -16,7 +16,7 @@ import onsite.career.offer.Money;
 /// @param missed how much more the company would have paid
 /// @param next where to retry; empty if nothing was missed
 public record NegotiationDebrief(Money gained, Money missed, List<Row> rows, Optional<Next> next) {
-    /// @param day the day of the move, as in [State]
+    /// @param day the day of the move, as in [NegotiationState]
     public record Row(int day, String said, String note, Money gained, Money missed) {}
 
     /// @param move how many moves to keep before trying something else
@@ -24,9 +24,9 @@ public record NegotiationDebrief(Money gained, Money missed, List<Row> rows, Opt
     public record Next(int move, int day, String instead) {}
 
     public static NegotiationDebrief of(Negotiation practice) {
-        List<Step> steps = practice.steps();
+        List<NegotiationTurn> steps = practice.steps();
         List<Money> best = new ArrayList<>();
-        best.add(practice.best(State.first(practice.setup())));
+        best.add(practice.best(NegotiationState.first(practice.setup())));
         steps.forEach(step -> best.add(practice.best(step.after())));
         List<Money> missed = IntStream.range(0, steps.size())
                 .mapToObj(i -> best.get(i).minus(best.get(i + 1)))
@@ -38,7 +38,7 @@ public record NegotiationDebrief(Money gained, Money missed, List<Row> rows, Opt
         var notes = new MoveCommentary(practice);
         List<Row> rows = IntStream.range(0, steps.size())
                 .mapToObj(i -> {
-                    Step step = steps.get(i);
+                    NegotiationTurn step = steps.get(i);
                     boolean isWorst = worst.filter(w -> w == i).isPresent();
                     return new Row(
                             step.before().day(),
@@ -59,9 +59,9 @@ public record NegotiationDebrief(Money gained, Money missed, List<Row> rows, Opt
     }
 
     private static Optional<Next> next(Negotiation practice, int i) {
-        State before = practice.steps().get(i).before();
+        NegotiationState before = practice.steps().get(i).before();
         return practice.advice(before).map(move -> {
-            var step = new Step(before, move, before, List.of());
+            var step = new NegotiationTurn(before, move, before, List.of());
             return new Next(i, before.day(), practice.words().said(step));
         });
     }

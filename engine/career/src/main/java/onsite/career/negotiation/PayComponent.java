@@ -1,10 +1,10 @@
 package onsite.career.negotiation;
 
 import onsite.career.offer.Money;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// A negotiable pay component. The bonus isn't one, because it's a percentage of the base.
-public enum PayComponent implements Identified {
+public enum PayComponent implements KebabCaseEnum {
     BASE("base", 1_000, 10),
     STOCK("stock", 5_000, 20),
     SIGN_ON("the sign-on", 5_000, 10);

@@ -1,6 +1,6 @@
 package onsite.career.negotiation;
 
-import onsite.career.negotiation.Move.Kind;
+import onsite.career.negotiation.NegotiationMove.Kind;
 
 /// A benefit that the candidate can ask for besides pay. Perks don't count toward the gain.
 public enum Perk {

@@ -3,13 +3,13 @@ package onsite.career.negotiation;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Optional;
-import onsite.career.negotiation.Setup.Rival;
+import onsite.career.negotiation.NegotiationSetup.Rival;
 import onsite.career.offer.Money;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// Ready-made offers to practice with, one for each recruiter.
 @SuppressWarnings("ImmutableEnumChecker") // records of numbers
-public enum PracticeOffer implements Identified {
+public enum PracticeOffer implements KebabCaseEnum {
     /// The guide's example of a senior engineer's offer, with Amazon's as the other one.
     GOOGLE("Google", Recruiter.PATIENT, 180, 20, 280, 50, Optional.of(new Rival("Amazon", Money.of(335_000)))),
     STARTUP("Northwind", Recruiter.FOUNDER, 150, 0, 120, 0, Optional.empty()),
@@ -39,8 +39,8 @@ public enum PracticeOffer implements Identified {
         this.rival = rival;
     }
 
-    public Setup setup(long seed) {
-        return new Setup(company, recruiter, Currency.getInstance("USD"), opening, rival, current(), seed);
+    public NegotiationSetup setup(long seed) {
+        return new NegotiationSetup(company, recruiter, Currency.getInstance("USD"), opening, rival, current(), seed);
     }
 
     /// One offer is a pay cut, so that there's a reason to say so.

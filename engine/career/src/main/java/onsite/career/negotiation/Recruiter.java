@@ -1,13 +1,13 @@
 package onsite.career.negotiation;
 
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// The simulated recruiter personas.
 ///
 /// Each has headroom in every pay component, and concedes more of it the better your reasons are.
 
 @SuppressWarnings("ImmutableEnumChecker") // records of numbers
-public enum Recruiter implements Identified {
+public enum Recruiter implements KebabCaseEnum {
     FOUNDER(
             "Sam",
             "An eager startup founder",

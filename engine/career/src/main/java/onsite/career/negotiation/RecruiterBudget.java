@@ -14,7 +14,7 @@ record RecruiterBudget(OfferTerms most, Money reported, boolean frank, boolean c
     private static final int WITHDRAWS_PERCENT = 20;
     private static final long STEP = Money.of(5_000).cents();
 
-    static RecruiterBudget of(Setup setup) {
+    static RecruiterBudget of(NegotiationSetup setup) {
         Recruiter.HeadroomRange room = setup.recruiter().room();
         OfferTerms opening = setup.opening();
         long seed = setup.seed();

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import onsite.career.negotiation.Move.Kind;
-import onsite.career.negotiation.State.End;
-import onsite.career.negotiation.Step.Answer;
+import onsite.career.negotiation.NegotiationMove.Kind;
+import onsite.career.negotiation.NegotiationState.End;
+import onsite.career.negotiation.NegotiationTurn.Answer;
 import onsite.career.offer.Money;
 
 /// Decides how the recruiter reacts to a move.
@@ -24,10 +24,10 @@ final class RecruiterRules {
     private static final int PERCENT = 100;
     private static final Set<Kind> REASONS = Set.of(Kind.DATA, Kind.CURRENT, Kind.RIVAL, Kind.BLUFF);
 
-    private final Setup setup;
+    private final NegotiationSetup setup;
     private final RecruiterBudget budget;
 
-    RecruiterRules(Setup setup) {
+    RecruiterRules(NegotiationSetup setup) {
         this.setup = setup;
         this.budget = RecruiterBudget.of(setup);
     }
@@ -36,11 +36,11 @@ final class RecruiterRules {
         return budget;
     }
 
-    Step step(State state, Move move) {
+    NegotiationTurn step(NegotiationState state, NegotiationMove move) {
         return switch (move.kind()) {
             case SIGN -> step(state, move, state.ended(End.SIGNED), RecruiterReply.SIGNED);
             case WRITING -> {
-                State then = state.used().contains(Kind.WRITING) ? state : state.extended(1);
+                NegotiationState then = state.used().contains(Kind.WRITING) ? state : state.extended(1);
                 yield step(state, move, then.after(Kind.WRITING), RecruiterReply.WRITING);
             }
             case RANGE -> range(state, move);
@@ -54,36 +54,36 @@ final class RecruiterRules {
         };
     }
 
-    private Step range(State state, Move move) {
+    private NegotiationTurn range(NegotiationState state, NegotiationMove move) {
         Answer answer = new Answer(
                 RecruiterReply.RANGE,
                 Optional.of(PayComponent.BASE),
                 budget.most().base());
-        return new Step(state, move, state.after(Kind.RANGE), List.of(answer));
+        return new NegotiationTurn(state, move, state.after(Kind.RANGE), List.of(answer));
     }
 
-    private Step time(State state, Move move) {
-        State asked = state.askedForTime();
+    private NegotiationTurn time(NegotiationState state, NegotiationMove move) {
+        NegotiationState asked = state.askedForTime();
         return asked.timeAsked() == setup.recruiter().temper().extendsAt()
                 ? step(state, move, asked.extended(MORE_DAYS), RecruiterReply.TIME)
                 : step(state, move, asked, RecruiterReply.NO_MORE_TIME);
     }
 
-    private Step perk(State state, Move move) {
+    private NegotiationTurn perk(NegotiationState state, NegotiationMove move) {
         if (state.isFinal()) {
             return step(state, move, state, RecruiterReply.FINAL);
         }
         if (state.used().contains(move.kind())) {
             return refuse(state, move, state, Answer.of(RecruiterReply.HEARD));
         }
-        State then = state.after(move.kind());
+        NegotiationState then = state.after(move.kind());
         return move.kind().perk().orElseThrow().isGrantedBy(setup.recruiter())
                 ? step(state, move, then, RecruiterReply.PERK)
                 : refuse(state, move, then, Answer.of(RecruiterReply.NO_PERK));
     }
 
     /// Handles a move that gives a reason but no specific ask: the recruiter chooses which component to raise.
-    private Step reason(State state, Move move) {
+    private NegotiationTurn reason(NegotiationState state, NegotiationMove move) {
         Kind kind = move.kind();
         if (state.isFinal()) {
             return step(state, move, state, RecruiterReply.FINAL);
@@ -99,7 +99,7 @@ final class RecruiterRules {
         if (!instant && state.isLastDay()) {
             return refuse(state, move, state, Answer.of(RecruiterReply.TOO_LATE));
         }
-        State then = state.after(kind);
+        NegotiationState then = state.after(kind);
         if (kind == Kind.BLUFF && isCaught(move)) {
             return caught(state, move, then);
         }
@@ -120,39 +120,40 @@ final class RecruiterRules {
                                 : then.table().average().compareTo(other.get()) < 0
                                         ? RecruiterReply.CANT_MATCH
                                         : RecruiterReply.MATCHED;
-        return new Step(state, move, then, List.of(new Answer(reply, raised, amount)));
+        return new NegotiationTurn(state, move, then, List.of(new Answer(reply, raised, amount)));
     }
 
-    private Optional<Money> otherOffer(Move move) {
+    private Optional<Money> otherOffer(NegotiationMove move) {
         return switch (move.kind()) {
-            case RIVAL -> Optional.of(setup.rival().map(Setup.Rival::average).orElse(Money.ZERO));
+            case RIVAL ->
+                Optional.of(setup.rival().map(NegotiationSetup.Rival::average).orElse(Money.ZERO));
             case CURRENT -> Optional.of(setup.current().orElse(Money.ZERO));
             case BLUFF -> Optional.of(move.amount());
             default -> Optional.empty();
         };
     }
 
-    private boolean isCaught(Move move) {
+    private boolean isCaught(NegotiationMove move) {
         // Nobody believes in an offer that is 30% above what the company could pay.
         long incredible = budget.most().average().cents() / PERCENT * 130;
         return budget.checks() || move.amount().cents() > incredible;
     }
 
-    private Step caught(State state, Move move, State then) {
+    private NegotiationTurn caught(NegotiationState state, NegotiationMove move, NegotiationState then) {
         return budget.withdraws()
-                ? new Step(
+                ? new NegotiationTurn(
                         state,
                         move,
                         then.offers(OfferTerms.NOTHING).ended(End.WITHDRAWN),
                         List.of(Answer.of(RecruiterReply.PROOF), Answer.of(RecruiterReply.WITHDRAWN)))
-                : new Step(
+                : new NegotiationTurn(
                         state,
                         move,
                         then.lessPatient(then.patience()),
                         List.of(Answer.of(RecruiterReply.PROOF), Answer.of(RecruiterReply.NO_PROOF)));
     }
 
-    private Step ask(State state, Move move, PayComponent part) {
+    private NegotiationTurn ask(NegotiationState state, NegotiationMove move, PayComponent part) {
         Money now = state.table().get(part);
         Money wanted = move.amount();
         if (wanted.compareTo(now) <= 0) {
@@ -168,7 +169,8 @@ final class RecruiterRules {
         if (wanted.compareTo(free) <= 0) {
             Money middle = wanted.plus(part.steps(move.top().minus(wanted).cents() / 2));
             Money granted = middle.compareTo(free) < 0 ? middle : free;
-            State then = state.offers(state.table().with(part, granted)).agreedOn(part);
+            NegotiationState then =
+                    state.offers(state.table().with(part, granted)).agreedOn(part);
             return about(state, move, then, RecruiterReply.GRANTED, part, granted);
         }
         if (wanted.compareTo(part.more(budget.most(), 2)) > 0) {
@@ -186,16 +188,17 @@ final class RecruiterRules {
         if (state.isLastDay()) {
             return refuse(state, move, state, Answer.of(RecruiterReply.TOO_LATE));
         }
-        State then = state.offers(state.table().with(part, free)).refusing(part).tomorrow();
+        NegotiationState then =
+                state.offers(state.table().with(part, free)).refusing(part).tomorrow();
         return about(state, move, then, RecruiterReply.LIMIT, part, free);
     }
 
-    static boolean hasReason(State state) {
+    static boolean hasReason(NegotiationState state) {
         return state.used().stream().anyMatch(REASONS::contains);
     }
 
     /// The most the recruiter would pay now, given the reasons so far.
-    Money unlocked(State state, PayComponent part) {
+    Money unlocked(NegotiationState state, PayComponent part) {
         Recruiter.Reasons reasons = setup.recruiter().reasons();
         int percent = reasons.none()
                 + (state.used().contains(Kind.DATA) || state.used().contains(Kind.CURRENT) ? reasons.data() : 0)
@@ -208,7 +211,7 @@ final class RecruiterRules {
     }
 
     /// The component with the most unlocked headroom, if any.
-    private Optional<PayComponent> mostUnlocked(State state) {
+    private Optional<PayComponent> mostUnlocked(NegotiationState state) {
         return Stream.of(PayComponent.values())
                 .filter(part -> !state.agreed().contains(part))
                 .filter(part -> unlocked(state, part).compareTo(state.table().get(part)) > 0)
@@ -216,19 +219,26 @@ final class RecruiterRules {
                         part -> state.table().with(part, unlocked(state, part)).total()));
     }
 
-    private static Step step(State before, Move move, State after, RecruiterReply reply) {
-        return new Step(before, move, after, List.of(Answer.of(reply)));
+    private static NegotiationTurn step(
+            NegotiationState before, NegotiationMove move, NegotiationState after, RecruiterReply reply) {
+        return new NegotiationTurn(before, move, after, List.of(Answer.of(reply)));
     }
 
-    private static Step about(
-            State before, Move move, State after, RecruiterReply reply, PayComponent part, Money amount) {
-        return new Step(before, move, after, List.of(new Answer(reply, Optional.of(part), amount)));
+    private static NegotiationTurn about(
+            NegotiationState before,
+            NegotiationMove move,
+            NegotiationState after,
+            RecruiterReply reply,
+            PayComponent part,
+            Money amount) {
+        return new NegotiationTurn(before, move, after, List.of(new Answer(reply, Optional.of(part), amount)));
     }
 
     /// Refuses the move, which costs patience. At zero, the recruiter declares the offer final.
-    private static Step refuse(State before, Move move, State after, Answer answer) {
-        State then = after.lessPatient(1);
-        return new Step(
+    private static NegotiationTurn refuse(
+            NegotiationState before, NegotiationMove move, NegotiationState after, Answer answer) {
+        NegotiationState then = after.lessPatient(1);
+        return new NegotiationTurn(
                 before,
                 move,
                 then,

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.career.negotiation.Setup.Rival;
-import onsite.career.negotiation.State.End;
+import onsite.career.negotiation.NegotiationSetup.Rival;
+import onsite.career.negotiation.NegotiationState.End;
 import onsite.career.offer.Money;
 import onsite.career.offer.MoneyFormat;
 
@@ -16,7 +16,7 @@ import onsite.career.offer.MoneyFormat;
 /// @param average gain over four years among the offers that weren't withdrawn, rounded to $1,000
 /// @param nothing how many of 1,000 negotiations ended with the first offer
 /// @param lost how many of 1,000 negotiations ended without an offer
-public record StrategyResult(Strategy strategy, Money average, int nothing, int lost) {
+public record StrategyResult(NegotiationStrategy strategy, Money average, int nothing, int lost) {
     public static final int PRACTICES = 1_000;
 
     /// The opening offer of every simulation: the first [PracticeOffer].
@@ -31,11 +31,11 @@ public record StrategyResult(Strategy strategy, Money average, int nothing, int 
             "Only a made-up offer can cost you the real one: when the recruiter asks for proof, one company in five withdraws. The average gain leaves those cases out.");
 
     public static final List<StrategyResult> ALL =
-            Stream.of(Strategy.values()).map(StrategyResult::of).toList();
+            Stream.of(NegotiationStrategy.values()).map(StrategyResult::of).toList();
 
-    private static StrategyResult of(Strategy strategy) {
+    private static StrategyResult of(NegotiationStrategy strategy) {
         List<Negotiation> ends = IntStream.range(0, PRACTICES)
-                .mapToObj(seed -> strategy.play(setup(seed, strategy == Strategy.RIVAL)))
+                .mapToObj(seed -> strategy.play(setup(seed, strategy == NegotiationStrategy.RIVAL)))
                 .toList();
         List<Long> gains = ends.stream()
                 .filter(end -> end.state().end() == End.SIGNED)
@@ -54,9 +54,9 @@ public record StrategyResult(Strategy strategy, Money average, int nothing, int 
         return MoneyFormat.words(average, Currency.getInstance("USD"));
     }
 
-    static Setup setup(int seed, boolean hasRival) {
+    static NegotiationSetup setup(int seed, boolean hasRival) {
         Recruiter[] recruiters = Recruiter.values();
-        return new Setup(
+        return new NegotiationSetup(
                 "Google",
                 recruiters[seed % recruiters.length],
                 Currency.getInstance("USD"),

@@ -43,7 +43,7 @@ public record Compensation(Offer offer, List<YearOfPay> years) {
     public Money later() {
         BigDecimal flat = BigDecimal.valueOf(100);
         Money later = Money.sum(offer.signOn().stream().skip(years.size()).toList());
-        for (Grant grant : offer.grants()) {
+        for (StockGrant grant : offer.grants()) {
             if (grant.afterMonths() == 0) {
                 Money vested = new Vesting(grant).worth(12 * years.size(), flat);
                 later = later.plus(grant.stock().value().minus(vested));

@@ -22,7 +22,7 @@ public record Offer(
         BigDecimal bonusPercent,
         Money fixedBonus,
         List<Money> signOn,
-        List<Grant> grants,
+        List<StockGrant> grants,
         Optional<StockOptions> options,
         Money benefitsPerYear) {
 

@@ -35,10 +35,10 @@ public record OfferGap(Money total, Money firstYear, Money base, Optional<Money>
 
     private static Optional<Money> stock(Offer offer, Money total, int years, BigDecimal pricePercent) {
         Money probe = Money.of(1_000_000);
-        Grant grant = offer.grants().stream()
+        StockGrant grant = offer.grants().stream()
                 .filter(each -> each.afterMonths() == 0)
                 .findFirst()
-                .orElse(Grant.even(probe))
+                .orElse(StockGrant.even(probe))
                 .worth(probe);
         Money vested = new Vesting(grant).worth(12 * years, pricePercent);
         return vested.cents() == 0

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 public final class Vesting {
     private static final BigDecimal CENT = new BigDecimal("0.01");
 
-    private final Grant grant;
+    private final StockGrant grant;
 
-    public Vesting(Grant grant) {
+    public Vesting(StockGrant grant) {
         this.grant = grant;
     }
 
@@ -60,8 +60,8 @@ public final class Vesting {
 
     private long units() {
         return switch (grant.stock()) {
-            case Stock.Value(Money value) -> value.cents();
-            case Stock.Shares(long shares, BigDecimal price) -> shares;
+            case StockGrantSize.Value(Money value) -> value.cents();
+            case StockGrantSize.Shares(long shares, BigDecimal price) -> shares;
         };
     }
 
@@ -73,7 +73,7 @@ public final class Vesting {
                 .filter(tranche -> tranche.month() <= months)
                 .mapToLong(Tranche::units)
                 .sum();
-        BigDecimal price = grant.stock() instanceof Stock.Shares(long _, BigDecimal today) ? today : CENT;
+        BigDecimal price = grant.stock() instanceof StockGrantSize.Shares(long _, BigDecimal today) ? today : CENT;
         return Money.of(
                 price.multiply(BigDecimal.valueOf(units)).multiply(pricePercent).movePointLeft(2));
     }

@@ -1,9 +1,9 @@
 package onsite.career.story;
 
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// The sections of a story in the STAR format, in order.
-public enum StorySection implements Identified {
+public enum StorySection implements KebabCaseEnum {
     SITUATION("Situation", "Where were you, and what was going on?"),
     TASK("Task", "What were you responsible for?"),
     ACTION("Action", "What did you do, step by step?"),

@@ -1,4 +1,5 @@
-/// Stories for behavioral interviews: what to fix in one ([Feedback]), and which one to write next ([Coverage]).
+/// Stories for behavioral interviews: what to fix in one ([StoryFeedback]), and which one to write next
+/// ([StoryTopicCoverage]).
 ///
 /// In: the texts that a candidate typed, finished or not. Feedback omits any weakness that it can't detect reliably.
 @NullMarked

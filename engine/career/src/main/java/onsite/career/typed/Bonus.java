@@ -7,5 +7,5 @@ public sealed interface Bonus {
     /// A percentage of the base.
     record Percent(BigDecimal percent) implements Bonus {}
 
-    record Fixed(Amount amount) implements Bonus {}
+    record Fixed(ParsedAmount amount) implements Bonus {}
 }

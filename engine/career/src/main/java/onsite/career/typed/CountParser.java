@@ -11,21 +11,21 @@ final class CountParser {
     private CountParser() {}
 
     static ParseResult<Long> count(String text) {
-        Optional<Numeral> read = Numeral.of(text.replaceFirst("(?i) (shares|options|rsus|units)$", ""));
+        Optional<ParsedNumber> read = ParsedNumber.of(text.replaceFirst("(?i) (shares|options|rsus|units)$", ""));
         if (read.isEmpty()) {
             return ParseResult.refuse(
                     isMoney(text)
                             ? InputParser.quoted(text) + " is an amount of money. Enter how many."
-                            : Numeral.whyNot(text, "10 or 10,000"));
+                            : ParsedNumber.whyNot(text, "10 or 10,000"));
         }
-        Numeral numeral = read.get();
+        ParsedNumber numeral = read.get();
         BigDecimal number = numeral.clear().orElse(numeral.grouped());
-        if (number.compareTo(Numeral.MAX) > 0) {
+        if (number.compareTo(ParsedNumber.MAX) > 0) {
             return ParseResult.refuse(InputParser.quoted(text) + " is too large. Check the zeros.");
         }
         if (numeral.clear().isEmpty()) {
-            String large = Numeral.written(numeral.grouped());
-            String small = Numeral.written(numeral.decimal());
+            String large = ParsedNumber.written(numeral.grouped());
+            String small = ParsedNumber.written(numeral.decimal());
             return isWhole(numeral.decimal())
                     ? ParseResult.ask(
                             "Does %s mean %s or %s?".formatted(text, large, small), Choice.of(large), Choice.of(small))
@@ -38,10 +38,10 @@ final class CountParser {
 
     static ParseResult<BigDecimal> percent(String text) {
         String digits = text.replaceFirst("(?i) ?(%|percent|pct)$|^% ?", "");
-        Optional<Numeral> numeral = Numeral.of(digits);
+        Optional<ParsedNumber> numeral = ParsedNumber.of(digits);
         boolean hasSign = !digits.equals(text);
         if (numeral.isEmpty() && !isMoney(text)) {
-            return ParseResult.refuse(Numeral.whyNot(text, "15%"));
+            return ParseResult.refuse(ParsedNumber.whyNot(text, "15%"));
         }
         if (numeral.isEmpty()
                 || numeral.get().zeros() > 0
@@ -55,8 +55,8 @@ final class CountParser {
         }
         BigDecimal number = numeral.get().decimal();
         if (!hasSign && number.signum() > 0 && number.compareTo(BigDecimal.ONE) < 0) {
-            String large = Numeral.written(number.movePointRight(2)) + "%";
-            String small = Numeral.written(number) + "%";
+            String large = ParsedNumber.written(number.movePointRight(2)) + "%";
+            String small = ParsedNumber.written(number) + "%";
             return ParseResult.ask(
                     "Does %s mean %s or %s?".formatted(text, large, small), Choice.of(large), Choice.of(small));
         }
@@ -64,11 +64,11 @@ final class CountParser {
     }
 
     static ParseResult<BigDecimal> factor(String text) {
-        return Numeral.of(text.replaceFirst(" ?[xX×]$", ""))
+        return ParsedNumber.of(text.replaceFirst(" ?[xX×]$", ""))
                 .filter(numeral -> numeral.zeros() == 0)
                 .flatMap(numeral -> numeral.mark().equals(",") ? Optional.empty() : Optional.of(numeral.decimal()))
                 .map(ParseResult::of)
-                .orElseGet(() -> ParseResult.refuse(Numeral.whyNot(text, "1.5")));
+                .orElseGet(() -> ParseResult.refuse(ParsedNumber.whyNot(text, "1.5")));
     }
 
     private static boolean isMoney(String text) {

@@ -22,18 +22,18 @@ public final class InputParser {
     private InputParser() {}
 
     /// A one-time amount or a total: `185k`, `$1.2m`, `185 000`, `85.000,00 €`.
-    public static ParseResult<Amount> money(String text, Optional<Currency> known) {
+    public static ParseResult<ParsedAmount> money(String text, Optional<Currency> known) {
         return MoneyParser.read(tidy(text), known, MoneyParser.Kind.TOTAL);
     }
 
     /// A grant or a sign-on bonus, where `50` probably means 50,000. `50.00` doesn't ask.
-    public static ParseResult<Amount> largeSum(String text, Optional<Currency> known) {
+    public static ParseResult<ParsedAmount> largeSum(String text, Optional<Currency> known) {
         return MoneyParser.read(tidy(text), known, MoneyParser.Kind.LARGE);
     }
 
     /// `15`, `15%`, or an amount per year such as `$20,000` or `20k`.
     public static ParseResult<Bonus> bonus(String text, Optional<Currency> known) {
-        ParseResult<Amount> amount = yearly(text, known);
+        ParseResult<ParsedAmount> amount = yearly(text, known);
         boolean isAmount = amount.found()
                 .map(each -> each.currency().isPresent() || each.number().longValue() >= 1000)
                 .orElse(amount instanceof ParseResult.Question);
@@ -67,17 +67,17 @@ public final class InputParser {
     }
 
     /// An amount per year, which may also say so: `$185,000/yr`, `12 LPA`.
-    public static ParseResult<Amount> yearly(String text, Optional<Currency> known) {
+    public static ParseResult<ParsedAmount> yearly(String text, Optional<Currency> known) {
         return MoneyParser.read(tidy(text), known, MoneyParser.Kind.YEARLY);
     }
 
     /// An amount per year that is large enough to be somebody's pay.
-    public static ParseResult<Amount> salary(String text, Optional<Currency> known) {
+    public static ParseResult<ParsedAmount> salary(String text, Optional<Currency> known) {
         return MoneyParser.read(tidy(text), known, MoneyParser.Kind.SALARY);
     }
 
     /// The price of a share or an exchange rate, where `12.125` has three decimals.
-    public static ParseResult<Amount> price(String text, Optional<Currency> known) {
+    public static ParseResult<ParsedAmount> price(String text, Optional<Currency> known) {
         return MoneyParser.read(tidy(text), known, MoneyParser.Kind.PRICE);
     }
 

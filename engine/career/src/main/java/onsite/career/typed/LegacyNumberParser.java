@@ -31,7 +31,7 @@ public final class LegacyNumberParser {
         String digits = parts.group(1).replaceAll("[,_]", "") + (parts.group(2) == null ? "" : parts.group(2));
         int zeros = parts.group(3).isEmpty() ? 0 : 3 + 3 * "kmb".indexOf(parts.group(3));
         return Optional.of(new BigDecimal(digits).movePointRight(zeros))
-                .filter(number -> number.compareTo(Numeral.MAX) <= 0);
+                .filter(number -> number.compareTo(ParsedNumber.MAX) <= 0);
     }
 
     private static String bare(String text) {

@@ -39,18 +39,18 @@ final class MoneyParser {
         this.kind = kind;
     }
 
-    static ParseResult<Amount> read(String text, Optional<Currency> known, Kind kind) {
+    static ParseResult<ParsedAmount> read(String text, Optional<Currency> known, Kind kind) {
         return new MoneyParser(text, known, kind).read();
     }
 
-    private ParseResult<Amount> read() {
+    private ParseResult<ParsedAmount> read() {
         String rest = FILLER.matcher(text).replaceAll("").strip();
         Matcher period = PERIOD.matcher(rest);
         if (!period.find()) {
             return amount(rest).then(this::plausible);
         }
         boolean isYearly = kind == Kind.YEARLY || kind == Kind.SALARY;
-        ParseResult<Amount> amount = amount(rest.substring(0, period.start()));
+        ParseResult<ParsedAmount> amount = amount(rest.substring(0, period.start()));
         if (period.group(isYearly ? 1 : 4) != null && (isYearly || kind == Kind.PRICE)) {
             return amount.then(this::plausible);
         }
@@ -59,7 +59,7 @@ final class MoneyParser {
                     + " is a rate. Enter "
                     + (kind == Kind.PRICE ? "the price of one share." : "the total."));
         }
-        if (period.group(2) != null && amount instanceof ParseResult.Value<Amount>(Amount month)) {
+        if (period.group(2) != null && amount instanceof ParseResult.Value<ParsedAmount>(ParsedAmount month)) {
             BigDecimal year = month.number().multiply(BigDecimal.valueOf(12));
             return ParseResult.ask(text + " is monthly. Are there 12 payments a year?", choice(year, month.currency()));
         }
@@ -68,7 +68,7 @@ final class MoneyParser {
                 + " for: 40 hours a week are 2,080 a year.");
     }
 
-    private ParseResult<Amount> amount(String written) {
+    private ParseResult<ParsedAmount> amount(String written) {
         Matcher around = AROUND.matcher(written.replaceFirst("(?i)^rs\\. ?", "Rs "));
         if (!around.matches()) {
             return notANumber();
@@ -84,7 +84,8 @@ final class MoneyParser {
         String rest = around.group(2);
         // Take the longest numeric prefix: "5" in "5 kr", and "85k" in "85kEUR".
         for (int end = rest.length(); end > 0; end--) {
-            Optional<Numeral> numeral = Numeral.of(rest.substring(0, end).strip());
+            Optional<ParsedNumber> numeral =
+                    ParsedNumber.of(rest.substring(0, end).strip());
             String after = rest.substring(end).strip();
             if (numeral.isPresent() && (after.isEmpty() || CurrencyParser.isSign(after))) {
                 if (!after.isEmpty()) {
@@ -123,7 +124,7 @@ final class MoneyParser {
         return ParseResult.of(named);
     }
 
-    private ParseResult<Amount> number(Numeral numeral, Optional<Currency> currency) {
+    private ParseResult<ParsedAmount> number(ParsedNumber numeral, Optional<Currency> currency) {
         boolean dots = currency.or(() -> known)
                 .filter(CurrencyParser::hasDotsForThousands)
                 .isPresent();
@@ -137,9 +138,9 @@ final class MoneyParser {
             }
         }
         if (number.isPresent()) {
-            return number.get().compareTo(Numeral.MAX) > 0
+            return number.get().compareTo(ParsedNumber.MAX) > 0
                     ? ParseResult.refuse(InputParser.quoted(text) + " is too large. Check the zeros.")
-                    : ParseResult.of(new Amount(number.get(), currency));
+                    : ParseResult.of(new ParsedAmount(number.get(), currency));
         }
         Choice large = choice(numeral.grouped(), currency);
         Choice small = kind == Kind.LARGE ? cents(numeral.decimal(), currency) : choice(numeral.decimal(), currency);
@@ -148,7 +149,7 @@ final class MoneyParser {
                 : ParseResult.ask("Does %s mean %s or %s?".formatted(text, large.label(), small.label()), large, small);
     }
 
-    private ParseResult<Amount> plausible(Amount amount) {
+    private ParseResult<ParsedAmount> plausible(ParsedAmount amount) {
         BigDecimal number = amount.number();
         boolean isSmall = number.signum() > 0 && number.compareTo(THOUSAND) < 0;
         Choice thousands = choice(number.multiply(THOUSAND), amount.currency());
@@ -167,7 +168,7 @@ final class MoneyParser {
 
     private Choice choice(BigDecimal number, Optional<Currency> currency) {
         String code = currency.map(each -> each + " ").orElse("");
-        String written = Numeral.written(number);
+        String written = ParsedNumber.written(number);
         return new Choice(code + written, code + (kind == Kind.PRICE ? written.replace(",", "") : written));
     }
 
@@ -177,10 +178,10 @@ final class MoneyParser {
                 + number.setScale(2, RoundingMode.HALF_UP).toPlainString());
     }
 
-    private ParseResult<Amount> notANumber() {
+    private ParseResult<ParsedAmount> notANumber() {
         return ParseResult.refuse(
                 text.endsWith("%")
                         ? InputParser.quoted(text) + " is a percentage. Enter an amount of money."
-                        : Numeral.whyNot(text, kind == Kind.PRICE ? "12.50" : "185,000 or 185K"));
+                        : ParsedNumber.whyNot(text, kind == Kind.PRICE ? "12.50" : "185,000 or 185K"));
     }
 }

@@ -32,7 +32,7 @@ class ApplicationBoardTest {
     @Test
     void applyingIsNotNewsFromTheCompany() {
         assertThat(board(to("Stripe", 8)).followUps().getFirst().why()).isEqualTo("You applied on January 25.");
-        assertThat(board(to("Stripe", 20).at(Stage.SCREEN, 8))
+        assertThat(board(to("Stripe", 20).at(ApplicationStage.SCREEN, 8))
                         .followUps()
                         .getFirst()
                         .why())
@@ -50,7 +50,7 @@ class ApplicationBoardTest {
 
     @Test
     void anInterviewIsFollowedByAThankYouAndThenByACheckIn() {
-        Applications screen = to("Coinbase", 20).at(Stage.SCREEN, 9);
+        Applications screen = to("Coinbase", 20).at(ApplicationStage.SCREEN, 9);
 
         assertThat(next(screen.next(Kind.INTERVIEW, 0, 8))).isEqualTo("Coinbase phone screen, 2027-02-02");
         assertThat(next(screen.next(Kind.INTERVIEW, -1, 8)))
@@ -60,8 +60,10 @@ class ApplicationBoardTest {
 
     @Test
     void aThankYouKeepsTheDateOfTheDecision() {
-        Applications onsite =
-                to("Google", 20).at(Stage.ONSITE, 9).next(Kind.DECISION, 2, 1).sent(EmailType.THANKS, 0);
+        Applications onsite = to("Google", 20)
+                .at(ApplicationStage.ONSITE, 9)
+                .next(Kind.DECISION, 2, 1)
+                .sent(EmailType.THANKS, 0);
 
         assertThat(next(onsite)).isEqualTo("Google decides, 2027-02-04");
     }
@@ -69,7 +71,7 @@ class ApplicationBoardTest {
     @Test
     void anInterviewThatWasMovedDidNotTakePlace() {
         Applications moved = to("Coinbase", 20)
-                .at(Stage.SCREEN, 9)
+                .at(ApplicationStage.SCREEN, 9)
                 .next(Kind.INTERVIEW, -3, 8)
                 .next(Kind.INTERVIEW, 4, 5);
 
@@ -78,12 +80,12 @@ class ApplicationBoardTest {
     }
 
     private static Applications amazon() {
-        return to("Amazon", 30).at(Stage.OFFER, 2).next(Kind.ANSWER, 1, 2);
+        return to("Amazon", 30).at(ApplicationStage.OFFER, 2).next(Kind.ANSWER, 1, 2);
     }
 
     @Test
     void anOfferThatExpiresBeforeAnotherCompanyDecidesNeedsMoreTime() {
-        Applications google = to("Google", 20).at(Stage.ONSITE, 9).next(Kind.DECISION, 2, 1);
+        Applications google = to("Google", 20).at(ApplicationStage.ONSITE, 9).next(Kind.DECISION, 2, 1);
 
         FollowUp first = board(google, amazon()).followUps().getFirst();
 
@@ -97,10 +99,14 @@ class ApplicationBoardTest {
     @Test
     void aNewDeadlineIsAWeekLaterAfterTheNewsAndOnAWorkday() {
         LocalDate wednesday = LocalDate.of(2027, 2, 3);
-        TrackedApplication soon =
-                to("Google", 9).at(Stage.ONSITE, 9).next(Kind.DECISION, 2, 1).tracked();
-        TrackedApplication later =
-                to("Google", 9).at(Stage.ONSITE, 9).next(Kind.INTERVIEW, 4, 1).tracked();
+        TrackedApplication soon = to("Google", 9)
+                .at(ApplicationStage.ONSITE, 9)
+                .next(Kind.DECISION, 2, 1)
+                .tracked();
+        TrackedApplication later = to("Google", 9)
+                .at(ApplicationStage.ONSITE, 9)
+                .next(Kind.INTERVIEW, 4, 1)
+                .tracked();
 
         assertThat(ApplicationBoard.laterDeadline(wednesday, Optional.of(soon))).isEqualTo(LocalDate.of(2027, 2, 10));
         assertThat(ApplicationBoard.laterDeadline(wednesday, Optional.of(later)))
@@ -109,13 +115,13 @@ class ApplicationBoardTest {
 
     @Test
     void whoSignedTellsTheOthers() {
-        Applications signed = to("Fernhill", 30).at(Stage.SIGNED, 0);
+        Applications signed = to("Fernhill", 30).at(ApplicationStage.SIGNED, 0);
 
-        assertThat(board(signed, amazon(), to("Uber", 9).at(Stage.SCREEN, 8), to("Meta", 9))
+        assertThat(board(signed, amazon(), to("Uber", 9).at(ApplicationStage.SCREEN, 8), to("Meta", 9))
                         .due())
                 .extracting(FollowUp::title)
                 .containsExactly("Decline Amazon's offer", "Withdraw from Uber");
-        assertThat(board(signed, to("Uber", 9).at(Stage.SCREEN, 8)).due())
+        assertThat(board(signed, to("Uber", 9).at(ApplicationStage.SCREEN, 8)).due())
                 .extracting(FollowUp::brief)
                 .containsExactly("Withdraw");
         assertThat(next(signed, amazon().sent(EmailType.DECLINE, 0))).isEqualTo("nothing");
@@ -123,24 +129,25 @@ class ApplicationBoardTest {
 
     @Test
     void aRejectionIsFollowedByAQuestionAndHalfAYearLaterByAnotherTry() {
-        Applications rejected = to("Datadog", 20).at(Stage.ONSITE, 9).ended(Outcome.REJECTED, 0);
+        Applications rejected = to("Datadog", 20).at(ApplicationStage.ONSITE, 9).ended(ApplicationOutcome.REJECTED, 0);
 
         assertThat(next(rejected)).isEqualTo("Ask Datadog for feedback, 2027-02-02, due");
         assertThat(next(rejected.sent(EmailType.FEEDBACK, 0))).isEqualTo("Apply to Datadog again, 2027-08-02");
-        assertThat(next(to("Meta", 9).ended(Outcome.REJECTED, 0))).isEqualTo("nothing");
+        assertThat(next(to("Meta", 9).ended(ApplicationOutcome.REJECTED, 0))).isEqualTo("nothing");
     }
 
     @Test
     void anAcceptedOfferHasToBeSigned() {
-        assertThat(next(to("Amazon", 30).at(Stage.OFFER, 2))).isEqualTo("Add Amazon's deadline, 2027-01-31, due");
+        assertThat(next(to("Amazon", 30).at(ApplicationStage.OFFER, 2)))
+                .isEqualTo("Add Amazon's deadline, 2027-01-31, due");
         assertThat(next(amazon().sent(EmailType.ACCEPT, 1))).isEqualTo("Sign with Amazon, 2027-02-02, due");
     }
 
     @Test
     void anInterviewTomorrowComesBeforeOverdueEmails() {
-        Applications meta = to("Meta", 20).at(Stage.SCREEN, 9).also(Kind.INTERVIEW, 1);
+        Applications meta = to("Meta", 20).at(ApplicationStage.SCREEN, 9).also(Kind.INTERVIEW, 1);
 
-        assertThat(board(to("Stripe", 9), to("Uber", 20).at(Stage.ONSITE, 9), meta)
+        assertThat(board(to("Stripe", 9), to("Uber", 20).at(ApplicationStage.ONSITE, 9), meta)
                         .followUps())
                 .extracting(FollowUp::title)
                 .containsExactly("Meta phone screen", "Check in with Uber", "Check in with Stripe");
@@ -149,7 +156,7 @@ class ApplicationBoardTest {
     @Test
     void everyInterviewCountsAndOneNoteThanksForThoseThatAreOver() {
         Applications meta = to("Meta", 20)
-                .at(Stage.ONSITE, 12)
+                .at(ApplicationStage.ONSITE, 12)
                 .also(Kind.INTERVIEW, 5)
                 .also(Kind.INTERVIEW, -9)
                 .also(Kind.INTERVIEW, -2)
@@ -165,25 +172,25 @@ class ApplicationBoardTest {
     @Test
     void anInterviewAheadSurvivesAMoveToItsStage() {
         Application now = to("Meta", 20)
-                .at(Stage.SCREEN, 9)
+                .at(ApplicationStage.SCREEN, 9)
                 .also(Kind.INTERVIEW, -1)
                 .also(Kind.INTERVIEW, 6)
                 .tracked()
                 .now();
 
-        assertThat(now.movedTo(Stage.ONSITE, Applications.TODAY).dates())
+        assertThat(now.movedTo(ApplicationStage.ONSITE, Applications.TODAY).dates())
                 .containsExactly(now.dates().getLast());
     }
 
     @Test
     void theEarliestNewsWithinThreeWeeksOfADeadlineCountsOnAnyDay() {
-        Applications offer = to("Acme", 30).at(Stage.OFFER, 1).next(Kind.ANSWER, 3, 1);
+        Applications offer = to("Acme", 30).at(ApplicationStage.OFFER, 1).next(Kind.ANSWER, 3, 1);
         ApplicationBoard board = board(
                 offer,
-                to("Too late", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 24, 1),
-                to("Second", 30).at(Stage.ONSITE, 1).next(Kind.DECISION, 23, 1),
-                to("First", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 3, 1),
-                to("In time", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 2, 1));
+                to("Too late", 30).at(ApplicationStage.ONSITE, 1).next(Kind.INTERVIEW, 24, 1),
+                to("Second", 30).at(ApplicationStage.ONSITE, 1).next(Kind.DECISION, 23, 1),
+                to("First", 30).at(ApplicationStage.ONSITE, 1).next(Kind.INTERVIEW, 3, 1),
+                to("In time", 30).at(ApplicationStage.ONSITE, 1).next(Kind.INTERVIEW, 2, 1));
         LocalDate deadline = TODAY.plusDays(3);
         TrackedApplication acme = offer.tracked();
 

@@ -29,15 +29,15 @@ final class Applications {
     private void add(Application after, Optional<EmailType> sent, LocalDate on) {
         now = after;
         changes.add(new Change(
-                after, sent, on.atStartOfDay().toInstant(ZoneOffset.UTC), on, CalendarEventNumbers.byPosition(after)));
+                after, sent, on.atStartOfDay().toInstant(ZoneOffset.UTC), on, CalendarEventIds.byPosition(after)));
     }
 
-    Applications at(Stage stage, int daysAgo) {
+    Applications at(ApplicationStage stage, int daysAgo) {
         add(now.at(stage), Optional.empty(), TODAY.minusDays(daysAgo));
         return this;
     }
 
-    Applications ended(Outcome outcome, int daysAgo) {
+    Applications ended(ApplicationOutcome outcome, int daysAgo) {
         add(now.ended(outcome), Optional.empty(), TODAY.minusDays(daysAgo));
         return this;
     }

@@ -26,12 +26,15 @@ class EmailWriterTest {
     private static Applications google() {
         return to("Google", 40)
                 .knowing(ROLE, "Maya Chen", "your move to event sourcing")
-                .at(Stage.ONSITE, 9)
+                .at(ApplicationStage.ONSITE, 9)
                 .next(Kind.INTERVIEW, -1, 8);
     }
 
     private static Applications amazon() {
-        return to("Amazon", 30).knowing("SDE II", "Sam", "").at(Stage.OFFER, 2).next(Kind.ANSWER, 1, 2);
+        return to("Amazon", 30)
+                .knowing("SDE II", "Sam", "")
+                .at(ApplicationStage.OFFER, 2)
+                .next(Kind.ANSWER, 1, 2);
     }
 
     @Test
@@ -50,7 +53,7 @@ class EmailWriterTest {
 
     @Test
     void moreTimeIsAskedForWithBothDates() {
-        Applications other = to("Google", 20).at(Stage.ONSITE, 9).next(Kind.DECISION, 2, 1);
+        Applications other = to("Google", 20).at(ApplicationStage.ONSITE, 9).next(Kind.DECISION, 2, 1);
 
         assertThat(write(EmailType.MORE_TIME, amazon(), other))
                 .contains(
@@ -71,7 +74,7 @@ class EmailWriterTest {
     void aCheckInFitsTheStage() {
         assertThat(write(EmailType.STATUS, to("Stripe", 8)))
                 .contains("I applied to Stripe on January 25, and I'm still very interested.");
-        assertThat(write(EmailType.STATUS, to("Stripe", 8).at(Stage.SCREEN, 7)))
+        assertThat(write(EmailType.STATUS, to("Stripe", 8).at(ApplicationStage.SCREEN, 7)))
                 .contains("I'm looking forward to the phone screen.");
         assertThat(write(EmailType.STATUS, google())).contains("Thank you again for the onsite yesterday.");
     }
@@ -87,13 +90,13 @@ class EmailWriterTest {
 
     @Test
     void anotherTryMentionsWhenTheCandidateAppliedAndNotWhenTheyWereRejected() {
-        assertThat(write(EmailType.REAPPLY, to("Meta", 60).ended(Outcome.REJECTED, 9)))
+        assertThat(write(EmailType.REAPPLY, to("Meta", 60).ended(ApplicationOutcome.REJECTED, 9)))
                 .contains("I applied for a role at Meta in December 2026.");
     }
 
     @Test
     void whoSignedElsewhereSaysSo() {
-        Applications signed = to("Fernhill", 30).at(Stage.SIGNED, 0);
+        Applications signed = to("Fernhill", 30).at(ApplicationStage.SIGNED, 0);
 
         assertThat(write(EmailType.DECLINE, amazon(), signed))
                 .contains("Thank you for the offer", "I've accepted an offer from another company");

@@ -35,22 +35,22 @@ class StagePassRateTest {
         ApplicationBoard board = board(
                 to("Waiting", 5),
                 to("Silent", 31),
-                to("Rejected", 9).ended(Outcome.REJECTED, 1),
-                to("Withdrawn", 9).ended(Outcome.WITHDRAWN, 1),
-                to("Screen", 9).at(Stage.SCREEN, 1),
-                to("Offer", 9).at(Stage.OFFER, 1),
-                to("Declined", 9).at(Stage.OFFER, 1).ended(Outcome.DECLINED, 1));
+                to("Rejected", 9).ended(ApplicationOutcome.REJECTED, 1),
+                to("Withdrawn", 9).ended(ApplicationOutcome.WITHDRAWN, 1),
+                to("Screen", 9).at(ApplicationStage.SCREEN, 1),
+                to("Offer", 9).at(ApplicationStage.OFFER, 1),
+                to("Declined", 9).at(ApplicationStage.OFFER, 1).ended(ApplicationOutcome.DECLINED, 1));
 
         assertThat(StagePassRate.of(board.all(), TODAY))
                 .containsExactly(
-                        new StagePassRate(Stage.APPLIED, 3, 5, 1),
-                        new StagePassRate(Stage.SCREEN, 2, 2, 1),
-                        new StagePassRate(Stage.ONSITE, 2, 2, 0));
+                        new StagePassRate(ApplicationStage.APPLIED, 3, 5, 1),
+                        new StagePassRate(ApplicationStage.SCREEN, 2, 2, 1),
+                        new StagePassRate(ApplicationStage.ONSITE, 2, 2, 0));
     }
 
     @Test
     void withoutResultsThereIsNoBand() {
-        assertThat(new StagePassRate(Stage.ONSITE, 0, 0, 3).confidenceInterval())
+        assertThat(new StagePassRate(ApplicationStage.ONSITE, 0, 0, 3).confidenceInterval())
                 .isEmpty();
     }
 }

@@ -18,7 +18,7 @@ class CounterOfferTest {
     }
 
     private static CounterOffer letter(OfferTerms wanted, double firstYearPercent) {
-        var setup = new Setup(
+        var setup = new NegotiationSetup(
                 "Google",
                 Recruiter.PATIENT,
                 Currency.getInstance("USD"),

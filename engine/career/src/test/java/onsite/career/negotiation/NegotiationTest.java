@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.career.negotiation.Move.Kind;
-import onsite.career.negotiation.State.End;
+import onsite.career.negotiation.NegotiationMove.Kind;
+import onsite.career.negotiation.NegotiationState.End;
 import onsite.career.offer.Money;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class NegotiationTest {
     private static final List<Negotiation> GAMES = games();
 
     /// Random moves with random amounts, whether they make sense or not.
-    private static List<Move> moves(Random random, boolean hasRival) {
+    private static List<NegotiationMove> moves(Random random, boolean hasRival) {
         List<Kind> kinds = Stream.of(Kind.values())
                 .filter(kind -> hasRival || kind != Kind.RIVAL)
                 .toList();
@@ -26,18 +26,18 @@ class NegotiationTest {
                     Kind kind = kinds.get(random.nextInt(kinds.size()));
                     int thousands = 1 + random.nextInt(kind == Kind.BLUFF ? 500 : 350);
                     return kind.hasAmount()
-                            ? new Move(
+                            ? new NegotiationMove(
                                     kind,
                                     Money.of(1_000L * thousands),
                                     Money.of(1_000L * (thousands + 20 * random.nextInt(2))))
-                            : Move.of(kind);
+                            : NegotiationMove.of(kind);
                 })
                 .limit(random.nextInt(16))
                 .toList();
     }
 
-    private static Setup withCurrentPay(Setup setup) {
-        return new Setup(
+    private static NegotiationSetup withCurrentPay(NegotiationSetup setup) {
+        return new NegotiationSetup(
                 setup.company(),
                 setup.recruiter(),
                 setup.currency(),
@@ -71,7 +71,7 @@ class NegotiationTest {
     @Test
     void whatIsOnTheTableOnlyGrowsUntilTheOfferIsWithdrawn() {
         assertThat(GAMES).allSatisfy(game -> {
-            for (Step step : game.steps()) {
+            for (NegotiationTurn step : game.steps()) {
                 if (step.after().end() != End.WITHDRAWN) {
                     assertThat(step.gained().cents()).isNotNegative();
                 }
@@ -92,7 +92,8 @@ class NegotiationTest {
     @Test
     void theSameSeedAndMovesGiveTheSameConversation() {
         assertThat(GAMES).allSatisfy(game -> {
-            List<Move> moves = game.steps().stream().map(Step::move).toList();
+            List<NegotiationMove> moves =
+                    game.steps().stream().map(NegotiationTurn::move).toList();
             assertThat(Negotiation.replay(game.setup(), moves).lines()).isEqualTo(game.lines());
         });
     }
@@ -120,7 +121,7 @@ class NegotiationTest {
     @Test
     void everythingCanBeReachedFromTheStart() {
         assertThat(GAMES).allSatisfy(game -> {
-            State first = State.first(game.setup());
+            NegotiationState first = NegotiationState.first(game.setup());
             assertThat(game.best(first)).isEqualTo(game.most().total());
         });
     }
@@ -137,7 +138,8 @@ class NegotiationTest {
                         busy.stream().map(kinds -> kinds.stream().reduce(start, Negotiation::say, (a, _) -> a)),
                         Stream.of(
                                 Negotiation.replay(start.setup(), exact(start.most())),
-                                Negotiation.replay(start.setup(), List.of(new Move(Kind.BLUFF, Money.of(300_000)))))))
+                                Negotiation.replay(
+                                        start.setup(), List.of(new NegotiationMove(Kind.BLUFF, Money.of(300_000)))))))
                 .toList();
         for (Recruiter recruiter : Recruiter.values()) {
             Set<RecruiterReply> heard = EnumSet.of(RecruiterReply.OPENING);
@@ -155,15 +157,15 @@ class NegotiationTest {
     }
 
     /// Gets everything from recruiters who hold nothing back, and then asks for more.
-    private static List<Move> exact(OfferTerms most) {
+    private static List<NegotiationMove> exact(OfferTerms most) {
         return List.of(
-                Move.of(Kind.DATA),
-                Move.ask(PayComponent.BASE, most.base()),
-                Move.ask(PayComponent.STOCK, most.stock()),
-                Move.ask(PayComponent.SIGN_ON, most.signOn()),
-                Move.ask(PayComponent.SIGN_ON, most.signOn().plus(Money.of(5_000))),
-                Move.of(Kind.BEST),
-                new Move(Kind.BLUFF, Money.of(390_000)));
+                NegotiationMove.of(Kind.DATA),
+                NegotiationMove.ask(PayComponent.BASE, most.base()),
+                NegotiationMove.ask(PayComponent.STOCK, most.stock()),
+                NegotiationMove.ask(PayComponent.SIGN_ON, most.signOn()),
+                NegotiationMove.ask(PayComponent.SIGN_ON, most.signOn().plus(Money.of(5_000))),
+                NegotiationMove.of(Kind.BEST),
+                new NegotiationMove(Kind.BLUFF, Money.of(390_000)));
     }
 
     @Test
@@ -187,9 +189,10 @@ class NegotiationTest {
 
     @Test
     void aLowNumberIsGrantedAndCostsTheRest() {
-        Setup setup = PracticeOffer.GOOGLE.setup(3);
-        Negotiation practice =
-                Negotiation.replay(setup, List.of(Move.ask(PayComponent.BASE, Money.of(181_000)), Move.of(Kind.SIGN)));
+        NegotiationSetup setup = PracticeOffer.GOOGLE.setup(3);
+        Negotiation practice = Negotiation.replay(
+                setup,
+                List.of(NegotiationMove.ask(PayComponent.BASE, Money.of(181_000)), NegotiationMove.of(Kind.SIGN)));
 
         NegotiationDebrief debrief = NegotiationDebrief.of(practice);
 
@@ -201,8 +204,8 @@ class NegotiationTest {
 
     @Test
     void aRangeGetsItsMiddleButNoMoreThanIsFree() {
-        Setup setup = PracticeOffer.GOOGLE.setup(3);
-        List<Move> reasons = List.of(Move.of(Kind.RIVAL), Move.of(Kind.DATA));
+        NegotiationSetup setup = PracticeOffer.GOOGLE.setup(3);
+        List<NegotiationMove> reasons = List.of(NegotiationMove.of(Kind.RIVAL), NegotiationMove.of(Kind.DATA));
         Money most = Negotiation.replay(setup, reasons).most().base();
 
         assertThat(baseAfterRange(setup, 181, 183)).isEqualTo(Money.of(182_000));
@@ -211,8 +214,8 @@ class NegotiationTest {
                 .isLessThanOrEqualTo(most);
     }
 
-    private static Money baseAfterRange(Setup setup, long low, long top) {
-        var range = new Move(Kind.BASE, Money.of(1_000 * low), Money.of(1_000 * top));
+    private static Money baseAfterRange(NegotiationSetup setup, long low, long top) {
+        var range = new NegotiationMove(Kind.BASE, Money.of(1_000 * low), Money.of(1_000 * top));
         return Negotiation.replay(setup, List.of(range)).state().table().base();
     }
 

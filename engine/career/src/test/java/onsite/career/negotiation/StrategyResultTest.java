@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class StrategyResultTest {
     private static final List<StrategyResult> ALL = StrategyResult.ALL;
 
-    private static long average(Strategy strategy) {
+    private static long average(NegotiationStrategy strategy) {
         return ALL.stream()
                 .filter(row -> row.strategy() == strategy)
                 .findFirst()
@@ -23,26 +23,27 @@ class StrategyResultTest {
 
     @Test
     void askingBeatsSigningAtOnce() {
-        assertThat(average(Strategy.ACCEPT)).isZero();
-        assertThat(average(Strategy.ASK)).isPositive();
+        assertThat(average(NegotiationStrategy.ACCEPT)).isZero();
+        assertThat(average(NegotiationStrategy.ASK)).isPositive();
     }
 
     @Test
     void reasonsBeatAskingWithoutOne() {
-        assertThat(average(Strategy.DATA)).isGreaterThan(average(Strategy.ASK));
-        assertThat(average(Strategy.RIVAL)).isGreaterThan(average(Strategy.DATA));
+        assertThat(average(NegotiationStrategy.DATA)).isGreaterThan(average(NegotiationStrategy.ASK));
+        assertThat(average(NegotiationStrategy.RIVAL)).isGreaterThan(average(NegotiationStrategy.DATA));
     }
 
     @Test
     void askingForEverythingBeatsAskingForOnePart() {
-        assertThat(average(Strategy.TRADE)).isGreaterThan(average(Strategy.DATA));
-        assertThat(average(Strategy.BEST)).isGreaterThan(average(Strategy.TRADE));
+        assertThat(average(NegotiationStrategy.TRADE)).isGreaterThan(average(NegotiationStrategy.DATA));
+        assertThat(average(NegotiationStrategy.BEST)).isGreaterThan(average(NegotiationStrategy.TRADE));
     }
 
     @Test
     void onlyBluffingLosesOffersAndItGainsLessThanTheTruth() {
-        assertThat(ALL).allSatisfy(row -> assertThat(row.lost() > 0).isEqualTo(row.strategy() == Strategy.BLUFF));
-        assertThat(average(Strategy.BLUFF)).isLessThan(average(Strategy.DATA));
+        assertThat(ALL)
+                .allSatisfy(row -> assertThat(row.lost() > 0).isEqualTo(row.strategy() == NegotiationStrategy.BLUFF));
+        assertThat(average(NegotiationStrategy.BLUFF)).isLessThan(average(NegotiationStrategy.DATA));
     }
 
     @Test

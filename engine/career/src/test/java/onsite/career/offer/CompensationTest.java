@@ -29,7 +29,8 @@ class CompensationTest {
 
     @Test
     void firstYearOfTheCounterOfferIsTheSumOfItsParts() {
-        Offer counter = Examples.offer("Google", 200_000, 20, List.of(Money.of(75_000)), Grant.even(Money.of(320_000)));
+        Offer counter =
+                Examples.offer("Google", 200_000, 20, List.of(Money.of(75_000)), StockGrant.even(Money.of(320_000)));
 
         assertThat(Compensation.of(counter, 4, FLAT).first().total()).isEqualTo(Money.of(395_000));
     }
@@ -43,9 +44,9 @@ class CompensationTest {
 
     @Test
     void refresherVestsAfterItsGrant() {
-        Grant first = Grant.even(Money.of(280_000));
-        var refresher =
-                new Grant(new Stock.Value(Money.of(80_000)), first.schedule(), 0, VestingFrequency.QUARTERLY, 12);
+        StockGrant first = StockGrant.even(Money.of(280_000));
+        var refresher = new StockGrant(
+                new StockGrantSize.Value(Money.of(80_000)), first.schedule(), 0, VestingFrequency.QUARTERLY, 12);
         Offer offer = Examples.offer("Google", 180_000, 20, List.of(), first, refresher);
         Compensation pay = Compensation.of(offer, 4, FLAT);
 
@@ -55,8 +56,8 @@ class CompensationTest {
 
     @Test
     void whatVestsAfterTheComparedYearsIsNamed() {
-        var five = new Grant(
-                new Stock.Value(Money.of(100_000)),
+        var five = new StockGrant(
+                new StockGrantSize.Value(Money.of(100_000)),
                 Examples.schedule("20", "20", "20", "20", "20"),
                 0,
                 VestingFrequency.MONTHLY,

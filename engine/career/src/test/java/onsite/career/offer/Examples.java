@@ -12,14 +12,14 @@ final class Examples {
     static final Currency DOLLARS = Currency.getInstance("USD");
     static final BigDecimal FLAT = BigDecimal.valueOf(100);
 
-    static final Offer GOOGLE = offer("Google", 180_000, 20, List.of(), Grant.even(Money.of(280_000)));
+    static final Offer GOOGLE = offer("Google", 180_000, 20, List.of(), StockGrant.even(Money.of(280_000)));
     static final Offer AMAZON = offer(
             "Amazon",
             175_000,
             20,
             List.of(),
-            new Grant(
-                    new Stock.Value(Money.of(500_000)),
+            new StockGrant(
+                    new StockGrantSize.Value(Money.of(500_000)),
                     schedule("5", "15", "40", "40"),
                     12,
                     VestingFrequency.YEARLY,
@@ -27,7 +27,7 @@ final class Examples {
 
     private Examples() {}
 
-    static Offer offer(String company, long base, int bonusPercent, List<Money> signOn, Grant... grants) {
+    static Offer offer(String company, long base, int bonusPercent, List<Money> signOn, StockGrant... grants) {
         return new Offer(
                 company,
                 "",

@@ -61,7 +61,7 @@ class OfferGapTest {
             Money wanted = pay.total().plus(Money.of(1 + random.nextInt(800_000)));
             OfferGap gap = OfferGap.to(pay, wanted, Money.ZERO, FLAT);
 
-            Raise raise = Raise.toward(gap, offer);
+            CounterOfferRaise raise = CounterOfferRaise.toward(gap, offer);
 
             Offer asked = changed(
                     offer,
@@ -72,7 +72,8 @@ class OfferGapTest {
             assertThat(asked.base().cents() * 100)
                     .as("seed %s", seed)
                     .isLessThanOrEqualTo(offer.base().cents() * 115);
-            assertThat(raise.isWithin(Raise.limit(offer.base(), offer.stock()))).isTrue();
+            assertThat(raise.isWithin(CounterOfferRaise.limit(offer.base(), offer.stock())))
+                    .isTrue();
             assertThat(raise.closes(gap)).as("seed %s", seed).isEqualTo(missing < 100);
             assertThat(missing)
                     .as("seed %s", seed)
@@ -81,7 +82,7 @@ class OfferGapTest {
     }
 
     private static void assertClosed(Offer less, Offer more, OfferGap gap, BigDecimal price, int seed) {
-        Grant grant = less.grants().getFirst();
+        StockGrant grant = less.grants().getFirst();
         Money stock = grant.stock().value().plus(gap.stock().orElseThrow());
         Money signOn = less.signOn().getFirst();
         for (Offer better : List.of(
@@ -95,7 +96,7 @@ class OfferGapTest {
         }
     }
 
-    private static Offer changed(Offer offer, Money base, Money signOn, Grant grant) {
+    private static Offer changed(Offer offer, Money base, Money signOn, StockGrant grant) {
         return new Offer(
                 offer.company(),
                 offer.level(),
@@ -116,8 +117,8 @@ class OfferGapTest {
                 random.nextInt(400_000),
                 random.nextInt(40),
                 List.of(Money.of(random.nextInt(100_000))),
-                new Grant(
-                        new Stock.Value(Money.of(random.nextInt(1_000_000))),
+                new StockGrant(
+                        new StockGrantSize.Value(Money.of(random.nextInt(1_000_000))),
                         List.of(BigDecimal.valueOf(first), BigDecimal.valueOf(100 - first)),
                         random.nextInt(25),
                         Examples.frequency(random),

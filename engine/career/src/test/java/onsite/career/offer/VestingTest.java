@@ -16,8 +16,8 @@ class VestingTest {
     @Test
     void vestedSharesAddUpToTheGrant() {
         for (int seed = 0; seed < 2000; seed++) {
-            Grant grant = random(new Random(seed));
-            long shares = grant.stock() instanceof Stock.Shares all ? all.shares() : 0;
+            StockGrant grant = random(new Random(seed));
+            long shares = grant.stock() instanceof StockGrantSize.Shares all ? all.shares() : 0;
             var vesting = new Vesting(grant);
             List<Tranche> tranches = vesting.tranches();
             int end = grant.afterMonths() + 12 * grant.schedule().size();
@@ -34,7 +34,7 @@ class VestingTest {
         }
     }
 
-    private static Grant random(Random random) {
+    private static StockGrant random(Random random) {
         List<BigDecimal> schedule = new ArrayList<>();
         int left = 10_000;
         int years = 1 + random.nextInt(6);
@@ -44,8 +44,8 @@ class VestingTest {
             left -= percent;
         }
         schedule.add(BigDecimal.valueOf(left, 2));
-        return new Grant(
-                new Stock.Shares(random.nextInt(5000), BigDecimal.valueOf(random.nextInt(100_000), 2)),
+        return new StockGrant(
+                new StockGrantSize.Shares(random.nextInt(5000), BigDecimal.valueOf(random.nextInt(100_000), 2)),
                 schedule,
                 random.nextInt(12 * years + 1),
                 Examples.frequency(random),
@@ -54,8 +54,8 @@ class VestingTest {
 
     @Test
     void cliffHoldsBackWhatWouldHaveVested() {
-        var grant = new Grant(
-                new Stock.Shares(4800, BigDecimal.TEN),
+        var grant = new StockGrant(
+                new StockGrantSize.Shares(4800, BigDecimal.TEN),
                 schedule("25", "25", "25", "25"),
                 12,
                 VestingFrequency.MONTHLY,
@@ -66,8 +66,12 @@ class VestingTest {
 
     @Test
     void fractionsOfAShareWaitForTheNextDate() {
-        var grant = new Grant(
-                new Stock.Shares(10, BigDecimal.ONE), schedule("33", "33", "22", "12"), 0, VestingFrequency.YEARLY, 0);
+        var grant = new StockGrant(
+                new StockGrantSize.Shares(10, BigDecimal.ONE),
+                schedule("33", "33", "22", "12"),
+                0,
+                VestingFrequency.YEARLY,
+                0);
 
         assertThat(new Vesting(grant).tranches())
                 .containsExactly(new Tranche(12, 3), new Tranche(24, 3), new Tranche(36, 2), new Tranche(48, 2));
@@ -75,8 +79,8 @@ class VestingTest {
 
     @Test
     void scheduleMustAddUp() {
-        assertThatThrownBy(() ->
-                        new Grant(new Stock.Value(Money.of(1)), schedule("50", "40"), 0, VestingFrequency.YEARLY, 0))
+        assertThatThrownBy(() -> new StockGrant(
+                        new StockGrantSize.Value(Money.of(1)), schedule("50", "40"), 0, VestingFrequency.YEARLY, 0))
                 .hasMessage("the schedule adds up to 90%: change it so that it adds up to 100%");
     }
 }

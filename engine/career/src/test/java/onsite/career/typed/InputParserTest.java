@@ -147,7 +147,7 @@ class InputParserTest {
 
     private static String shown(Object value) {
         return switch (value) {
-            case Amount amount ->
+            case ParsedAmount amount ->
                 shown(amount.number())
                         + amount.currency().map(each -> " " + each).orElse("");
             case Bonus.Fixed fixed -> shown(fixed.amount());
@@ -188,12 +188,12 @@ class InputParserTest {
             var number = BigDecimal.valueOf(random.nextLong((long) Math.pow(10, 1 + random.nextInt(11))), decimals);
             String text = String.format(locales.get(i % locales.size()), "%,." + decimals + "f", number);
 
-            ParseResult<Amount> reading = InputParser.money(text, NONE);
+            ParseResult<ParsedAmount> reading = InputParser.money(text, NONE);
 
-            if (reading instanceof ParseResult.Question<Amount> question) {
+            if (reading instanceof ParseResult.Question<ParsedAmount> question) {
                 reading = InputParser.money(question.choices().getFirst().text(), NONE);
             }
-            assertThat(reading.found().map(Amount::number))
+            assertThat(reading.found().map(ParsedAmount::number))
                     .as(text)
                     .hasValueSatisfying(read -> assertThat(read).isEqualByComparingTo(number));
         }

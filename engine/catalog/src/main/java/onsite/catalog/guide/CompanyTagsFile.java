@@ -15,7 +15,7 @@ record CompanyTagsFile(List<Company> companies) {
 
     private record Indication(String about, String chapter, List<Slug> topics, List<Slug> problems) {}
 
-    static Optional<List<CompanyTags>> read(String text, KnownProblems known, ErrorSink mistakes) {
+    static Optional<List<CompanyTags>> read(String text, ProblemSlugIndex known, ErrorSink mistakes) {
         return new YamlBinder(mistakes)
                 .defaultValue("topics", List.of())
                 .defaultValue("problems", List.of())
@@ -25,18 +25,18 @@ record CompanyTagsFile(List<Company> companies) {
                         file.companies.stream().map(each -> tags(each, known)).toList());
     }
 
-    private static void check(Indication indication, KnownProblems known, YamlLocations lines) {
+    private static void check(Indication indication, ProblemSlugIndex known, YamlLocations lines) {
         known.requireKnown(indication, indication.problems, lines);
         if (known.isWhole() && problems(indication, known).isEmpty()) {
             lines.of(indication).mistake("no problem is about this: name other topics or problems, or remove it");
         }
     }
 
-    private static SortedSet<Slug> problems(Indication indication, KnownProblems known) {
+    private static SortedSet<Slug> problems(Indication indication, ProblemSlugIndex known) {
         return known.selected(indication.problems, indication.topics);
     }
 
-    private static CompanyTags tags(Company company, KnownProblems known) {
+    private static CompanyTags tags(Company company, ProblemSlugIndex known) {
         return new CompanyTags(
                 company.id,
                 company.name,

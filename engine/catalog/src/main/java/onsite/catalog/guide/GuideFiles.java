@@ -25,20 +25,20 @@ public final class GuideFiles {
     /// @param content the folder that holds `problems/`
     /// @param folders the names of all packages, broken ones included
     /// @param mistakes gives the error sink for a file, by its path in the content folder
-    public static Guide read(
+    public static StudyGuideMetadata read(
             UntrustedFolder content,
             SortedMap<Slug, Problem> problems,
             Collection<String> folders,
             Function<String, ErrorSink> mistakes) {
-        var known = new KnownProblems(problems, folders);
-        return new Guide(
+        var known = new ProblemSlugIndex(problems, folders);
+        return new StudyGuideMetadata(
                 read(content, ROADMAP, mistakes, (t, m) -> RoadmapFile.read(t, known, m)),
                 companies(content, mistakes, known),
                 read(content, COVERAGE, mistakes, (t, m) -> new YamlBinder(m).read(t, GuideCoverage.class)));
     }
 
     private static List<CompanyTags> companies(
-            UntrustedFolder content, Function<String, ErrorSink> mistakes, KnownProblems known) {
+            UntrustedFolder content, Function<String, ErrorSink> mistakes, ProblemSlugIndex known) {
         if (!content.has(COMPANIES)) {
             return List.of();
         }

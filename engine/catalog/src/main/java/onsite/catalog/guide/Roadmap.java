@@ -13,7 +13,7 @@ import onsite.exercise.Slug;
 /// match. So a topic holds the problems you can try once you've learned it, and new problems are placed automatically.
 ///
 /// @param topics in topological order
-public record Roadmap(List<Topic> topics, PracticeTargets targets) {
+public record Roadmap(List<Topic> topics, RecommendedProblemCounts targets) {
 
     /// How much it matters to know a topic, most important first.
     public enum Priority {

@@ -43,7 +43,7 @@ record RoadmapFile(
         }
     }
 
-    static Optional<Roadmap> read(String text, KnownProblems known, ErrorSink mistakes) {
+    static Optional<Roadmap> read(String text, ProblemSlugIndex known, ErrorSink mistakes) {
         return new YamlBinder(mistakes)
                 .range("problems", 1, 9999)
                 .range("percent", 1, 100)
@@ -53,14 +53,14 @@ record RoadmapFile(
                 .map(file -> file.roadmap(known));
     }
 
-    private static void check(Topic topic, KnownProblems known, YamlLocations lines) {
+    private static void check(Topic topic, ProblemSlugIndex known, YamlLocations lines) {
         known.requireKnown(topic, topic.named(), lines);
         if (topic.name.length() > NAME_MAX) {
             lines.of(topic, "name").mustBe("at most " + NAME_MAX + " characters long");
         }
     }
 
-    private void check(KnownProblems known, YamlLocations lines) {
+    private void check(ProblemSlugIndex known, YamlLocations lines) {
         int sum = present(percent).values().stream().mapToInt(Integer::intValue).sum();
         if (sum != 100) {
             lines.of(this, "percent").mistake("the percentages add up to " + sum + ": make it 100");
@@ -99,7 +99,7 @@ record RoadmapFile(
                         + "; remove one of them");
     }
 
-    private void requireProblems(KnownProblems known, YamlLocations lines) {
+    private void requireProblems(ProblemSlugIndex known, YamlLocations lines) {
         Map<String, SortedSet<Slug>> problems = problemsByTopic(known);
         for (Topic topic : topics) {
             if (!problems.containsKey(topic.id)) {
@@ -109,7 +109,7 @@ record RoadmapFile(
         }
     }
 
-    private Roadmap roadmap(KnownProblems known) {
+    private Roadmap roadmap(ProblemSlugIndex known) {
         Map<String, SortedSet<Slug>> problemsByTopic = problemsByTopic(known);
         return new Roadmap(
                 inOrder().stream()
@@ -122,7 +122,7 @@ record RoadmapFile(
                                 topic.before(),
                                 problemsByTopic.getOrDefault(topic.id, new TreeSet<>())))
                         .toList(),
-                new PracticeTargets(present(problems), present(percent)));
+                new RecommendedProblemCounts(present(problems), present(percent)));
     }
 
     private static <K> Map<K, Integer> present(Map<K, Optional<Integer>> numbers) {
@@ -151,7 +151,7 @@ record RoadmapFile(
 
     /// Assigns each problem to the matching topics that no other match builds on, and to each topic that lists it
     /// explicitly.
-    private Map<String, SortedSet<Slug>> problemsByTopic(KnownProblems known) {
+    private Map<String, SortedSet<Slug>> problemsByTopic(ProblemSlugIndex known) {
         Map<String, SortedSet<Slug>> problems = new HashMap<>();
         for (Topic topic : topics) {
             for (Slug named : known.selected(topic.named(), List.of())) {
@@ -162,7 +162,7 @@ record RoadmapFile(
         for (Problem problem : known.problems().values()) {
             Set<String> matching = new HashSet<>();
             for (Topic topic : topics) {
-                if (KnownProblems.isAbout(problem, topic.topics.orElse(List.of()))) {
+                if (ProblemSlugIndex.isAbout(problem, topic.topics.orElse(List.of()))) {
                     matching.add(topic.id);
                 }
             }

@@ -18,10 +18,10 @@ import onsite.exercise.interview.Company.Basis;
 import onsite.exercise.interview.Company.Fact;
 import onsite.exercise.interview.Company.Favorites;
 import onsite.exercise.interview.Company.Trait;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.LoopPhase;
+import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Theme;
 
 /// The schema and validation of `companies/SLUG.yaml`.
 record CompanyFile(
@@ -40,7 +40,7 @@ record CompanyFile(
     /// @param name defaults to the type's label
     /// @param questions defaults to the type's usual count
     private record Rounds(
-            Phase phase,
+            LoopPhase phase,
             RoundType type,
             Optional<String> name,
             Set<RoundType> also,
@@ -135,7 +135,7 @@ record CompanyFile(
                 typical,
                 "themes",
                 typical.themes(),
-                questions.themes().stream().map(Theme::id).toList(),
+                questions.themes().stream().map(QuestionTheme::id).toList(),
                 "theme");
         lines.requireKnown(
                 typical,

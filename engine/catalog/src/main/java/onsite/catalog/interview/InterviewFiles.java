@@ -11,11 +11,11 @@ import onsite.catalog.yaml.YamlLocations;
 import onsite.exercise.interview.HiringProcess;
 import onsite.exercise.interview.HiringProcess.FunnelStep;
 import onsite.exercise.interview.HiringProcess.ProcessStage;
+import onsite.exercise.interview.IntRange;
 import onsite.exercise.interview.InterviewDayGuide;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
-import onsite.exercise.interview.Span;
 
 /// Reads the files in `interview/` that bind directly to their records.
 final class InterviewFiles {
@@ -35,7 +35,7 @@ final class InterviewFiles {
     }
 
     private static void requireStagesToFit(RoundOutline frame, YamlLocations lines) {
-        Span sum = frame.minutesOfStages();
+        IntRange sum = frame.minutesOfStages();
         if (sum.least() > frame.minutes().most() || sum.most() < frame.minutes().least()) {
             lines.of(frame, "minutes")
                     .mistake("the round has "

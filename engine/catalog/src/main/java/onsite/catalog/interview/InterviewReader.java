@@ -21,10 +21,10 @@ import onsite.exercise.interview.Company;
 import onsite.exercise.interview.HiringProcess;
 import onsite.exercise.interview.InterviewDayGuide;
 import onsite.exercise.interview.Question;
+import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric;
-import onsite.exercise.interview.Theme;
 
 /// Reads `companies/` and `interview/`. Continues after an error, so that every file gets its diagnostics.
 final class InterviewReader {
@@ -101,7 +101,7 @@ final class InterviewReader {
     }
 
     private QuestionBank questions(UntrustedFolder interview, Path shown) {
-        List<Theme> themes = new ArrayList<>();
+        List<QuestionTheme> themes = new ArrayList<>();
         var questions = new TreeMap<Slug, Question>();
         var themeIds = new UniqueIdCheck();
         var slugs = new UniqueIdCheck();

@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Question;
+import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Theme;
 
 /// The question bank for rounds that don't use coding problems.
-public record QuestionBank(List<Theme> themes, SortedMap<Slug, Question> questions) {
+public record QuestionBank(List<QuestionTheme> themes, SortedMap<Slug, Question> questions) {
     public QuestionBank {
         themes = List.copyOf(themes);
         questions = Collections.unmodifiableSortedMap(new TreeMap<>(questions));
@@ -21,7 +21,7 @@ public record QuestionBank(List<Theme> themes, SortedMap<Slug, Question> questio
         return themes.stream()
                 .filter(theme -> theme.round() == question.round())
                 .filter(theme -> theme.id().equals(question.theme()))
-                .map(Theme::label)
+                .map(QuestionTheme::label)
                 .findFirst()
                 .orElse(question.theme());
     }

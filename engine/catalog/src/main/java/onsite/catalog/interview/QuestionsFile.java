@@ -9,11 +9,11 @@ import onsite.catalog.yaml.YamlBinder;
 import onsite.catalog.yaml.YamlLocations;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.interview.Question;
+import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Theme;
 
 /// The schema of `questions/TYPE.yaml`: the themes and questions of one round type.
-record QuestionsFile(List<Theme> themes, List<Question> questions) {
+record QuestionsFile(List<QuestionTheme> themes, List<Question> questions) {
 
     /// @param themes receives the id of every theme
     /// @param questions receives the slug of every question
@@ -28,7 +28,7 @@ record QuestionsFile(List<Theme> themes, List<Question> questions) {
                 .key("frequencies", "frequency")
                 .defaultValue("frequencies", Map.of())
                 .defaultValue("followUps", List.of())
-                .check(Theme.class, (theme, at) -> themes.accept(at.of(theme, "id")))
+                .check(QuestionTheme.class, (theme, at) -> themes.accept(at.of(theme, "id")))
                 .check(Question.class, (question, at) -> {
                     questions.accept(at.of(question, "slug"));
                     requireCode(question, at);
@@ -44,12 +44,12 @@ record QuestionsFile(List<Theme> themes, List<Question> questions) {
     }
 
     private static void checkThemes(QuestionsFile file, YamlLocations lines) {
-        List<String> themes = file.themes.stream().map(Theme::id).toList();
+        List<String> themes = file.themes.stream().map(QuestionTheme::id).toList();
         List<String> used = file.questions.stream().map(Question::theme).toList();
         for (Question question : file.questions) {
             lines.requireKnown(question, "theme", List.of(question.theme()), themes, "theme");
         }
-        for (Theme theme : file.themes) {
+        for (QuestionTheme theme : file.themes) {
             if (!used.contains(theme.id())) {
                 lines.of(theme).mistake("no question has the theme " + theme.id() + ": write one, or remove the theme");
             }

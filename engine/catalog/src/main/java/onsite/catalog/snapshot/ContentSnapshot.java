@@ -16,15 +16,15 @@ public record ContentSnapshot(Path file, long state) {
     ///
     /// @param root the content folder, absolute
     /// @param file its folder must exist; only the same build of Onsite may have written it
-    public static Content read(Path root, Path file) {
+    public static LoadedContent read(Path root, Path file) {
         Optional<FolderFingerprint> state = FolderFingerprint.of(root);
         if (state.isEmpty()) {
-            return Content.read(root);
+            return LoadedContent.read(root);
         }
         var kept = new RecordCacheFile(file, state.get().digest());
-        return kept.read(Content.class).orElseGet(() -> {
-            Content content = Content.read(root);
-            Content marked = content.in(new ContentSnapshot(file, kept.key()));
+        return kept.read(LoadedContent.class).orElseGet(() -> {
+            LoadedContent content = LoadedContent.read(root);
+            LoadedContent marked = content.in(new ContentSnapshot(file, kept.key()));
             return kept.write(marked, state.get()::isSettledAt) ? marked : content;
         });
     }

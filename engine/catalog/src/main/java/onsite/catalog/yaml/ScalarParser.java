@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.catalog.text.ErrorText;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Span;
+import onsite.exercise.interview.IntRange;
 
 /// Parses the built-in scalar types: strings, enum constants, integers and integer ranges.
 final class ScalarParser {
@@ -50,7 +50,7 @@ final class ScalarParser {
         return found;
     }
 
-    static Optional<Integer> number(YamlValue value, Span range) {
+    static Optional<Integer> number(YamlValue value, IntRange range) {
         Optional<Integer> number = value.word()
                 .filter(word -> DIGITS.matcher(word).matches())
                 .map(Integer::valueOf)
@@ -62,9 +62,9 @@ final class ScalarParser {
     }
 
     /// Parses a range: one number, or `[min, max]`.
-    static Optional<Span> span(YamlValue value, Span range) {
+    static Optional<IntRange> span(YamlValue value, IntRange range) {
         if (!value.isList()) {
-            return number(value, range).map(number -> new Span(number, number));
+            return number(value, range).map(number -> new IntRange(number, number));
         }
         List<YamlValue> ends = value.list().orElse(List.of());
         List<Integer> numbers =
@@ -76,11 +76,11 @@ final class ScalarParser {
             value.mistake("write one number, or two such as [2, 3], the smaller one first");
             return Optional.empty();
         }
-        return Optional.of(new Span(numbers.getFirst(), numbers.getLast()));
+        return Optional.of(new IntRange(numbers.getFirst(), numbers.getLast()));
     }
 
     /// An example to suggest for a missing value.
-    static String example(Class<?> type, Span range) {
+    static String example(Class<?> type, IntRange range) {
         if (type.isEnum()) {
             Object[] constants = type.getEnumConstants();
             return word(constants[constants.length / 2]);

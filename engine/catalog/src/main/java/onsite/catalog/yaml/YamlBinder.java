@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Span;
+import onsite.exercise.interview.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /// Binds one YAML file to a record, and reports every error with its line. See the package documentation for an
@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A rule for a component applies to every component of that name in the file.
 public final class YamlBinder {
-    private static final Span ANY_NUMBER = new Span(0, 999_999_999);
+    private static final IntRange ANY_NUMBER = new IntRange(0, 999_999_999);
 
     private final ErrorSink mistakes;
     private final Map<String, String> keys = new HashMap<>();
     private final Set<String> given = new HashSet<>();
     private final Map<String, Object> usual = new HashMap<>();
-    private final Map<String, Span> ranges = new HashMap<>();
+    private final Map<String, IntRange> ranges = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
     private final Map<Type, Function<String, ?>> forms = new HashMap<>();
     private final Map<Type, BiConsumer<Object, YamlLocations>> checks = new HashMap<>();
@@ -80,7 +80,7 @@ public final class YamlBinder {
 
     /// Sets the minimum and maximum of a numeric component, both inclusive.
     public YamlBinder range(String component, int least, int most) {
-        ranges.put(component, new Span(least, most));
+        ranges.put(component, new IntRange(least, most));
         return this;
     }
 
@@ -194,14 +194,14 @@ public final class YamlBinder {
         if (form != null) {
             return value.emptiableText().flatMap(text -> value.built(() -> form.apply(text)));
         }
-        Span range = ranges.getOrDefault(name, ANY_NUMBER);
+        IntRange range = ranges.getOrDefault(name, ANY_NUMBER);
         return switch (raw.getName()) {
             case "java.util.List" -> elements(value, type, name, new ArrayList<>());
             case "java.util.Set" -> elements(value, type, name, new LinkedHashSet<>());
             case "java.util.Map" -> map(value, type, name);
             case "java.lang.String" -> ScalarParser.text(value, name);
             case "int", "java.lang.Integer" -> ScalarParser.number(value, range);
-            case "onsite.exercise.interview.Span" -> ScalarParser.span(value, range);
+            case "onsite.exercise.interview.IntRange" -> ScalarParser.span(value, range);
             case "boolean", "java.lang.Boolean" -> ScalarParser.word(value, new Object[] {true, false});
             case "onsite.catalog.yaml.YamlValue" -> Optional.of(value);
             default -> {
@@ -250,7 +250,7 @@ public final class YamlBinder {
         if (raw == Map.class) {
             return mapping(Stream.of(raw(argument(type, 0)).getEnumConstants()).map(ScalarParser::word));
         }
-        if (raw.isRecord() && !forms.containsKey(raw) && raw != Span.class) {
+        if (raw.isRecord() && !forms.containsKey(raw) && raw != IntRange.class) {
             return mapping(keys(Stream.of(raw.getRecordComponents())
                     .filter(each -> each.getType() != Optional.class)
                     .filter(each -> !usual.containsKey(each.getName()))));

@@ -20,14 +20,14 @@ import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Company.Basis;
 import onsite.exercise.interview.HiringProcess;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.IntRange;
+import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.Question;
+import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundOutline;
 import onsite.exercise.interview.RoundType;
 import onsite.exercise.interview.Rubric.Criterion;
-import onsite.exercise.interview.Span;
-import onsite.exercise.interview.Theme;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +76,7 @@ class InterviewContentTest {
             Set<String> topics =
                     problems.values().stream().flatMap(p -> p.topics().stream()).collect(Collectors.toSet());
             Set<String> themes =
-                    CONTENT.questions().themes().stream().map(Theme::id).collect(Collectors.toSet());
+                    CONTENT.questions().themes().stream().map(QuestionTheme::id).collect(Collectors.toSet());
             assertThat(problems.keySet()).containsAll(company.typical().problems());
             assertThat(topics).containsAll(company.typical().topics());
             assertThat(themes).containsAll(company.typical().themes());
@@ -87,8 +87,8 @@ class InterviewContentTest {
         @ParameterizedTest
         @MethodSource("companies")
         void screenComesFirstAndAnOnsiteFollows(Company company) {
-            assertThat(company.rounds().getFirst().phase()).isEqualTo(Phase.SCREEN);
-            assertThat(company.rounds()).extracting(Round::phase).isSorted().contains(Phase.ONSITE);
+            assertThat(company.rounds().getFirst().phase()).isEqualTo(LoopPhase.SCREEN);
+            assertThat(company.rounds()).extracting(Round::phase).isSorted().contains(LoopPhase.ONSITE);
         }
 
         @ParameterizedTest
@@ -99,8 +99,8 @@ class InterviewContentTest {
                 types.add(round.type());
                 types.addAll(round.also());
             }
-            Map<String, RoundType> byTheme =
-                    CONTENT.questions().themes().stream().collect(Collectors.toMap(Theme::id, Theme::round));
+            Map<String, RoundType> byTheme = CONTENT.questions().themes().stream()
+                    .collect(Collectors.toMap(QuestionTheme::id, QuestionTheme::round));
             boolean coding = types.contains(RoundType.CODING) || types.contains(RoundType.DEBUGGING);
             assertThat(company.typical().problems().isEmpty()).isEqualTo(!coding);
             assertThat(company.typical().themes())
@@ -180,7 +180,12 @@ class InterviewContentTest {
             RoundOutline frame = frame(RoundType.CODING);
             assertThat(frame.stages())
                     .extracting(RoundOutline.Stage::minutes)
-                    .containsExactly(new Span(2, 3), new Span(5, 7), new Span(20, 25), new Span(5, 7), new Span(2, 3));
+                    .containsExactly(
+                            new IntRange(2, 3),
+                            new IntRange(5, 7),
+                            new IntRange(20, 25),
+                            new IntRange(5, 7),
+                            new IntRange(2, 3));
             assertThat(frame.minutes()).isEqualTo(frame.minutesOfStages());
         }
 
@@ -190,7 +195,11 @@ class InterviewContentTest {
             assertThat(frame.stages())
                     .extracting(RoundOutline.Stage::minutes)
                     .containsExactly(
-                            new Span(5, 7), new Span(5, 5), new Span(10, 10), new Span(20, 25), new Span(5, 5));
+                            new IntRange(5, 7),
+                            new IntRange(5, 5),
+                            new IntRange(10, 10),
+                            new IntRange(20, 25),
+                            new IntRange(5, 5));
             assertThat(frame.minutesOfStages().most()).isLessThanOrEqualTo(60);
         }
 
@@ -258,7 +267,9 @@ class InterviewContentTest {
 
         @Test
         void noThemeIsNamedTwice() {
-            assertThat(CONTENT.questions().themes()).extracting(Theme::id).doesNotHaveDuplicates();
+            assertThat(CONTENT.questions().themes())
+                    .extracting(QuestionTheme::id)
+                    .doesNotHaveDuplicates();
         }
 
         static List<Question> reviews() {
@@ -289,10 +300,10 @@ class InterviewContentTest {
         @Test
         void figuresOfTheStagesAreTheGuides() {
             HiringProcess process = CONTENT.process().orElseThrow();
-            assertThat(process.weeks()).isEqualTo(new Span(6, 8));
-            assertThat(stage(process, "screen").passPercent()).hasValue(new Span(30, 30));
-            assertThat(stage(process, "onsite").passPercent()).hasValue(new Span(15, 20));
-            assertThat(stage(process, "onsite").rounds()).hasValue(new Span(4, 6));
+            assertThat(process.weeks()).isEqualTo(new IntRange(6, 8));
+            assertThat(stage(process, "screen").passPercent()).hasValue(new IntRange(30, 30));
+            assertThat(stage(process, "onsite").passPercent()).hasValue(new IntRange(15, 20));
+            assertThat(stage(process, "onsite").rounds()).hasValue(new IntRange(4, 6));
             assertThat(process.funnel())
                     .extracting(HiringProcess.FunnelStep::count)
                     .containsExactly(50, 15, 5, 2);

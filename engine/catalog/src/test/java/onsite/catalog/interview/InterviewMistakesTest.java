@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import onsite.catalog.Catalog;
-import onsite.catalog.guide.Guide;
+import onsite.catalog.guide.StudyGuideMetadata;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Company;
@@ -105,7 +105,7 @@ class InterviewMistakesTest {
 
         @Test
         void withoutAnyProblemNoneIsMissed() {
-            assertThat(written.read(new Catalog(new TreeMap<>(), Guide.NONE, List.of()))
+            assertThat(written.read(new Catalog(new TreeMap<>(), StudyGuideMetadata.NONE, List.of()))
                             .diagnostics())
                     .isEmpty();
         }

@@ -37,7 +37,7 @@ class ContentSnapshotTest {
 
     @Test
     void whatIsKeptIsWhatWasRead() throws IOException {
-        Content read = Content.read(CONTENT)
+        LoadedContent read = LoadedContent.read(CONTENT)
                 .in(new ContentSnapshot(
                         file, FolderFingerprint.of(CONTENT).orElseThrow().digest()));
 
@@ -62,7 +62,7 @@ class ContentSnapshotTest {
         settle();
 
         assertThat(twoSum(ContentSnapshot.read(content, file)).statement()).isEqualTo(text);
-        assertThat(twoSum(Content.read(content)).statement()).isNotEqualTo(text);
+        assertThat(twoSum(LoadedContent.read(content)).statement()).isNotEqualTo(text);
     }
 
     @Test
@@ -80,12 +80,12 @@ class ContentSnapshotTest {
         settle();
         ContentSnapshot.read(content, file);
         Files.delete(content.resolve("problems/two-sum/editorial.md"));
-        Content broken = ContentSnapshot.read(content, file);
+        LoadedContent broken = ContentSnapshot.read(content, file);
         assertThat(broken.catalog().problems()).isEmpty();
         assertThat(broken.diagnostics()).isNotEmpty();
 
         settle();
-        Content kept = broken.in(new ContentSnapshot(
+        LoadedContent kept = broken.in(new ContentSnapshot(
                 file, FolderFingerprint.of(content).orElseThrow().digest()));
         assertThat(ContentSnapshot.read(content, file)).isEqualTo(kept);
         assertThat(ContentSnapshot.read(content, file)).isEqualTo(kept);
@@ -140,7 +140,7 @@ class ContentSnapshotTest {
 
     @Test
     void aFileThatIsNotWholeIsAsGoodAsNone() throws IOException {
-        Content read = ContentSnapshot.read(content, file);
+        LoadedContent read = ContentSnapshot.read(content, file);
         byte[] whole = Files.readAllBytes(file);
         var random = new Random(20261127);
         for (int i = 0; i < 200; i++) {
@@ -191,7 +191,7 @@ class ContentSnapshotTest {
                 .isNotEmpty();
     }
 
-    private static Problem twoSum(Content read) {
+    private static Problem twoSum(LoadedContent read) {
         return read.catalog().problem(new Slug("two-sum")).orElseThrow();
     }
 

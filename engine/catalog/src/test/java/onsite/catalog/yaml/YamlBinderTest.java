@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
-import onsite.exercise.interview.Span;
+import onsite.exercise.interview.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +35,7 @@ class YamlBinderTest {
             Slug slug,
             String name,
             int minutes,
-            Span players,
+            IntRange players,
             Set<Difficulty> levels,
             Map<Difficulty, Integer> points,
             Optional<String> hint,
@@ -73,7 +73,7 @@ class YamlBinderTest {
                         new Slug("full-disk"),
                         "Full disk",
                         20,
-                        new Span(1, 2),
+                        new IntRange(1, 2),
                         Set.of(Difficulty.EASY, Difficulty.HARD),
                         Map.of(Difficulty.EASY, 1, Difficulty.MEDIUM, 2, Difficulty.HARD, 3),
                         Optional.empty(),

@@ -10,13 +10,13 @@ import onsite.exercise.interview.Round;
 ///
 /// @param id the name used in commands
 /// @param rounds each count is at least 1; untested disciplines are omitted
-public record InterviewLoop(String id, String name, Map<Discipline, Integer> rounds) {
+public record InterviewLoop(String id, String name, Map<InterviewSkillArea, Integer> rounds) {
 
     /// The typical loop at a large company: two coding rounds, one design round and one behavioral round.
     public static final InterviewLoop TYPICAL = new InterviewLoop(
             "typical",
             "a typical company",
-            Map.of(Discipline.CODING, 2, Discipline.DESIGN, 1, Discipline.BEHAVIORAL, 1));
+            Map.of(InterviewSkillArea.CODING, 2, InterviewSkillArea.DESIGN, 1, InterviewSkillArea.BEHAVIORAL, 1));
 
     public InterviewLoop {
         rounds = Map.copyOf(rounds);
@@ -27,17 +27,17 @@ public record InterviewLoop(String id, String name, Map<Discipline, Integer> rou
 
     /// The rounds that a company has for every role, its phone screen included.
     public static InterviewLoop of(Company company) {
-        Map<Discipline, Integer> rounds = new EnumMap<>(Discipline.class);
+        Map<InterviewSkillArea, Integer> rounds = new EnumMap<>(InterviewSkillArea.class);
         List<Round> forAll = company.rounds().stream()
                 .filter(round -> round.onlyFor().isEmpty())
                 .toList();
         for (Round round : forAll.isEmpty() ? company.rounds() : forAll) {
-            rounds.merge(Discipline.of(round.type()), 1, Integer::sum);
+            rounds.merge(InterviewSkillArea.of(round.type()), 1, Integer::sum);
         }
         return new InterviewLoop(company.slug().text(), company.name(), rounds);
     }
 
-    public int rounds(Discipline discipline) {
+    public int rounds(InterviewSkillArea discipline) {
         return rounds.getOrDefault(discipline, 0);
     }
 }

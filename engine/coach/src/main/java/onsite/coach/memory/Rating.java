@@ -2,10 +2,10 @@ package onsite.coach.memory;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// How well something was remembered. Everything but [#AGAIN] is a success.
-public enum Rating implements Identified {
+public enum Rating implements KebabCaseEnum {
     AGAIN(1),
     HARD(2),
     GOOD(3),

@@ -1,6 +1,6 @@
 package onsite.coach.mock;
 
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.text.HumanFormat;
 
 /// Formats complexities in big O notation.
@@ -8,7 +8,7 @@ public final class BigO {
     private BigO() {}
 
     /// Such as `O(n²)`.
-    public static String of(Growth growth) {
+    public static String of(ComplexityClass growth) {
         return "O(" + HumanFormat.growth(growth.notation()) + ")";
     }
 }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Growth;
 import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Verdict;
 
@@ -17,7 +17,7 @@ import onsite.exercise.Verdict;
 /// @param readSolution whether they opened the solution just before, or during the round
 public record CodingEvidence(
         Difficulty difficulty,
-        ComplexityGoal goal,
+        TargetComplexity goal,
         Duration used,
         boolean early,
         Questioned asked,
@@ -43,10 +43,10 @@ public record CodingEvidence(
         RIGHT
     }
 
-    /// @param named whether it names a technique or a step ([ApproachAnalysis])
+    /// @param named whether it names a technique or a step ([ApproachKeywordAnalysis])
     /// @param clear whether it also stays on topic
     /// @param time empty if they didn't say
-    public record Plan(Duration at, boolean named, boolean clear, Optional<Growth> time) {}
+    public record Plan(Duration at, boolean named, boolean clear, Optional<ComplexityClass> time) {}
 
     /// @param measured empty if the growth wasn't clear
     /// @param reason why it failed, if no test shows that: a compiler's message, or a broken rule
@@ -55,7 +55,7 @@ public record CodingEvidence(
             Verdict verdict,
             int passed,
             int tests,
-            Optional<Growth> measured,
+            Optional<ComplexityClass> measured,
             String reason,
             Optional<FollowUp> followUp) {
         public boolean accepted() {
@@ -73,17 +73,17 @@ public record CodingEvidence(
         }
 
         /// The measured complexity, or the expected one if measuring was inconclusive.
-        public Growth growth(Growth expected) {
+        public ComplexityClass growth(ComplexityClass expected) {
             return measured.orElse(expected);
         }
 
         /// Whether the code has this complexity. Measuring can miss a factor of log n, so code that
         /// looks faster than expected has the expected complexity, too.
-        public boolean takes(Growth stated, Growth expected) {
+        public boolean takes(ComplexityClass stated, ComplexityClass expected) {
             if (isSlow() && measured.isEmpty()) {
                 return stated.compareTo(expected) > 0;
             }
-            Growth growth = growth(expected);
+            ComplexityClass growth = growth(expected);
             return stated == growth || (stated == expected && growth.compareTo(expected) < 0);
         }
     }
@@ -94,7 +94,7 @@ public record CodingEvidence(
         hints = List.copyOf(hints);
     }
 
-    Growth expected() {
+    ComplexityClass expected() {
         return goal.total();
     }
 

@@ -12,8 +12,8 @@ import onsite.coach.mock.CodingEvidence.Plan;
 import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.coach.mock.CodingEvidence.Tested;
 import onsite.coach.mock.Scorecard.Mark;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Growth;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
 
@@ -30,16 +30,16 @@ public final class CodingScore {
 
     /// Interviewers accept a sort or a heap where a linear solution exists, but don't rave about
     /// it.
-    private static final Map<Growth, Growth> WITH_LOG = Map.of(
-            Growth.CONSTANT, Growth.LOGARITHMIC,
-            Growth.LINEAR, Growth.LINEARITHMIC,
-            Growth.QUADRATIC, Growth.QUADRATIC_LOG);
+    private static final Map<ComplexityClass, ComplexityClass> WITH_LOG = Map.of(
+            ComplexityClass.CONSTANT, ComplexityClass.LOGARITHMIC,
+            ComplexityClass.LINEAR, ComplexityClass.LINEARITHMIC,
+            ComplexityClass.QUADRATIC, ComplexityClass.QUADRATIC_LOG);
 
     private final CodingEvidence round;
     private final Attempt best;
     private final List<Attempt> before;
     private final List<Duration> hints;
-    private final Growth growth;
+    private final ComplexityClass growth;
 
     private CodingScore(CodingEvidence round, Attempt best) {
         this.round = round;
@@ -171,7 +171,7 @@ public final class CodingScore {
     }
 
     private Mark complexity() {
-        Growth expected = round.expected();
+        ComplexityClass expected = round.expected();
         boolean fast = growth.compareTo(expected) <= 0;
         if (fast && best.isSlow()) {
             String said = "It's too slow for larger inputs. Aim for " + cost(expected) + ".";
@@ -299,7 +299,7 @@ public final class CodingScore {
                 "Write and run one test that could break your code. Then submit.");
     }
 
-    private String cost(Growth total) {
+    private String cost(ComplexityClass total) {
         return round.goal().words(total);
     }
 }

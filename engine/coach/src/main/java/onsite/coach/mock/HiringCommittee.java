@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.coach.mock.HiringDecision.Outcome;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.LoopPhase;
 
 /// Makes the hiring decision from the rounds' votes. No company publishes such rules; these are for practice, and are
 /// strict where real committees are known to be:
@@ -40,8 +40,8 @@ public final class HiringCommittee {
                             + (missing == 1 ? "isn't" : "aren't")
                             + " graded yet.");
         }
-        List<RoundVote> screens = in(votes, Phase.SCREEN);
-        List<RoundVote> onsites = in(votes, Phase.ONSITE);
+        List<RoundVote> screens = in(votes, LoopPhase.SCREEN);
+        List<RoundVote> onsites = in(votes, LoopPhase.ONSITE);
         if (onsites.isEmpty()) {
             return onsite(screens);
         }
@@ -154,7 +154,7 @@ public final class HiringCommittee {
         return votes.stream().filter(RoundVote::isAgainst).toList();
     }
 
-    private static List<RoundVote> in(List<RoundVote> votes, Phase phase) {
+    private static List<RoundVote> in(List<RoundVote> votes, LoopPhase phase) {
         return votes.stream().filter(v -> v.round().round().phase() == phase).toList();
     }
 

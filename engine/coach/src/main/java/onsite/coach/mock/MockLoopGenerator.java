@@ -18,11 +18,11 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.interview.Company.Favorites;
-import onsite.exercise.interview.Frequency;
 import onsite.exercise.interview.Level;
+import onsite.exercise.interview.QuestionFrequency;
+import onsite.exercise.interview.QuestionTheme;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
-import onsite.exercise.interview.Theme;
 
 /// Fills a company's rounds with randomly drawn exercises.
 ///
@@ -45,14 +45,14 @@ public final class MockLoopGenerator {
     private final LoopRequest request;
     private final SeededPicker picker;
     private final List<Exercise> exercises;
-    private final List<Theme> themes;
+    private final List<QuestionTheme> themes;
     private final Predicate<ExerciseId> done;
-    private final Map<ExerciseId, Frequency> frequencies = new HashMap<>();
+    private final Map<ExerciseId, QuestionFrequency> frequencies = new HashMap<>();
     private final Set<ExerciseId> taken = new HashSet<>();
     private final Map<String, Integer> groups = new HashMap<>();
 
     private MockLoopGenerator(
-            LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
+            LoopRequest request, List<Exercise> exercises, List<QuestionTheme> themes, Predicate<ExerciseId> done) {
         this.request = request;
         this.picker = new SeededPicker(request.seed());
         // Sort, so that the input order doesn't affect the draw.
@@ -66,7 +66,7 @@ public final class MockLoopGenerator {
     /// @param themes provide how often each theme is asked
     /// @param done whether the candidate has solved an exercise, or answered it before
     public static MockLoop draw(
-            LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
+            LoopRequest request, List<Exercise> exercises, List<QuestionTheme> themes, Predicate<ExerciseId> done) {
         return new MockLoopGenerator(request, exercises, themes, done).draw();
     }
 
@@ -77,18 +77,18 @@ public final class MockLoopGenerator {
             LoopRequest request,
             LoopRound round,
             List<Exercise> exercises,
-            List<Theme> themes,
+            List<QuestionTheme> themes,
             Predicate<ExerciseId> done) {
         return new MockLoopGenerator(request, exercises, themes, done).round(round.number(), round.round());
     }
 
-    private Frequency frequency(Exercise exercise) {
+    private QuestionFrequency frequency(Exercise exercise) {
         return themes.stream()
                 .filter(theme -> exercise.rounds().contains(theme.round()))
                 .filter(theme -> exercise.topics().contains(theme.id()))
                 .map(theme -> theme.frequency(request.level()))
                 .findFirst()
-                .orElse(Frequency.MEDIUM);
+                .orElse(QuestionFrequency.MEDIUM);
     }
 
     private MockLoop draw() {
@@ -214,7 +214,7 @@ public final class MockLoopGenerator {
         return weight == 0 ? 0 : Math.max(1, weight >> Math.min(repeated, Integer.SIZE - 1));
     }
 
-    private static int asked(Frequency frequency, boolean liked) {
+    private static int asked(QuestionFrequency frequency, boolean liked) {
         return switch (frequency) {
             case NONE -> liked ? 3 : 0;
             case LOW -> 1;

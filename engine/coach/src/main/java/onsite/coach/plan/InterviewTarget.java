@@ -9,7 +9,8 @@ import onsite.exercise.Language;
 import onsite.exercise.interview.Company;
 import onsite.exercise.interview.Level;
 
-/// The interview that a candidate prepares for, and how much time they have. [TargetCheck] validates the values.
+/// The interview that a candidate prepares for, and how much time they have. [InterviewTargetValidator] validates the
+/// values.
 ///
 /// @param company empty for a typical loop
 /// @param date of the interview; nothing is planned on that day

@@ -35,7 +35,7 @@ public final class Planner {
     private static final Favorites NOTHING_TYPICAL = new Favorites(Set.of(), Set.of(), Set.of(), Set.of());
 
     private final InterviewTarget target;
-    private final PlanCatalog catalog;
+    private final PlannableExercises catalog;
     private final StudyHistory history;
     private final LocalDate today;
     private final StudyCalendar timeline;
@@ -47,7 +47,7 @@ public final class Planner {
     /// The review queue as of today. Each trial plan gets a copy.
     private final ReviewQueue reviews;
 
-    private Planner(InterviewTarget target, PlanCatalog catalog, StudyHistory history, LocalDate today) {
+    private Planner(InterviewTarget target, PlannableExercises catalog, StudyHistory history, LocalDate today) {
         this.target = target;
         this.catalog = catalog;
         this.history = history;
@@ -66,8 +66,9 @@ public final class Planner {
                 history.past());
     }
 
-    public static PlanOutcome plan(InterviewTarget target, PlanCatalog catalog, StudyHistory history, LocalDate today) {
-        Optional<String> complaint = TargetCheck.complaint(target, today);
+    public static PlanOutcome plan(
+            InterviewTarget target, PlannableExercises catalog, StudyHistory history, LocalDate today) {
+        Optional<String> complaint = InterviewTargetValidator.complaint(target, today);
         return complaint.isPresent()
                 ? new PlanOutcome.Refused(complaint.get())
                 : new Planner(target, catalog, history, today).plan();
@@ -88,9 +89,10 @@ public final class Planner {
         List<Exercise> questions = questions();
         List<Exercise> cards = cards();
         Map<RoundType, Double> owed = owed();
-        var selector = new ProblemSelector(catalog, problems, typical, history);
-        IntFunction<List<Exercise>> choose =
-                isBroad() ? new BroadProblemSelector(catalog, problems, selector, history)::choose : selector::choose;
+        var selector = new ShortPlanProblemSelector(catalog, problems, typical, history);
+        IntFunction<List<Exercise>> choose = isBroad()
+                ? new LongPlanProblemSelector(catalog, problems, selector, history)::choose
+                : selector::choose;
         // Juniors and broad plans get more from a new problem than from a second review. Days of
         // less than two hours have no room for second reviews anyway.
         boolean prefersMore = isBroad() || target.level() == Level.JUNIOR || target.minutesADay() < 120;

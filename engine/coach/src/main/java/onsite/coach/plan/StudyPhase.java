@@ -1,10 +1,10 @@
 package onsite.coach.plan;
 
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// The phases of the standard 12-week plan, scaled to the plan's actual length. The last two weeks are for mock
 /// interviews.
-public enum StudyPhase implements Identified {
+public enum StudyPhase implements KebabCaseEnum {
     FOUNDATIONS("Foundations"),
     INTERMEDIATE("Intermediate"),
     ADVANCED("Advanced"),

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.interview.RoundType;
 
 /// One scheduled activity of a day.
@@ -17,7 +17,7 @@ public record StudySession(
         Kind kind, RoundType round, String title, List<ExerciseId> items, int minutes, Optional<String> link) {
 
     /// The type of activity, in the order of the day.
-    public enum Kind implements Identified {
+    public enum Kind implements KebabCaseEnum {
         /// A problem that the candidate couldn't solve.
         RETRY,
         /// A timed round, plus 15 minutes to go over it.

@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import onsite.exercise.interview.Level;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
@@ -33,7 +33,7 @@ record TimeAllocation(Map<RoundType, Integer> rounds, Map<RoundType, Integer> mi
         Map<RoundType, Integer> minutes = new EnumMap<>(RoundType.class);
         for (Round round : rounds(target)) {
             rounds.merge(round.type(), 1, Integer::sum);
-            if (round.phase() == Phase.ONSITE) {
+            if (round.phase() == LoopPhase.ONSITE) {
                 minutes.merge(round.type(), round.minutes(), Math::max);
             }
         }

@@ -1,12 +1,12 @@
 /// Builds a study plan for every day until the interview, and replans after missed days.
 ///
-/// In: a [InterviewTarget], the [available exercises][PlanCatalog], a [StudyHistory], and today's date. Out: a [Plan]
-/// whose days fit the target's hours. Rejects a target that leaves no day for studying, and explains why in one
+/// In: an [InterviewTarget], the [available exercises][PlannableExercises], a [StudyHistory], and today's date. Out: a
+/// [Plan] whose days fit the target's hours. Rejects a target that leaves no day for studying, and explains why in one
 /// sentence.
 ///
 /// Start with [Planner]. [TimeAllocation] divides the time among the rounds, [DayScheduler] fills each day's
-/// [DayAgenda] with the help of [NewProblemScheduler] and [CardScheduler], [ProblemSelector] and [BroadProblemSelector]
-/// choose new problems and their order, and [PlanShortfalls] reports what didn't fit.
+/// [DayAgenda] with the help of [NewProblemScheduler] and [CardScheduler], [ShortPlanProblemSelector] and
+/// [LongPlanProblemSelector] choose new problems and their order, and [PlanShortfalls] reports what didn't fit.
 @NullMarked
 package onsite.coach.plan;
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.mastery.BetaDistribution;
 import onsite.coach.mastery.MasteryEstimator;
 import onsite.coach.mastery.TopicMastery;
@@ -25,7 +25,7 @@ public final class ReadinessEstimator {
     private final TopicWeights demand;
     private final Map<String, BetaDistribution> beliefs = new HashMap<>();
     private final Map<String, TopicMastery> mastery;
-    private final Calibration calibration;
+    private final ReadinessCalibration calibration;
     private final int mocks;
 
     private ReadinessEstimator(
@@ -43,7 +43,7 @@ public final class ReadinessEstimator {
                 .filter(mock -> mock.discipline() == demand.discipline())
                 .toList();
         this.mocks = ofThisKind.size();
-        this.calibration = Calibration.of(ofThisKind, now);
+        this.calibration = ReadinessCalibration.of(ofThisKind, now);
     }
 
     /// @param mastery by topic; a missing topic was never practiced
@@ -96,7 +96,7 @@ public final class ReadinessEstimator {
     }
 
     /// Computes the interval in log-odds, where variances add. The delta method converts the variance of mastery.
-    private Interval interval(Map<String, BetaDistribution> of, Calibration with) {
+    private Interval interval(Map<String, BetaDistribution> of, ReadinessCalibration with) {
         double knowledge = knowledge(of);
         double spread = knowledge * (1 - knowledge);
         double deviation = Math.sqrt(variance(of) / (spread * spread) + with.variance());
@@ -204,7 +204,8 @@ public final class ReadinessEstimator {
     /// @param rounds not empty
     /// @param selfRated rounds whose estimate rests mostly on the candidate's own ratings
     /// @param tried rounds for which the candidate has done an exercise, even if nothing graded it
-    public static List<String> summary(List<RoundReadiness> rounds, Set<Discipline> selfRated, Set<Discipline> tried) {
+    public static List<String> summary(
+            List<RoundReadiness> rounds, Set<InterviewSkillArea> selfRated, Set<InterviewSkillArea> tried) {
         RoundReadiness weakest = weakest(rounds);
         if (rounds.stream().noneMatch(RoundReadiness::isKnown)) {
             return tried.isEmpty()
@@ -230,7 +231,7 @@ public final class ReadinessEstimator {
                 .orElse(List.of(gap));
     }
 
-    private static String practiceOf(Discipline discipline) {
+    private static String practiceOf(InterviewSkillArea discipline) {
         return switch (discipline) {
             case CODING, DESIGN, OBJECT_DESIGN -> discipline.label().toLowerCase(Locale.ROOT);
             case BEHAVIORAL, DOMAIN -> discipline.label().toLowerCase(Locale.ROOT) + " questions";
@@ -239,8 +240,8 @@ public final class ReadinessEstimator {
 
     /// The readiness of every kind of round that a loop has, the least ready first.
     public static List<RoundReadiness> ofLoop(
-            Collection<Discipline> rounds,
-            Map<Discipline, TopicWeights> demands,
+            Collection<InterviewSkillArea> rounds,
+            Map<InterviewSkillArea, TopicWeights> demands,
             Map<String, TopicMastery> mastery,
             Collection<MockResult> mocks,
             Instant now) {

@@ -1,7 +1,7 @@
 package onsite.coach.readiness;
 
 import java.util.List;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 
 /// The estimated probability of passing one kind of round.
 ///
@@ -13,7 +13,7 @@ import onsite.coach.loop.Discipline;
 /// @param reason in a sentence or two
 /// @param raises at most three suggestions, the best first
 public record RoundReadiness(
-        Discipline discipline,
+        InterviewSkillArea discipline,
         double practice,
         double chance,
         double low,

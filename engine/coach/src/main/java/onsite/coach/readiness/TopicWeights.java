@@ -1,14 +1,14 @@
 package onsite.coach.readiness;
 
 import java.util.Map;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 
 /// The topics that a round tests, with their weights.
 ///
 /// @param weights how often each topic is asked, relative to the others; positive; not empty
 /// @param names display names of topics; the id is the fallback
-public record TopicWeights(Discipline discipline, Map<String, Double> weights, Map<String, String> names) {
-    public TopicWeights(Discipline discipline, Map<String, Double> weights) {
+public record TopicWeights(InterviewSkillArea discipline, Map<String, Double> weights, Map<String, String> names) {
+    public TopicWeights(InterviewSkillArea discipline, Map<String, Double> weights) {
         this(discipline, weights, Map.of());
     }
 

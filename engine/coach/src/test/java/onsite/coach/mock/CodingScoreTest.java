@@ -1,10 +1,10 @@
 package onsite.coach.mock;
 
-import static onsite.exercise.Growth.CONSTANT;
-import static onsite.exercise.Growth.EXPONENTIAL;
-import static onsite.exercise.Growth.LINEAR;
-import static onsite.exercise.Growth.LINEARITHMIC;
-import static onsite.exercise.Growth.QUADRATIC;
+import static onsite.exercise.ComplexityClass.CONSTANT;
+import static onsite.exercise.ComplexityClass.EXPONENTIAL;
+import static onsite.exercise.ComplexityClass.LINEAR;
+import static onsite.exercise.ComplexityClass.LINEARITHMIC;
+import static onsite.exercise.ComplexityClass.QUADRATIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -15,8 +15,8 @@ import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.CodingEvidence.Plan;
 import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.coach.mock.CodingEvidence.Tested;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Difficulty;
-import onsite.exercise.Growth;
 import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class CodingScoreTest {
     private static final class Interview {
         private final Difficulty difficulty;
-        private final Growth expected;
+        private final ComplexityClass expected;
         private final List<Plan> plans = new ArrayList<>();
         private final List<Attempt> attempts = new ArrayList<>();
         private final List<Duration> hints = new ArrayList<>();
@@ -35,7 +35,7 @@ class CodingScoreTest {
         private boolean read;
         private Tested tested = Tested.RIGHT;
 
-        Interview(Difficulty difficulty, Growth expected) {
+        Interview(Difficulty difficulty, ComplexityClass expected) {
             this.difficulty = difficulty;
             this.expected = expected;
         }
@@ -55,8 +55,8 @@ class CodingScoreTest {
             return this;
         }
 
-        Interview plans(int at, String text, Growth time) {
-            boolean clear = new ApproachAnalysis(text).isClear();
+        Interview plans(int at, String text, ComplexityClass time) {
+            boolean clear = new ApproachKeywordAnalysis(text).isClear();
             plans.add(new Plan(Duration.ofMinutes(at), clear, clear, Optional.of(time)));
             return this;
         }
@@ -72,7 +72,7 @@ class CodingScoreTest {
             return this;
         }
 
-        Interview solves(int at, Growth measured) {
+        Interview solves(int at, ComplexityClass measured) {
             Duration time = Duration.ofMinutes(at);
             attempts.add(new Attempt(time, Verdict.ACCEPTED, 99, 99, Optional.of(measured), "", Optional.empty()));
             return this;
@@ -90,7 +90,7 @@ class CodingScoreTest {
             boolean early = Scorecard.isEarly(used, Duration.ofMinutes(45));
             return CodingScore.of(new CodingEvidence(
                     difficulty,
-                    new ComplexityGoal(expected, perCall),
+                    new TargetComplexity(expected, perCall),
                     used,
                     early,
                     asked,
@@ -311,7 +311,7 @@ class CodingScoreTest {
 
     @Test
     void theTimeOfAClassIsToldPerCallAndMayBeStatedEitherWay() {
-        for (Growth stated : List.of(CONSTANT, LINEAR, LINEARITHMIC)) {
+        for (ComplexityClass stated : List.of(CONSTANT, LINEAR, LINEARITHMIC)) {
             Interview interview = medium().plans(1, "A map and a linked list.", stated);
             interview.perCall = true;
             Scorecard score = interview.solves(9, LINEAR).ends(10);

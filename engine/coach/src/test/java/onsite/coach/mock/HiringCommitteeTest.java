@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import onsite.coach.mock.HiringDecision.Outcome;
 import onsite.coach.mock.MockLoop.LoopRound;
 import onsite.exercise.interview.Grade;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.RoundType;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -146,7 +146,7 @@ class HiringCommitteeTest {
         int screens = random.nextInt(2);
         for (int number = 1; number <= rounds; number++) {
             RoundType type = TYPES.get(random.nextInt(TYPES.size()));
-            Phase phase = number <= screens ? Phase.SCREEN : Phase.ONSITE;
+            LoopPhase phase = number <= screens ? LoopPhase.SCREEN : LoopPhase.ONSITE;
             votes.add(new RoundVote(
                     new LoopRound(number, Rounds.round(phase, type, random.nextInt(8) == 0), List.of(), List.of()),
                     Optional.of(GRADES.get(random.nextInt(4)))));

@@ -10,7 +10,7 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Slug;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.Level;
-import onsite.exercise.interview.Phase;
+import onsite.exercise.interview.LoopPhase;
 import onsite.exercise.interview.Round;
 import onsite.exercise.interview.RoundType;
 
@@ -18,7 +18,7 @@ import onsite.exercise.interview.RoundType;
 final class Rounds {
     private Rounds() {}
 
-    static Round round(Phase phase, RoundType type, boolean veto) {
+    static Round round(LoopPhase phase, RoundType type, boolean veto) {
         return new Round(
                 phase,
                 type,
@@ -47,7 +47,7 @@ final class Rounds {
         for (String part : text.split(",", -1)) {
             String[] sides = part.strip().split("=", -1);
             String name = sides[0];
-            Phase phase = name.startsWith("screen:") ? Phase.SCREEN : Phase.ONSITE;
+            LoopPhase phase = name.startsWith("screen:") ? LoopPhase.SCREEN : LoopPhase.ONSITE;
             RoundType type =
                     RoundType.of(name.replace("screen:", "").replace("!", "")).orElseThrow();
             votes.add(new RoundVote(

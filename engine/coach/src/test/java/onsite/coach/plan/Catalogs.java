@@ -41,7 +41,7 @@ final class Catalogs {
     }
 
     /// As many problems as the usual plan asks for, a few designs and stories, and cards.
-    static PlanCatalog usual() {
+    static PlannableExercises usual() {
         List<Exercise> exercises = new ArrayList<>();
         add(exercises, "easy", Difficulty.EASY, 70, 20);
         add(exercises, "medium", Difficulty.MEDIUM, 70, 35);
@@ -58,7 +58,7 @@ final class Catalogs {
         for (int i = 0; i < 180; i++) {
             cards.add(Made.card("card-" + i));
         }
-        return new PlanCatalog(exercises, cards, Map.of());
+        return new PlannableExercises(exercises, cards, Map.of());
     }
 
     private static void add(List<Exercise> exercises, String name, Difficulty difficulty, int count, int minutes) {
@@ -73,7 +73,7 @@ final class Catalogs {
     }
 
     /// A random catalog of any size.
-    static PlanCatalog random(SplittableRandom random) {
+    static PlannableExercises random(SplittableRandom random) {
         int topics = random.nextInt(1, 25);
         List<Exercise> exercises = new ArrayList<>();
         int count = random.nextInt(0, 120);
@@ -97,7 +97,7 @@ final class Catalogs {
         }
         Map<ExerciseId, Integer> places = new HashMap<>();
         exercises.forEach(exercise -> places.put(exercise.id(), random.nextInt(topics)));
-        return new PlanCatalog(exercises, cards, places);
+        return new PlannableExercises(exercises, cards, places);
     }
 
     static StudyHistory nothingDone(LocalDate today) {

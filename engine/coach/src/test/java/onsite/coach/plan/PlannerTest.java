@@ -98,7 +98,7 @@ class PlannerTest {
             exercises.add(Made.problem(topic + "-" + i, Difficulty.MEDIUM, 30, topic));
             places.put(exercises.getLast().id(), i % 2);
         }
-        var catalog = new PlanCatalog(exercises, List.of(), places);
+        var catalog = new PlannableExercises(exercises, List.of(), places);
         var history = new StudyHistory(TODAY, Map.of(), Map.of(), Map.of("strong", 0.9, "weak", 0.1));
 
         Plan plan = (Plan) Planner.plan(target(21, 60), catalog, history, TODAY);
@@ -152,7 +152,7 @@ class PlannerTest {
     void ownExercisesKeepTheirLinks() {
         var link = Optional.of("https://example.org/two-sum");
         var own = Made.exercise(ExerciseId.own("two-sum"), Difficulty.EASY, RoundType.CODING, 20, link);
-        var catalog = new PlanCatalog(List.of(own), List.of(), Map.of());
+        var catalog = new PlannableExercises(List.of(own), List.of(), Map.of());
 
         Plan plan = (Plan) Planner.plan(target(9, 60), catalog, Catalogs.nothingDone(TODAY), TODAY);
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import onsite.coach.loop.Discipline;
+import onsite.coach.loop.InterviewSkillArea;
 import onsite.coach.mastery.BetaDistribution;
 import onsite.coach.mastery.MasteryEstimator;
 import onsite.coach.mastery.TopicMastery;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ReadinessEstimatorTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     private static final TopicWeights CODING =
-            new TopicWeights(Discipline.CODING, Map.of("arrays", 3.0, "trees", 2.0, "graphs", 1.0));
+            new TopicWeights(InterviewSkillArea.CODING, Map.of("arrays", 3.0, "trees", 2.0, "graphs", 1.0));
 
     private static TopicMastery known(BetaDistribution now, BetaDistribution refreshed, String... fading) {
         return new TopicMastery(
@@ -39,7 +39,7 @@ class ReadinessEstimatorTest {
     }
 
     private static MockResult mock(double predicted, double outcome, int daysAgo) {
-        return new MockResult(Discipline.CODING, predicted, outcome, NOW.minus(Duration.ofDays(daysAgo)));
+        return new MockResult(InterviewSkillArea.CODING, predicted, outcome, NOW.minus(Duration.ofDays(daysAgo)));
     }
 
     @Test
@@ -74,15 +74,15 @@ class ReadinessEstimatorTest {
         assertThat(after.chance()).isLessThan(before.chance() - 0.1);
         assertThat(after.practice()).isEqualTo(before.practice());
         assertThat(after.reason()).endsWith("Your 3 mock rounds went worse than expected.");
-        assertThat(Calibration.of(asForeseen, NOW).shift()).isCloseTo(0, within(0.05));
-        assertThat(Calibration.of(asForeseen, NOW).variance()).isLessThan(Calibration.PRIOR_VARIANCE);
+        assertThat(ReadinessCalibration.of(asForeseen, NOW).shift()).isCloseTo(0, within(0.05));
+        assertThat(ReadinessCalibration.of(asForeseen, NOW).variance()).isLessThan(ReadinessCalibration.PRIOR_VARIANCE);
     }
 
     @Test
     void oldMocksCountLessAndOthersNotAtAll() {
-        double recent = Calibration.of(List.of(mock(0.8, 0, 1)), NOW).shift();
-        double old = Calibration.of(List.of(mock(0.8, 0, 300)), NOW).shift();
-        var design = new MockResult(Discipline.DESIGN, 0.8, 0, NOW);
+        double recent = ReadinessCalibration.of(List.of(mock(0.8, 0, 1)), NOW).shift();
+        double old = ReadinessCalibration.of(List.of(mock(0.8, 0, 300)), NOW).shift();
+        var design = new MockResult(InterviewSkillArea.DESIGN, 0.8, 0, NOW);
 
         assertThat(recent).isLessThan(old);
         assertThat(old).isNegative();
@@ -102,7 +102,7 @@ class ReadinessEstimatorTest {
             mocks.add(mock(predicted, random.nextDouble() < truth ? 1 : 0, 0));
         }
 
-        assertThat(Calibration.of(mocks, NOW).shift()).isCloseTo(shift, within(0.25));
+        assertThat(ReadinessCalibration.of(mocks, NOW).shift()).isCloseTo(shift, within(0.25));
     }
 
     @Test
@@ -122,15 +122,15 @@ class ReadinessEstimatorTest {
                 .allMatch(gain -> gain > 0);
     }
 
-    private static RoundReadiness round(Discipline discipline, double chance, int practiced) {
+    private static RoundReadiness round(InterviewSkillArea discipline, double chance, int practiced) {
         return new RoundReadiness(discipline, chance, chance, chance, chance, practiced, 0, "", List.of());
     }
 
     @Test
     void theSummarySaysWhereOneStands() {
-        RoundReadiness coding = round(Discipline.CODING, 0.7, 5);
-        RoundReadiness design = round(Discipline.DESIGN, 0.4, 2);
-        RoundReadiness behavioral = round(Discipline.BEHAVIORAL, 0.3, 0);
+        RoundReadiness coding = round(InterviewSkillArea.CODING, 0.7, 5);
+        RoundReadiness design = round(InterviewSkillArea.DESIGN, 0.4, 2);
+        RoundReadiness behavioral = round(InterviewSkillArea.BEHAVIORAL, 0.3, 0);
 
         assertThat(ReadinessEstimator.summary(List.of(design, coding), Set.of(), Set.of()))
                 .containsExactly("Coding is on track.", "System design needs the most work.");
@@ -146,9 +146,9 @@ class ReadinessEstimatorTest {
 
     @Test
     void ownRatingsNeverPutAnybodyOnTrack() {
-        RoundReadiness behavioral = round(Discipline.BEHAVIORAL, 0.9, 5);
-        RoundReadiness design = round(Discipline.DESIGN, 0.4, 2);
-        Set<Discipline> selfRated = Set.of(Discipline.BEHAVIORAL);
+        RoundReadiness behavioral = round(InterviewSkillArea.BEHAVIORAL, 0.9, 5);
+        RoundReadiness design = round(InterviewSkillArea.DESIGN, 0.4, 2);
+        Set<InterviewSkillArea> selfRated = Set.of(InterviewSkillArea.BEHAVIORAL);
 
         assertThat(ReadinessEstimator.summary(List.of(behavioral, design), selfRated, Set.of()))
                 .containsExactly("System design needs the most work.");
@@ -158,15 +158,17 @@ class ReadinessEstimatorTest {
 
     @Test
     void aLoopShowsItsWeakestRoundFirst() {
-        var design = new TopicWeights(Discipline.DESIGN, Map.of("caching", 1.0));
+        var design = new TopicWeights(InterviewSkillArea.DESIGN, Map.of("caching", 1.0));
         List<RoundReadiness> rounds = ReadinessEstimator.ofLoop(
-                List.of(Discipline.CODING, Discipline.DESIGN, Discipline.DOMAIN),
-                Map.of(Discipline.CODING, CODING, Discipline.DESIGN, design),
+                List.of(InterviewSkillArea.CODING, InterviewSkillArea.DESIGN, InterviewSkillArea.DOMAIN),
+                Map.of(InterviewSkillArea.CODING, CODING, InterviewSkillArea.DESIGN, design),
                 solid(20),
                 List.of(),
                 NOW);
 
-        assertThat(rounds).extracting(RoundReadiness::discipline).containsExactly(Discipline.DESIGN, Discipline.CODING);
+        assertThat(rounds)
+                .extracting(RoundReadiness::discipline)
+                .containsExactly(InterviewSkillArea.DESIGN, InterviewSkillArea.CODING);
         assertThat(rounds.getFirst().range()).matches("System design: \\d+–\\d+%");
     }
 }

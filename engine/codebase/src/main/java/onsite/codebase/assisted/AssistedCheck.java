@@ -13,8 +13,8 @@ import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.JudgingListener;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 
 /// Content check: verifies an assisted exercise's stages, proposals and questions by running its tests.
 public final class AssistedCheck {
@@ -39,7 +39,7 @@ public final class AssistedCheck {
         var check = new AssistedCheck(exercise);
         check.read();
         if (check.mistakes.isEmpty()) {
-            try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+            try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
                 slot.moveToUntimedPool();
                 var tester = new AssistedTestRunner(exercise, slot);
                 switch (depth) {

@@ -14,7 +14,7 @@ import onsite.codebase.Crash;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
 import onsite.exercise.Judgement.CompilerMessage;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
@@ -29,7 +29,7 @@ import onsite.workshop.run.StdioRun;
 /// though, so malicious code can tamper with the runner's memory.
 ///
 /// Every method throws an `IOException` if the program runner failed, or the language isn't installed.
-public record AssistedTestRunner(AssistedExercise exercise, Slot slot) {
+public record AssistedTestRunner(AssistedExercise exercise, ExecutionSlot slot) {
     private static final RunLimits ALLOWANCE =
             new RunLimits(Duration.ofSeconds(12), Duration.ofSeconds(60), 768L << 20, 32L << 20, 48);
     private static final int SHOWN_CHARACTERS_MAX = 2_000;

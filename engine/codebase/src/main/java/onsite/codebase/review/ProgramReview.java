@@ -5,25 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.codebase.diff.CodeDiff;
+import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.codebase.review.ReviewEvent.Answer;
 import onsite.codebase.review.ReviewEvent.ProgramRun;
 import onsite.codebase.review.ReviewEvent.Repair;
-import onsite.codebase.review.ReviewProgram.Flaw;
-import onsite.exercise.Growth;
-import onsite.exercise.Identified;
+import onsite.exercise.ComplexityClass;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.text.HumanFormat;
 
 /// One program in a round, and the candidate's review of it.
 public final class ProgramReview {
 
-    private final ReviewProgram program;
+    private final ProgramUnderReview program;
     private final List<ProgramRun> tries = new ArrayList<>();
     private Optional<Answer> answer = Optional.empty();
     private Optional<Repair> repair = Optional.empty();
     private Duration took = Duration.ZERO;
 
     /// The candidate's verdict on the program.
-    public enum Claim implements Identified {
+    public enum Claim implements KebabCaseEnum {
         MERGE,
         /// Wrong, proved by a failing input; for a kata, by a fix that passes every test.
         WRONG,
@@ -60,7 +60,7 @@ public final class ProgramReview {
         }
     }
 
-    ProgramReview(ReviewProgram program) {
+    ProgramReview(ProgramUnderReview program) {
         this.program = program;
     }
 
@@ -80,7 +80,7 @@ public final class ProgramReview {
         repair = Optional.of(latest);
     }
 
-    public ReviewProgram program() {
+    public ProgramUnderReview program() {
         return program;
     }
 
@@ -163,11 +163,11 @@ public final class ProgramReview {
     }
 
     private static Optional<Integer> degree(String notation) {
-        return Growth.of(notation).map(ProgramReview::degree);
+        return ComplexityClass.of(notation).map(ProgramReview::degree);
     }
 
     /// Ranks a growth rate. Ignores logarithmic factors, which measurements can't detect.
-    public static int degree(Growth growth) {
+    public static int degree(ComplexityClass growth) {
         return switch (growth) {
             case CONSTANT, LOGARITHMIC -> 0;
             case LINEAR, LINEARITHMIC -> 1;

@@ -5,7 +5,7 @@ public sealed interface ReviewEvent {
     /// @param round the id of the enclosing mock round, or empty
     record Begin(String slug, String round) implements ReviewEvent {}
 
-    record Program(ReviewProgram program) implements ReviewEvent {}
+    record Program(ProgramUnderReview program) implements ReviewEvent {}
 
     /// An input that the program handled correctly.
     record Try(ProgramRun run) implements ReviewEvent {}

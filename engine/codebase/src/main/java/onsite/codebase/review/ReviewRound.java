@@ -9,8 +9,9 @@ import onsite.coach.memory.Rating;
 import onsite.coach.mock.Scorecard;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.codebase.review.ProgramReview.Outcome;
+import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.codebase.review.ReviewEvent.Answer;
 import onsite.codebase.review.ReviewEvent.Begin;
 import onsite.codebase.review.ReviewEvent.End;
@@ -18,7 +19,6 @@ import onsite.codebase.review.ReviewEvent.Next;
 import onsite.codebase.review.ReviewEvent.Program;
 import onsite.codebase.review.ReviewEvent.Repair;
 import onsite.codebase.review.ReviewEvent.Try;
-import onsite.codebase.review.ReviewProgram.Flaw;
 import onsite.exercise.Slug;
 import onsite.exercise.text.HumanFormat;
 
@@ -29,27 +29,27 @@ public final class ReviewRound implements SessionState {
 
     private static final int MINUTES_MAX = 30;
 
-    private final List<Timed<ReviewEvent>> events;
+    private final List<TimedEvent<ReviewEvent>> events;
     private final List<ProgramReview> reviews = new ArrayList<>();
     private String mockRound = "";
     private int current;
     private boolean ended;
 
     /// Empty if the events belong to another exercise.
-    public static Optional<ReviewRound> of(Slug exercise, List<Timed<ReviewEvent>> events) {
+    public static Optional<ReviewRound> of(Slug exercise, List<TimedEvent<ReviewEvent>> events) {
         return events.getFirst().event() instanceof Begin begin && begin.slug().equals(exercise.text())
                 ? Optional.of(new ReviewRound(events))
                 : Optional.empty();
     }
 
-    private ReviewRound(List<Timed<ReviewEvent>> events) {
+    private ReviewRound(List<TimedEvent<ReviewEvent>> events) {
         this.events = events;
         Instant shown = events.getFirst().at();
-        for (Timed<ReviewEvent> each : events) {
+        for (TimedEvent<ReviewEvent> each : events) {
             Duration after = Duration.between(shown, each.at());
             switch (each.event()) {
                 case Begin begin -> mockRound = begin.round();
-                case Program(ReviewProgram program) -> reviews.add(new ProgramReview(program));
+                case Program(ProgramUnderReview program) -> reviews.add(new ProgramReview(program));
                 case Try tried -> current().ifPresent(it -> it.tried(tried.run()));
                 case Answer answer -> current().ifPresent(it -> it.answered(answer, after));
                 case Repair repair -> current().ifPresent(it -> it.repaired(repair));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import onsite.codebase.Codebase;
-import onsite.codebase.TextTest;
+import onsite.codebase.StdioTestCase;
 import onsite.exercise.Difficulty;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Language;
@@ -24,7 +24,7 @@ public record BugSquash(
         String readme,
         Codebase program,
         String examples,
-        List<TextTest> hidden,
+        List<StdioTestCase> hidden,
         List<Repair> repairs,
         String solution) {
     public static final String KIND = "squash";

@@ -14,7 +14,7 @@ import onsite.catalog.file.UntrustedFolder;
 import onsite.catalog.yaml.YamlBinder;
 import onsite.codebase.Codebase;
 import onsite.codebase.LinePatch;
-import onsite.codebase.TextTest;
+import onsite.codebase.StdioTestCase;
 import onsite.exercise.Slug;
 
 /// The bug squashes loaded from a content folder.
@@ -113,12 +113,12 @@ public record SquashCatalog(List<BugSquash> all, List<Diagnostic> diagnostics) {
             diagnostics.add(shown.resolve(file), line, sentence);
         }
 
-        private List<TextTest> tests(String text) {
-            List<TextTest> tests = TextTest.parse(text);
+        private List<StdioTestCase> tests(String text) {
+            List<StdioTestCase> tests = StdioTestCase.parse(text);
             if (tests.isEmpty()) {
                 mistake(0, "there is no test: start one with === NAME");
             }
-            for (TextTest test : tests) {
+            for (StdioTestCase test : tests) {
                 if (test.expected().isEmpty()) {
                     mistake(
                             line(text, Math.max(0, text.indexOf("=== " + test.name()))),

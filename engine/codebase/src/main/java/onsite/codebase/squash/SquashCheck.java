@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import onsite.codebase.Codebase;
-import onsite.codebase.TextTest;
+import onsite.codebase.StdioTestCase;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Submission;
@@ -20,7 +20,7 @@ public record SquashCheck(BugSquash squash, Supplier<ProgramRunner> workshop) {
     /// Returns sentences that tell the author what to fix.
     public List<String> mistakes() throws InterruptedException {
         var mistakes = new ArrayList<String>();
-        int examples = TextTest.parse(squash.examples()).size();
+        int examples = StdioTestCase.parse(squash.examples()).size();
         Judgement given = judge(squash.program());
         if (given.testsPassed() < examples) {
             mistakes.add("The program has to pass its examples. " + why(given));

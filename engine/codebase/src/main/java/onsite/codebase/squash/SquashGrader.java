@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import onsite.codebase.Codebase;
 import onsite.codebase.CompiledCodebase;
 import onsite.codebase.CompiledCodebase.TestResult;
-import onsite.codebase.TextTest;
+import onsite.codebase.StdioTestCase;
 import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
@@ -20,8 +20,8 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.sandbox.HostFailure;
 
@@ -50,7 +50,7 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
             return judging.refused(
                     Verdict.COMPILE_ERROR, "This program is in " + language.label() + ", so your fix has to be, too.");
         }
-        try (Slot slot = workshop.get().acquire(progress)) {
+        try (ExecutionSlot slot = workshop.get().acquire(progress)) {
             slot.moveToUntimedPool();
             progress.compiling();
             return switch (CompiledCodebase.of(slot, new Codebase(language, submission.files()))) {
@@ -83,21 +83,23 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
 
         Judgement run(CompiledCodebase build, TestScope scope) throws IOException, InterruptedException {
             compiling = elapsed();
-            List<TextTest> own = TextTest.parse(submission.files().getOrDefault(BugSquash.TESTS, ""));
+            List<StdioTestCase> own = StdioTestCase.parse(submission.files().getOrDefault(BugSquash.TESTS, ""));
             return switch (scope) {
                 case TestScope.All _ -> all(build, own);
-                case TestScope.Samples _ -> visible(build, own.isEmpty() ? TextTest.parse(squash.examples()) : own);
+                case TestScope.Samples _ ->
+                    visible(build, own.isEmpty() ? StdioTestCase.parse(squash.examples()) : own);
                 case TestScope.Custom(List<String> inputs) ->
                     visible(
                             build,
                             inputs.stream()
-                                    .map(text -> new TextTest("Your input", text, Optional.empty()))
+                                    .map(text -> new StdioTestCase("Your input", text, Optional.empty()))
                                     .toList());
             };
         }
 
-        private Judgement all(CompiledCodebase build, List<TextTest> own) throws IOException, InterruptedException {
-            List<TextTest> examples = TextTest.parse(squash.examples());
+        private Judgement all(CompiledCodebase build, List<StdioTestCase> own)
+                throws IOException, InterruptedException {
+            List<StdioTestCase> examples = StdioTestCase.parse(squash.examples());
             var tests = new ArrayList<>(examples);
             tests.addAll(squash.hidden());
             total = tests.size();
@@ -121,11 +123,11 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
             return concluded(failed);
         }
 
-        private static String content(TextTest test) {
+        private static String content(StdioTestCase test) {
             return test.input().strip() + "\n---\n" + test.expected().orElse("").strip();
         }
 
-        private Judgement visible(CompiledCodebase build, List<TextTest> tests)
+        private Judgement visible(CompiledCodebase build, List<StdioTestCase> tests)
                 throws IOException, InterruptedException {
             if (tests.size() > OWN_TESTS_MAX) {
                 return refused(
@@ -141,10 +143,10 @@ public record SquashGrader(BugSquash squash, Supplier<ProgramRunner> workshop) i
         }
 
         /// Stops after a test that runs out of time, because the others probably would, too.
-        private List<TestResult> show(CompiledCodebase build, List<TextTest> tests)
+        private List<TestResult> show(CompiledCodebase build, List<StdioTestCase> tests)
                 throws IOException, InterruptedException {
             var results = new ArrayList<TestResult>();
-            for (TextTest test : tests.subList(0, Math.min(tests.size(), OWN_TESTS_MAX))) {
+            for (StdioTestCase test : tests.subList(0, Math.min(tests.size(), OWN_TESTS_MAX))) {
                 TestResult tested = build.run(test);
                 results.add(tested);
                 shown.add(tested.result());

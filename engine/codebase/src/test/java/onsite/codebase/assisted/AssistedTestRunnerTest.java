@@ -14,9 +14,9 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.Slot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -115,7 +115,7 @@ final class AssistedTestRunnerTest {
         files.putAll(program(language, words(language).cheat()));
         files.put(exercise.dialect().runner(), "");
         files.put(exercise.stage(1).hidden(), file(language, "Hidden", 2));
-        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
             TestRun run = new AssistedTestRunner(exercise, slot).all(files, 1);
             assertThat(run.trouble()).isEmpty();
             assertThat(run.results())
@@ -134,7 +134,7 @@ final class AssistedTestRunnerTest {
         var files = exercise.starter();
         files.putAll(program(language, "return n * n;"));
         files.put(exercise.dialect().ownTests(), file(language, "MyTests", 5));
-        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
             var tester = new AssistedTestRunner(exercise, slot);
             assertThat(tester.visible(files, 1).failed(TestRun.Source.OWN))
                     .extracting(Result::name)
@@ -147,7 +147,7 @@ final class AssistedTestRunnerTest {
 
     @Test
     void aProgramThatCannotStartFailsEveryTestAndNamesTheLine() throws Exception {
-        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
             TestRun run = new AssistedTestRunner(exercise(Language.PYTHON), slot)
                     .all(program(Language.PYTHON, "return )"), 1);
             assertThat(run.results()).hasSize(3).noneMatch(Result::passed);

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import onsite.codebase.review.ProgramReview.Claim;
 import onsite.codebase.review.ProgramReview.Outcome;
+import onsite.codebase.review.ProgramUnderReview.Flaw;
 import onsite.codebase.review.ReviewEvent.Answer;
 import onsite.codebase.review.ReviewEvent.ProgramRun;
-import onsite.codebase.review.ReviewProgram.Flaw;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Language;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,10 +34,10 @@ class ProgramReviewTest {
     })
     void onlyAProvenClaimIsACatch(Flaw flaw, String claim, String growth, String fails, Outcome outcome) {
         var review = new ProgramReview(
-                new ReviewProgram(ExerciseId.of("two-sum"), "a", Language.GO, "code", flaw, "", "n^2 log n"));
+                new ProgramUnderReview(ExerciseId.of("two-sum"), "a", Language.GO, "code", flaw, "", "n^2 log n"));
         var run = new ProgramRun("", "", "", !fails.isEmpty(), "", "", "");
         review.answered(
-                new Answer(Identified.of(Claim.class, claim).orElseThrow(), growth, "", "", run), Duration.ZERO);
+                new Answer(KebabCaseEnum.of(Claim.class, claim).orElseThrow(), growth, "", "", run), Duration.ZERO);
         assertThat(review.outcome()).contains(outcome);
     }
 }

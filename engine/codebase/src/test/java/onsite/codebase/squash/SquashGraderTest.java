@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.codebase.Codebase;
 import onsite.codebase.CompiledCodebase;
-import onsite.codebase.TextTest;
+import onsite.codebase.StdioTestCase;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.JudgingListener;
@@ -19,9 +19,9 @@ import onsite.exercise.Language;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,10 +143,10 @@ final class SquashGraderTest {
     @Test
     void aCrashInJavaNamesTheProgramsLineAndNotTheLibrarys() throws Exception {
         var files = Map.of("Main.java", "void main() {\n  Integer.parseInt(\"x\");\n}\n");
-        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
             var compiled = CompiledCodebase.of(slot, new Codebase(Language.JAVA, new TreeMap<>(files)));
             try (CompiledCodebase build = ((Compilation.Done<CompiledCodebase>) compiled).program()) {
-                var crash = build.run(new TextTest("", "", Optional.empty()))
+                var crash = build.run(new StdioTestCase("", "", Optional.empty()))
                         .crashedAt()
                         .orElseThrow();
 

@@ -3,7 +3,7 @@ package onsite.exercise.interview;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.exercise.Slug;
 
 /// The interview profile of a company, or a kind of company. Only its [Fact]s have a source; everything else is a rough
@@ -34,7 +34,7 @@ public record Company(
     /// @param year of the source; empty if it has no date
     public record Fact(String says, Optional<Integer> year, Origin from) {
         /// The kind of source, from most to least reliable.
-        public enum Origin implements Identified {
+        public enum Origin implements KebabCaseEnum {
             COMPANY("the company itself"),
             NEWS("news reports"),
             GUIDES("several interview guides"),
@@ -60,7 +60,7 @@ public record Company(
     ///
     /// @param note what is known and what is assumed from other companies
     public record Basis(Source source, String note) {
-        public enum Source implements Identified {
+        public enum Source implements KebabCaseEnum {
             /// The company's own rounds.
             OWN,
             /// The typical loop of large companies, used when the company's own is unknown.

@@ -1,11 +1,11 @@
 package onsite.exercise.interview;
 
 import java.util.Optional;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// An interviewer's grade for one criterion or a whole round, from worst to best. There is no neutral grade: an
 /// interviewer has to take a side.
-public enum Grade implements Identified {
+public enum Grade implements KebabCaseEnum {
     STRONG_NO("Strong no", -2, 0),
     NO("No", -1, 1),
     YES("Yes", 1, 2),
@@ -40,6 +40,6 @@ public enum Grade implements Identified {
     }
 
     public static Optional<Grade> of(String id) {
-        return Identified.of(Grade.class, id);
+        return KebabCaseEnum.of(Grade.class, id);
     }
 }

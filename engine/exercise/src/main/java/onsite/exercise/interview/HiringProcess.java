@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param stages in order; not empty
 /// @param funnel how many of a typical candidate's applications reach each stage, in order
 /// @param notes caveats about the figures, and what to do between stages
-public record HiringProcess(Span weeks, List<ProcessStage> stages, List<FunnelStep> funnel, List<String> notes) {
+public record HiringProcess(IntRange weeks, List<ProcessStage> stages, List<FunnelStep> funnel, List<String> notes) {
 
     /// @param rounds the number of interviews in this stage
     /// @param minutes per interview
@@ -19,10 +19,10 @@ public record HiringProcess(Span weeks, List<ProcessStage> stages, List<FunnelSt
             String id,
             String name,
             String happens,
-            Optional<Span> rounds,
-            Optional<Span> minutes,
-            Optional<Span> passPercent,
-            Optional<Span> waitDays) {}
+            Optional<IntRange> rounds,
+            Optional<IntRange> minutes,
+            Optional<IntRange> passPercent,
+            Optional<IntRange> waitDays) {}
 
     /// @param stage the id of a stage
     public record FunnelStep(String stage, String name, int count) {}

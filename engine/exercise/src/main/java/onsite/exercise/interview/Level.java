@@ -1,11 +1,11 @@
 package onsite.exercise.interview;
 
 import java.util.Optional;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// The seniority that a candidate interviews for. The labels have no numbers, because companies
 /// disagree: L5 is senior at Google, and mid-level at Amazon.
-public enum Level implements Identified {
+public enum Level implements KebabCaseEnum {
     JUNIOR("Junior"),
     SENIOR("Senior"),
     STAFF("Staff");
@@ -21,6 +21,6 @@ public enum Level implements Identified {
     }
 
     public static Optional<Level> of(String id) {
-        return Identified.of(Level.class, id);
+        return KebabCaseEnum.of(Level.class, id);
     }
 }

@@ -16,7 +16,7 @@ import onsite.exercise.Difficulty;
 /// @param hasVeto whether a no here means no hire, regardless of the other rounds
 /// @param lookedFor what the interviewers look for; not empty
 public record Round(
-        Phase phase,
+        LoopPhase phase,
         RoundType type,
         String name,
         Set<RoundType> also,
@@ -27,8 +27,8 @@ public record Round(
         boolean hasVeto,
         List<String> lookedFor) {
 
-    public static final Span MINUTES = new Span(10, 240);
-    public static final Span QUESTIONS = new Span(1, 8);
+    public static final IntRange MINUTES = new IntRange(10, 240);
+    public static final IntRange QUESTIONS = new IntRange(1, 8);
 
     public Round {
         also = Set.copyOf(also);

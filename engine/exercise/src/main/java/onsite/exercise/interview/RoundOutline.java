@@ -6,12 +6,12 @@ import java.util.List;
 ///
 /// @param minutes of the whole round
 /// @param stages in order; not empty
-public record RoundOutline(RoundType round, String name, Span minutes, List<Stage> stages) {
+public record RoundOutline(RoundType round, String name, IntRange minutes, List<Stage> stages) {
 
     /// @param does what the candidate does
     /// @param says sentences that a candidate may say
     /// @param lookedFor what an interviewer looks for
-    public record Stage(String name, Span minutes, List<String> does, List<String> says, List<String> lookedFor) {
+    public record Stage(String name, IntRange minutes, List<String> does, List<String> says, List<String> lookedFor) {
         public Stage {
             does = List.copyOf(does);
             says = List.copyOf(says);
@@ -27,7 +27,7 @@ public record RoundOutline(RoundType round, String name, Span minutes, List<Stag
     }
 
     /// The range of the stages' total minutes.
-    public Span minutesOfStages() {
-        return stages.stream().map(Stage::minutes).reduce(new Span(0, 0), Span::plus);
+    public IntRange minutesOfStages() {
+        return stages.stream().map(Stage::minutes).reduce(new IntRange(0, 0), IntRange::plus);
     }
 }

@@ -1,10 +1,10 @@
 package onsite.exercise.interview;
 
 import java.util.Optional;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 
 /// The type of an interview round.
-public enum RoundType implements Identified {
+public enum RoundType implements KebabCaseEnum {
     CODING("Coding", true, 1),
     DESIGN("System design", true, 1),
     OBJECT_DESIGN("Object design", true, 1),
@@ -49,6 +49,6 @@ public enum RoundType implements Identified {
 
     public static Optional<RoundType> of(String id) {
         // Older versions stored the British spelling.
-        return Identified.of(RoundType.class, id.equals("behavioural") ? "behavioral" : id);
+        return KebabCaseEnum.of(RoundType.class, id.equals("behavioural") ? "behavioral" : id);
     }
 }

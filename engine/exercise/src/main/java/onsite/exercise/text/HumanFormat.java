@@ -3,7 +3,7 @@ package onsite.exercise.text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 
 /// Formats quantities for people.
 public final class HumanFormat {
@@ -76,7 +76,7 @@ public final class HumanFormat {
         return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    public static String growth(Growth growth) {
+    public static String growth(ComplexityClass growth) {
         return growth(growth.notation());
     }
 

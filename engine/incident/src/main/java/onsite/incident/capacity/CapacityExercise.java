@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.AlertRule;
 import onsite.incident.drill.ChangeLogEntry;
@@ -16,7 +16,7 @@ import onsite.incident.drill.ShopService;
 import onsite.incident.drill.UserJourney;
 
 /// A capacity exercise.
-public enum CapacityExercise implements Identified {
+public enum CapacityExercise implements KebabCaseEnum {
     HOW_MANY_CUSTOMERS(
             "How many customers can we take?",
             "Sales grow every month. When does checkout break?",

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.EnvironmentParameter;
 import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.drill.RequestStats;
 import onsite.incident.drill.ShopService;
 import onsite.incident.drill.ShopSetting;
-import onsite.incident.drill.TrafficSecond;
 import onsite.incident.drill.UserJourney;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ServerStatus;
@@ -75,7 +75,7 @@ public record LoadTestResult(
         int to = from + SECONDS;
         shop.awaitSecond(to);
         shop.setEnvironment(EnvironmentParameter.BUY, 1);
-        RequestStats buy = TrafficSecond.sum(shop.seconds(), UserJourney.BUY, from, to);
+        RequestStats buy = PerSecondTraffic.sum(shop.seconds(), UserJourney.BUY, from, to);
         var gauges = new Gauges(
                 tenths(shop, "payments", "http.server.active_requests", from),
                 tenths(shop, "orders", "db.client.connection.used", from),
@@ -123,7 +123,7 @@ public record LoadTestResult(
 
     /// Whether requests from the previous run are still draining.
     private static boolean hasBacklog(LiveShop shop) {
-        RequestStats recent = TrafficSecond.sum(shop.seconds(), UserJourney.BUY, shop.now() - 2, shop.now());
+        RequestStats recent = PerSecondTraffic.sum(shop.seconds(), UserJourney.BUY, shop.now() - 2, shop.now());
         return recent.all() == 0
                 || recent.all() > 8
                 || recent.failed() > 0

@@ -13,6 +13,6 @@ public enum ActionEffect {
     HURTS;
 
     public String word() {
-        return DrillSyntax.of(this);
+        return DrillValueParser.of(this);
     }
 }

@@ -17,18 +17,18 @@ public record AlertRule(UserJourney of, int percent, int seconds) {
     public record Page(int at, String sentence, Optional<Integer> over) {}
 
     /// @param end the end of the window, exclusive
-    public boolean holds(List<TrafficSecond> shift, int end) {
+    public boolean holds(List<PerSecondTraffic> shift, int end) {
         RequestStats window = window(shift, end);
         return window.bad() >= BAD_MIN && window.bad() * 100 >= window.all() * percent;
     }
 
-    private RequestStats window(List<TrafficSecond> shift, int end) {
-        return TrafficSecond.sum(shift, of, end - seconds, end);
+    private RequestStats window(List<PerSecondTraffic> shift, int end) {
+        return PerSecondTraffic.sum(shift, of, end - seconds, end);
     }
 
     /// Returns every firing. The alert fires again only after it has resolved, and a lack of traffic doesn't
     /// resolve it.
-    public List<Page> pages(List<TrafficSecond> shift) {
+    public List<Page> pages(List<PerSecondTraffic> shift) {
         var pages = new ArrayList<Page>();
         for (int end = 1; end <= shift.size(); end++) {
             RequestStats window = window(shift, end);

@@ -26,8 +26,8 @@ public record Drill(
         String handover,
         ShopScenario scenario,
         int periodSeconds,
-        List<Signal> signals,
-        List<AnticipatedAction> remedies,
+        List<IncidentSignal> signals,
+        List<AuthoredActionOutcome> remedies,
         RootCause cause,
         List<FollowUp> followUps,
         Postmortem postmortem,
@@ -55,7 +55,7 @@ public record Drill(
     }
 
     /// Returns the author's assessment of an action; empty if the file doesn't list it.
-    public Optional<AnticipatedAction> remedy(OperatorAction done) {
+    public Optional<AuthoredActionOutcome> remedy(OperatorAction done) {
         ShopConfiguration start = scenario.afterEvents();
         return remedies.stream()
                 .filter(each -> each.action().equals(done))

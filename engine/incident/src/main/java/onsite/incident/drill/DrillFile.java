@@ -87,14 +87,14 @@ final class DrillFile {
                 .defaultValue("decides", false)
                 .range("minutes", 5, 45)
                 .parser(OperatorAction.class, OperatorAction::parse)
-                .parser(Percent.class, text -> new Percent(DrillSyntax.number(text, "%", 100)))
+                .parser(Percent.class, text -> new Percent(DrillValueParser.number(text, "%", 100)))
                 .parser(Duration.class, text -> Duration.ofSeconds(seconds(text)))
                 .parser(LocalTime.class, DrillFile::clock);
         lines = binder.lines();
     }
 
     static int seconds(String text) {
-        return DrillSyntax.number(text, "s", SECONDS_MAX);
+        return DrillValueParser.number(text, "s", SECONDS_MAX);
     }
 
     private static LocalTime clock(String text) {
@@ -117,7 +117,7 @@ final class DrillFile {
                 new AlertRule(rule.of(), rule.bad().value(), (int) rule.window().toSeconds()),
                 whole.setup(),
                 whole.world().stream()
-                        .flatMap(each -> EventAndClueParser.event(each).stream())
+                        .flatMap(each -> DrillEventAndClueParser.event(each).stream())
                         .sorted(Comparator.comparingInt(ScriptedEvent::at))
                         .toList(),
                 changes(whole.changes()));
@@ -161,7 +161,7 @@ final class DrillFile {
         if (!drill.scenario().before().stream().allMatch(action -> SETUP.contains(action.verb()))) {
             lines.of(whole, "setup").mistake("before the shift, you can only set, switch, add a server, or run SQL");
         }
-        if (drill.signals().stream().noneMatch(Signal::decides)) {
+        if (drill.signals().stream().noneMatch(IncidentSignal::decides)) {
             lines.of(whole, "signals").mistake("no signal points to the cause: add decides: true to one");
         }
         if (drill.remedies().stream().noneMatch(each -> each.effect() == ActionEffect.FIXES)) {
@@ -215,14 +215,14 @@ final class DrillFile {
         }
         String file = written.file().orElse("");
         if (!ReleaseSources.FILES.contains(file)) {
-            throw DrillSyntax.unknown(file, "file", ReleaseSources.FILES);
+            throw DrillValueParser.unknown(file, "file", ReleaseSources.FILES);
         }
         String[] words = name.split(" ", -1);
         return new ChangeLogEntry.Release(
                 ShopService.of(words[0]), Integer.parseInt(words[1]), file, written.edits(), written.migration());
     }
 
-    private Signal signal(Seen seen) {
+    private IncidentSignal signal(Seen seen) {
         YamlValue at = lines.of(seen);
         if (seen.decides() && seen.when().isEmpty()) {
             at.mistake("nobody could pin this signal: add when, such as {log: Connection refused}");
@@ -230,11 +230,11 @@ final class DrillFile {
         if (seen.misleads().isPresent() != seen.but().isPresent()) {
             at.mistake("misleads and but belong together: write both or neither");
         }
-        return new Signal(
+        return new IncidentSignal(
                 seen.id(),
                 seen.decides(),
                 seen.when().stream()
-                        .flatMap(each -> EventAndClueParser.clue(each).stream())
+                        .flatMap(each -> DrillEventAndClueParser.clue(each).stream())
                         .toList(),
                 seen.asks(),
                 seen.says(),
@@ -243,9 +243,9 @@ final class DrillFile {
                 at.line());
     }
 
-    private AnticipatedAction remedy(Tried tried) {
+    private AuthoredActionOutcome remedy(Tried tried) {
         var _ = lines.of(tried, "like").built(() -> Pattern.compile(tried.like().orElse("")));
-        return new AnticipatedAction(
+        return new AuthoredActionOutcome(
                 tried.action(),
                 tried.like(),
                 tried.effect(),

@@ -36,7 +36,7 @@ public enum EnvironmentParameter {
     }
 
     public String word() {
-        return DrillSyntax.of(this);
+        return DrillValueParser.of(this);
     }
 
     public int defaultValue() {
@@ -48,6 +48,6 @@ public enum EnvironmentParameter {
     }
 
     int parse(String text) {
-        return DrillSyntax.number(text, unit, most);
+        return DrillValueParser.number(text, unit, most);
     }
 }

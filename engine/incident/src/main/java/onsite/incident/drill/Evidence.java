@@ -3,7 +3,7 @@ package onsite.incident.drill;
 import java.util.List;
 
 /// A snapshot of something that a candidate saw, such as a log group or a trace. Candidates pin it, and
-/// [Signal#isShownBy] decides what it proves.
+/// [IncidentSignal#isShownBy] decides what it proves.
 ///
 /// @param of the service or server that it's about; for SQL, the statement; may be empty
 /// @param subject distinguishes it from others of its kind, such as the id of a trace
@@ -31,7 +31,7 @@ public record Evidence(Kind kind, String of, String subject, String title, List<
         SQL;
 
         public String word() {
-            return DrillSyntax.of(this);
+            return DrillValueParser.of(this);
         }
     }
 

@@ -16,7 +16,7 @@ public enum FeatureFlag {
     }
 
     public String word() {
-        return DrillSyntax.of(this);
+        return DrillValueParser.of(this);
     }
 
     public String meaning() {

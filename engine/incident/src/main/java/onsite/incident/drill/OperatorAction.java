@@ -54,14 +54,14 @@ public record OperatorAction(ActionType verb, String target, int value) {
 
     private static void requireChoice(ActionType.Target kind, String target) {
         if (!kind.choices().contains(target)) {
-            throw DrillSyntax.unknown(target, DrillSyntax.of(kind), kind.choices());
+            throw DrillValueParser.unknown(target, DrillValueParser.of(kind), kind.choices());
         }
     }
 
     private static void requireSetting(String target, int value) {
         String[] parts = target.split(" of ", -1);
         require(parts.length == 2, "Name a setting and its service, such as threads of orders.");
-        ShopSetting setting = DrillSyntax.parse(ShopSetting.class, parts[0], "setting");
+        ShopSetting setting = DrillValueParser.parse(ShopSetting.class, parts[0], "setting");
         Set<ShopService> services = setting.defaults().keySet();
         require(
                 services.contains(ShopService.of(parts[1])),
@@ -88,7 +88,7 @@ public record OperatorAction(ActionType verb, String target, int value) {
         ActionType verb = Stream.of(ActionType.values())
                 .filter(each -> (text + " ").startsWith(each.words() + " "))
                 .max(Comparator.comparingInt(each -> each.words().length()))
-                .orElseThrow(() -> DrillSyntax.unknown(
+                .orElseThrow(() -> DrillValueParser.unknown(
                         text,
                         "verb",
                         Stream.of(ActionType.values()).map(ActionType::words).toList()));
@@ -127,7 +127,7 @@ public record OperatorAction(ActionType verb, String target, int value) {
 
     /// Returns the setting that a [ActionType#SET] action changes.
     public ShopSetting setting() {
-        return DrillSyntax.parse(ShopSetting.class, target.substring(0, target.indexOf(' ')), "setting");
+        return DrillValueParser.parse(ShopSetting.class, target.substring(0, target.indexOf(' ')), "setting");
     }
 
     /// Returns the target service or server, if the verb has one.

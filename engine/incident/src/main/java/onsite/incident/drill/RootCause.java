@@ -34,7 +34,7 @@ public record RootCause(List<Where> where, List<What> what, List<String> since, 
         }
 
         public Choice choice() {
-            return new Choice(DrillSyntax.of(this), label);
+            return new Choice(DrillValueParser.of(this), label);
         }
     }
 
@@ -69,7 +69,7 @@ public record RootCause(List<Where> where, List<What> what, List<String> since, 
         }
 
         public Choice choice() {
-            return new Choice(DrillSyntax.of(this), label);
+            return new Choice(DrillValueParser.of(this), label);
         }
     }
 
@@ -88,7 +88,7 @@ public record RootCause(List<Where> where, List<What> what, List<String> since, 
         }
 
         public Choice choice() {
-            return new Choice(DrillSyntax.of(this), label);
+            return new Choice(DrillValueParser.of(this), label);
         }
     }
 }

@@ -21,11 +21,11 @@ public enum ShopService {
     /// @param name the name of a service, or of one of its servers
     /// @throws IllegalArgumentException if there is no such service
     public static ShopService of(String name) {
-        return DrillSyntax.parse(ShopService.class, name.replaceFirst("-\\d$", ""), "service");
+        return DrillValueParser.parse(ShopService.class, name.replaceFirst("-\\d$", ""), "service");
     }
 
     public String word() {
-        return DrillSyntax.of(this);
+        return DrillValueParser.of(this);
     }
 
     /// @param number from 1

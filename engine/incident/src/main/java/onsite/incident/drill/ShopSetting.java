@@ -25,7 +25,7 @@ public enum ShopSetting {
     }
 
     public String word() {
-        return DrillSyntax.of(this);
+        return DrillValueParser.of(this);
     }
 
     public int least() {

@@ -24,7 +24,7 @@ public enum UserJourney {
     }
 
     public String word() {
-        return DrillSyntax.of(this);
+        return DrillValueParser.of(this);
     }
 
     /// Such as `checkouts`.

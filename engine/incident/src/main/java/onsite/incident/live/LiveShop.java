@@ -24,13 +24,13 @@ import onsite.incident.drill.EnvironmentParameter;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.EvidencePattern;
 import onsite.incident.drill.FeatureFlag;
+import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.drill.ReleaseSources;
 import onsite.incident.drill.ScriptedEvent;
 import onsite.incident.drill.ShopConfiguration;
 import onsite.incident.drill.ShopScenario;
-import onsite.incident.drill.Signal;
-import onsite.incident.drill.TrafficSecond;
 import onsite.workshop.sandbox.BuildFolder;
 
 /// A running shop with simulated customers. [ShopLauncher#start] starts one. Thread-safe.
@@ -106,7 +106,7 @@ public final class LiveShop implements AutoCloseable {
     }
 
     /// Starts the shift after five healthy seconds, because a cold or starved JVM looks like an incident.
-    void begin(List<Signal> signals) throws InterruptedException {
+    void begin(List<IncidentSignal> signals) throws InterruptedException {
         if (!results.await(TrafficRecorder.CALM_SECONDS, CALM_WITHIN)) {
             throw new ShopException(
                     ShopException.Reason.BUSY,
@@ -201,7 +201,7 @@ public final class LiveShop implements AutoCloseable {
     }
 
     /// Returns the customers' request results for every second so far.
-    public List<TrafficSecond> seconds() {
+    public List<PerSecondTraffic> seconds() {
         return results.seconds();
     }
 
@@ -221,7 +221,7 @@ public final class LiveShop implements AutoCloseable {
 
     /// Returns the first second in which a signal was visible. A dump or a query result counts only once somebody
     /// has requested it.
-    public Optional<Integer> visibleSince(Signal signal) {
+    public Optional<Integer> visibleSince(IncidentSignal signal) {
         return signal.when().stream()
                 .flatMap(clue -> sighting(clue).stream())
                 .map(Sighting::second)

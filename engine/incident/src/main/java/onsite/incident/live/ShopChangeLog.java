@@ -31,28 +31,28 @@ final class ShopChangeLog {
     /// Returns the changes up to a second, newest first.
     ///
     /// @param start the time of day at second 0
-    List<ListedChange> at(int second, LocalTime start) {
-        Stream<ListedChange> during = scenario.world().reversed().stream()
+    List<ChangeLogRow> at(int second, LocalTime start) {
+        Stream<ChangeLogRow> during = scenario.world().reversed().stream()
                 .filter(event -> event.by().isPresent() && event.at() <= second)
                 .map(event -> listed(event, start.plusSeconds(event.at())));
         return Stream.concat(during, scenario.changes().stream().map(this::listed))
                 .toList();
     }
 
-    private static ListedChange listed(ScriptedEvent event, LocalTime time) {
+    private static ChangeLogRow listed(ScriptedEvent event, LocalTime time) {
         String sql = event.action()
                 .filter(each -> each.verb() == ActionType.RUN)
                 .map(OperatorAction::target)
                 .orElse("");
-        return new ListedChange(
+        return new ChangeLogRow(
                 event.id(), "at " + CLOCK.format(time), event.by().orElseThrow(), event.what(), "", List.of(), sql);
     }
 
-    private ListedChange listed(ChangeLogEntry change) {
+    private ChangeLogRow listed(ChangeLogEntry change) {
         Optional<ChangeLogEntry.Release> release = change.release();
         boolean runs = release.filter(each -> fleet.release(each.service()) == each.number())
                 .isPresent();
-        return new ListedChange(
+        return new ChangeLogRow(
                 change.id(),
                 change.ago().map(ago -> ago + " ago").orElse(runs ? "during this shift" : "built, not deployed"),
                 change.by(),

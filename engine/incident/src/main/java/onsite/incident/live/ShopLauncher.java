@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
 import onsite.incident.drill.Drill;
+import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.ReleaseSources;
 import onsite.incident.drill.ShopScenario;
 import onsite.incident.drill.ShopService;
-import onsite.incident.drill.Signal;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
@@ -93,7 +93,8 @@ public final class ShopLauncher {
         return start(scenario, List.of(), folder);
     }
 
-    private LiveShop start(ShopScenario scenario, List<Signal> signals, Path folder) throws InterruptedException {
+    private LiveShop start(ShopScenario scenario, List<IncidentSignal> signals, Path folder)
+            throws InterruptedException {
         LiveShop shop = open(scenario, folder.toAbsolutePath());
         try {
             shop.begin(signals);
@@ -168,7 +169,7 @@ public final class ShopLauncher {
                 classPath));
         var program = new StdioProgram(command, mounts, data, Map.of("LC_ALL", "C.UTF-8"), MEMORY_BYTES, THREADS, data);
         StdioRunner runner;
-        try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
             runner = slot.runner();
         }
         var job = runner.networked(Optional.of(data));
@@ -185,7 +186,7 @@ public final class ShopLauncher {
     /// this builds an empty one.
     private synchronized List<SandboxSpec.Mount> jdk() throws IOException, InterruptedException {
         if (jdk.isEmpty()) {
-            try (Slot slot = programRunner.acquire(JudgingListener.NONE)) {
+            try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE)) {
                 var source = new TreeMap<>(Map.of("Main.java", "class Main { void main() {} }"));
                 if (!(slot.languages().of(Language.JAVA).build(source, Optional.empty(), MEMORY_BYTES)
                         instanceof Compilation.Done<StdioProgram> done)) {

@@ -28,7 +28,7 @@ public final class ShopTelemetry {
     private final TelemetryAggregator observations;
     private final LogFiles files;
     private final ServerFleet fleet;
-    private final Supplier<List<ListedChange>> changes;
+    private final Supplier<List<ChangeLogRow>> changes;
     private final Map<String, String> histograms = new ConcurrentHashMap<>();
     private final LinkedHashMap<String, Evidence> looks = new LinkedHashMap<>();
 
@@ -38,7 +38,7 @@ public final class ShopTelemetry {
             TelemetryAggregator observations,
             LogFiles files,
             ServerFleet fleet,
-            Supplier<List<ListedChange>> changes) {
+            Supplier<List<ChangeLogRow>> changes) {
         this.supervisor = supervisor;
         this.results = results;
         this.observations = observations;
@@ -48,7 +48,7 @@ public final class ShopTelemetry {
     }
 
     /// Returns the log groups by severity, then by frequency.
-    public List<LogGroup> logs() {
+    public List<LogLinePatternGroup> logs() {
         return observations.logs(results.window());
     }
 
@@ -88,7 +88,7 @@ public final class ShopTelemetry {
     }
 
     /// Returns the change log, newest first, without the candidate's own actions.
-    public List<ListedChange> changes() {
+    public List<ChangeLogRow> changes() {
         return changes.get();
     }
 
@@ -165,7 +165,7 @@ public final class ShopTelemetry {
     public List<Evidence> visible(Evidence.Kind kind) {
         long now = results.window().to();
         return switch (kind) {
-            case LOG -> logs().stream().map(LogGroup::evidence).toList();
+            case LOG -> logs().stream().map(LogLinePatternGroup::evidence).toList();
             case TRACE ->
                 observations.traces(new TelemetryAggregator.Window(now - 2, now)).stream()
                         .map(RequestTrace::evidence)
@@ -174,7 +174,7 @@ public final class ShopTelemetry {
             case CLIENT -> clients().stream().map(ClientTraffic::evidence).toList();
             case GAUGE -> gauges().stream().map(Gauge::evidence).toList();
             case SETTINGS -> servers().stream().map(ServerStatus::evidence).toList();
-            case CHANGE -> changes().stream().map(ListedChange::evidence).toList();
+            case CHANGE -> changes().stream().map(ChangeLogRow::evidence).toList();
             case PLAN, THREADS, HEAP, QUEUE, JOBS, SQL ->
                 looks().stream().filter(each -> each.kind() == kind).toList();
         };

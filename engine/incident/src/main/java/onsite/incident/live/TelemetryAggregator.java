@@ -72,7 +72,7 @@ final class TelemetryAggregator {
         } else if (line.json().has("gauges")) {
             addGauges(line);
         } else {
-            String key = line.text("service.name") + line.text("level") + LogGroup.pattern(message(line));
+            String key = line.text("service.name") + line.text("level") + LogLinePatternGroup.pattern(message(line));
             if (logs.size() < GROUPS_MAX || logs.containsKey(key)) {
                 Logged logged = logs.computeIfAbsent(key, _ -> new Logged(line));
                 logged.latest = line;
@@ -132,17 +132,17 @@ final class TelemetryAggregator {
     }
 
     /// Returns the log groups by severity, then by frequency.
-    synchronized List<LogGroup> logs(Window window) {
+    synchronized List<LogLinePatternGroup> logs(Window window) {
         return logs.values().stream()
                 .map(logged -> group(logged, window))
                 .filter(group -> group.count() > 0)
-                .sorted(Comparator.comparingInt((LogGroup group) -> LEVELS.indexOf(group.level()))
-                        .thenComparingInt(LogGroup::count)
+                .sorted(Comparator.comparingInt((LogLinePatternGroup group) -> LEVELS.indexOf(group.level()))
+                        .thenComparingInt(LogLinePatternGroup::count)
                         .reversed())
                 .toList();
     }
 
-    private static LogGroup group(Logged logged, Window window) {
+    private static LogLinePatternGroup group(Logged logged, Window window) {
         var servers = new HashMap<String, Integer>();
         logged.counts.forEach((server, counts) -> counts.forEach((second, count) -> {
             if (second >= window.from() && second < window.to()) {
@@ -150,7 +150,7 @@ final class TelemetryAggregator {
             }
         }));
         TelemetryLine line = logged.latest;
-        return new LogGroup(
+        return new LogLinePatternGroup(
                 line.text("service.name"),
                 line.text("level"),
                 message(line),

@@ -7,15 +7,15 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.drill.RequestStats;
-import onsite.incident.drill.TrafficSecond;
 import onsite.incident.drill.UserJourney;
 
 /// The customers' request results, second by second, and the start time of the shift. Thread-safe.
 final class TrafficRecorder {
     static final int CALM_SECONDS = 5;
 
-    private final List<TrafficSecond> seconds = new ArrayList<>();
+    private final List<PerSecondTraffic> seconds = new ArrayList<>();
     private long first;
     private boolean calm;
 
@@ -39,7 +39,7 @@ final class TrafficRecorder {
         if (seconds.isEmpty()) {
             first = report.path("second").asLong();
         }
-        var second = new TrafficSecond(seconds.size(), tallies);
+        var second = new PerSecondTraffic(seconds.size(), tallies);
         seconds.add(second);
         if (!calm
                 && (second.customers().bad() > 0
@@ -67,7 +67,7 @@ final class TrafficRecorder {
         return calm ? seconds.size() : 0;
     }
 
-    synchronized List<TrafficSecond> seconds() {
+    synchronized List<PerSecondTraffic> seconds() {
         return List.copyOf(seconds);
     }
 

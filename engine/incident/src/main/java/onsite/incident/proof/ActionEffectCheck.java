@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.AlertRule;
+import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.drill.RequestStats;
-import onsite.incident.drill.TrafficSecond;
 import onsite.incident.drill.UserJourney;
 
 /// Checks an action's claimed effect against the request results before and after it. A pure function of the seconds so
@@ -37,7 +37,7 @@ record ActionEffectCheck(AlertRule alert, int period, int began, int done) {
         return Math.max(WINDOW, period);
     }
 
-    Optional<Verdict> judge(ActionEffect claimed, List<TrafficSecond> shift) {
+    Optional<Verdict> judge(ActionEffect claimed, List<PerSecondTraffic> shift) {
         return switch (claimed) {
             case FIXES, HELPS -> recovery(claimed, shift);
             case RETURNS -> relapse(shift);
@@ -45,32 +45,32 @@ record ActionEffectCheck(AlertRule alert, int period, int began, int done) {
         };
     }
 
-    private static int share(List<TrafficSecond> shift, UserJourney journey, int from, int length) {
-        return TrafficSecond.sum(shift, journey, from, from + length).badPercent();
+    private static int share(List<PerSecondTraffic> shift, UserJourney journey, int from, int length) {
+        return PerSecondTraffic.sum(shift, journey, from, from + length).badPercent();
     }
 
-    private int before(List<TrafficSecond> shift, UserJourney journey) {
+    private int before(List<PerSecondTraffic> shift, UserJourney journey) {
         int length = period == 0 ? LAG : period;
         return share(shift, journey, began - length, length);
     }
 
-    private String shares(List<TrafficSecond> shift, UserJourney journey, int from, int length) {
+    private String shares(List<PerSecondTraffic> shift, UserJourney journey, int from, int length) {
         return "%s bad: %d%% before, %d%% after"
                 .formatted(journey.plural(), before(shift, journey), share(shift, journey, from, length));
     }
 
     /// Whether the alert would fire for a window within these seconds.
-    private boolean rings(List<TrafficSecond> shift, int from, int to) {
+    private boolean rings(List<PerSecondTraffic> shift, int from, int to) {
         return IntStream.rangeClosed(from + alert.seconds(), to).anyMatch(end -> alert.holds(shift, end));
     }
 
-    private Optional<Verdict> recovery(ActionEffect claimed, List<TrafficSecond> shift) {
+    private Optional<Verdict> recovery(ActionEffect claimed, List<PerSecondTraffic> shift) {
         int quiet = Math.max(QUIET, period * 3 / 2);
         int from = shift.size() - quiet;
         if (from < done) {
             return Optional.empty();
         }
-        RequestStats after = TrafficSecond.sum(shift, alert.of(), from, shift.size());
+        RequestStats after = PerSecondTraffic.sum(shift, alert.of(), from, shift.size());
         // Without this, the tail of the outage would count as part of the recovery.
         boolean hasSettled = share(shift, alert.of(), from, LAG) <= after.badPercent() + FINE_PERCENT;
         boolean helped = after.all() > 0
@@ -89,11 +89,11 @@ record ActionEffectCheck(AlertRule alert, int period, int began, int done) {
                         new Verdict(false, shares(shift, helped ? suffering.orElseThrow() : alert.of(), from, quiet)));
     }
 
-    private Optional<Verdict> relapse(List<TrafficSecond> shift) {
+    private Optional<Verdict> relapse(List<PerSecondTraffic> shift) {
         int before = before(shift, alert.of());
         OptionalInt relief = IntStream.rangeClosed(began, Math.min(done + SETTLING_MAX, shift.size() - LAG))
                 .filter(from -> {
-                    RequestStats tally = TrafficSecond.sum(shift, alert.of(), from, from + LAG);
+                    RequestStats tally = PerSecondTraffic.sum(shift, alert.of(), from, from + LAG);
                     return tally.all() > 0
                             && tally.badPercent() * 3 <= before * 2
                             && tally.badPercent() < alert.percent();
@@ -126,7 +126,7 @@ record ActionEffectCheck(AlertRule alert, int period, int began, int done) {
                                 + shares(shift, alert.of(), from, shift.size() - from)));
     }
 
-    private Optional<Verdict> persistence(ActionEffect claimed, List<TrafficSecond> shift) {
+    private Optional<Verdict> persistence(ActionEffect claimed, List<PerSecondTraffic> shift) {
         int from = done + LAG;
         int length = Math.max(window(period), alert.seconds());
         if (shift.size() < from + length) {
@@ -141,7 +141,9 @@ record ActionEffectCheck(AlertRule alert, int period, int began, int done) {
         // worse.
         Optional<UserJourney> worse = UserJourney.OF_CUSTOMERS.stream()
                 .filter(each -> each != alert.of()
-                        && TrafficSecond.sum(shift, each, began - WINDOW, began).all() > 0)
+                        && PerSecondTraffic.sum(shift, each, began - WINDOW, began)
+                                        .all()
+                                > 0)
                 .filter(each -> share(shift, each, from, length) >= before(shift, each) + 2 * WORSE_POINTS)
                 .findFirst();
         boolean stays = share(shift, alert.of(), from, length) * 2 > before(shift, alert.of())
@@ -151,7 +153,7 @@ record ActionEffectCheck(AlertRule alert, int period, int began, int done) {
     }
 
     /// Describes the first customer journey that got clearly worse for a while, at its worst point.
-    private Optional<String> harm(List<TrafficSecond> shift) {
+    private Optional<String> harm(List<PerSecondTraffic> shift) {
         int length = period == 0 ? LAG : period;
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
             int worst = IntStream.rangeClosed(began, shift.size() - length)

@@ -23,7 +23,7 @@ import onsite.exercise.CheckDepth;
 import onsite.exercise.Slug;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.ActionType;
-import onsite.incident.drill.AnticipatedAction;
+import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ShopException;
@@ -111,10 +111,10 @@ public final class DrillVerifier {
             // First runs are the longest, so all of them start before the others.
             for (boolean first : List.of(true, false)) {
                 for (Drill drill : drills) {
-                    List<List<AnticipatedAction>> all =
+                    List<List<AuthoredActionOutcome>> all =
                             depth == CheckDepth.PROOF ? runs(drill) : List.of(List.of(repair(drill)));
                     boolean looks = first && depth == CheckDepth.PROOF;
-                    for (List<AnticipatedAction> run : first ? all.subList(0, 1) : all.subList(1, all.size())) {
+                    for (List<AuthoredActionOutcome> run : first ? all.subList(0, 1) : all.subList(1, all.size())) {
                         awaitPlace();
                         runs.computeIfAbsent(drill.slug(), _ -> new ArrayList<>())
                                 .add(threads.submit(() -> proveInPlace(drill, run, looks)));
@@ -138,16 +138,16 @@ public final class DrillVerifier {
     }
 
     /// The first action that removes the cause, or else the one that helps most.
-    private static AnticipatedAction repair(Drill drill) {
+    private static AuthoredActionOutcome repair(Drill drill) {
         return Collections.max(drill.remedies(), Comparator.comparingInt(each -> ORDER.indexOf(each.effect())));
     }
 
     /// Groups a drill's actions into runs. A run ends with an action that fixes the incident, or changes it
     /// irreversibly.
-    static List<List<AnticipatedAction>> runs(Drill drill) {
-        var runs = new ArrayList<List<AnticipatedAction>>();
-        var run = new ArrayList<AnticipatedAction>();
-        for (AnticipatedAction remedy : drill.remedies().stream()
+    static List<List<AuthoredActionOutcome>> runs(Drill drill) {
+        var runs = new ArrayList<List<AuthoredActionOutcome>>();
+        var run = new ArrayList<AuthoredActionOutcome>();
+        for (AuthoredActionOutcome remedy : drill.remedies().stream()
                 .sorted(Comparator.comparingInt(each -> ORDER.indexOf(each.effect())))
                 .toList()) {
             run.add(remedy);
@@ -168,7 +168,7 @@ public final class DrillVerifier {
         return runs;
     }
 
-    private List<Result> proveInPlace(Drill drill, List<AnticipatedAction> remedies, boolean looks)
+    private List<Result> proveInPlace(Drill drill, List<AuthoredActionOutcome> remedies, boolean looks)
             throws InterruptedException, IOException {
         try {
             return prove(drill, remedies, looks);
@@ -177,7 +177,7 @@ public final class DrillVerifier {
         }
     }
 
-    private List<Result> prove(Drill drill, List<AnticipatedAction> remedies, boolean looks)
+    private List<Result> prove(Drill drill, List<AuthoredActionOutcome> remedies, boolean looks)
             throws InterruptedException, IOException {
         List<Result> shared = rehearse(drill, remedies, looks);
         if (shared.stream()
@@ -197,7 +197,7 @@ public final class DrillVerifier {
                 .toList();
         results.addAll(proven);
         if (proven.size() < remedies.size()) {
-            AnticipatedAction doubted = remedies.get(proven.size());
+            AuthoredActionOutcome doubted = remedies.get(proven.size());
             List<Result> alone = rehearse(drill, List.of(doubted), false);
             Result last = alone.getLast();
             boolean wasTried = last.finding().remedy().isPresent();
@@ -220,7 +220,7 @@ public final class DrillVerifier {
     }
 
     /// Performs one run. The first result is about the alert, or about why the shop didn't run.
-    private List<Result> rehearse(Drill drill, List<AnticipatedAction> remedies, boolean looks)
+    private List<Result> rehearse(Drill drill, List<AuthoredActionOutcome> remedies, boolean looks)
             throws InterruptedException, IOException {
         Path folder = Files.createTempDirectory(
                 Files.createDirectories(scratch), drill.slug().text());

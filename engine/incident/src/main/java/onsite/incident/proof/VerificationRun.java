@@ -8,17 +8,17 @@ import onsite.catalog.text.ErrorText;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.ActionType;
 import onsite.incident.drill.AlertRule;
-import onsite.incident.drill.AnticipatedAction;
+import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Evidence;
 import onsite.incident.drill.EvidencePattern;
+import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
+import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.drill.ReleaseSources;
 import onsite.incident.drill.RequestStats;
 import onsite.incident.drill.ScriptedEvent;
 import onsite.incident.drill.ShopService;
-import onsite.incident.drill.Signal;
-import onsite.incident.drill.TrafficSecond;
 import onsite.incident.live.LiveShop;
 import onsite.incident.live.ServerStatus;
 import onsite.incident.live.ShopException;
@@ -35,7 +35,7 @@ final class VerificationRun {
     ///
     /// @param subject such as `pager`, or an action with its effect
     /// @param remedy the action that it's about, if any
-    record Finding(int line, String subject, boolean isTrue, String what, Optional<AnticipatedAction> remedy) {}
+    record Finding(int line, String subject, boolean isTrue, String what, Optional<AuthoredActionOutcome> remedy) {}
 
     private final Drill drill;
     private final LiveShop shop;
@@ -51,19 +51,19 @@ final class VerificationRun {
     /// Checks the claims up to the first that fails, so some actions may get no finding.
     ///
     /// @param looks whether to check the signals, too
-    List<Finding> hold(List<AnticipatedAction> remedies, boolean looks) throws InterruptedException {
+    List<Finding> hold(List<AuthoredActionOutcome> remedies, boolean looks) throws InterruptedException {
         if (!awaitPage()) {
             return findings;
         }
         if (looks) {
-            for (Signal signal : drill.signals()) {
+            for (IncidentSignal signal : drill.signals()) {
                 for (EvidencePattern clue : signal.when()) {
                     findings.add(look(signal, clue));
                 }
             }
         }
         int since = shop.pages().getFirst().at();
-        for (AnticipatedAction remedy : remedies) {
+        for (AuthoredActionOutcome remedy : remedies) {
             if (!awaitIncident(since) || !attempt(remedy)) {
                 break;
             }
@@ -106,7 +106,7 @@ final class VerificationRun {
         shop.awaitSecond(shop.now() + 1);
     }
 
-    private Finding look(Signal signal, EvidencePattern clue) throws InterruptedException {
+    private Finding look(IncidentSignal signal, EvidencePattern clue) throws InterruptedException {
         String subject = "signal " + signal.id() + (signal.decides() ? " (decides)" : "");
         int end = shop.now() + LOOK_SECONDS_MAX + drill.periodSeconds();
         while (shop.sighting(clue).isEmpty() && shop.now() < end) {
@@ -166,12 +166,13 @@ final class VerificationRun {
     }
 
     private boolean isIncident() {
-        List<TrafficSecond> shift = shop.seconds();
-        RequestStats latest = TrafficSecond.sum(shift, alert.of(), shift.size() - ActionEffectCheck.LAG, shift.size());
+        List<PerSecondTraffic> shift = shop.seconds();
+        RequestStats latest =
+                PerSecondTraffic.sum(shift, alert.of(), shift.size() - ActionEffectCheck.LAG, shift.size());
         return alert.holds(shift, shift.size()) && latest.badPercent() >= alert.percent();
     }
 
-    private boolean attempt(AnticipatedAction remedy) throws InterruptedException {
+    private boolean attempt(AuthoredActionOutcome remedy) throws InterruptedException {
         int began = shop.now();
         Optional<ActionEffectCheck.Verdict> verdict = Optional.empty();
         try {
@@ -196,7 +197,7 @@ final class VerificationRun {
         return verdict.get().isTrue();
     }
 
-    static String subject(AnticipatedAction remedy) {
+    static String subject(AuthoredActionOutcome remedy) {
         return remedy.action().words() + " → " + remedy.effect().word();
     }
 

@@ -11,18 +11,18 @@ final class ActionErrorRates {
 
     private static final int MEASURED_SECONDS_MIN = 3;
 
-    private final Shift shift;
+    private final OnCallShift shift;
     private final Drill drill;
     private final CustomerImpact impact;
-    private final List<Shift.CompletedAction> deeds;
+    private final List<OnCallShift.CompletedAction> deeds;
     private final int window;
 
-    ActionErrorRates(Shift shift) {
+    ActionErrorRates(OnCallShift shift) {
         this.shift = shift;
         drill = shift.drill();
         impact = shift.impact();
         deeds = shift.completedActions();
-        window = Math.max(Shift.WINDOW, drill.periodSeconds());
+        window = Math.max(OnCallShift.WINDOW, drill.periodSeconds());
     }
 
     /// The measurement window in seconds: at least a whole period of an intermittent fault.
@@ -36,7 +36,7 @@ final class ActionErrorRates {
     }
 
     Optional<CustomerImpact.Count> after(int index) {
-        int from = deeds.get(index).ended() + Shift.SETTLING;
+        int from = deeds.get(index).ended() + OnCallShift.SETTLING;
         int to = Math.min(from + window, next(index));
         return Optional.of(impact.of(shift.watched(), from, to))
                 .filter(count -> count.all() > 0 && to - from >= Math.max(MEASURED_SECONDS_MIN, drill.periodSeconds()));
@@ -52,9 +52,9 @@ final class ActionErrorRates {
     /// Whether the error rate halved during the action. A slow restart can help, and stop helping, before it even
     /// finishes.
     boolean dipped(int index, CustomerImpact.Count before) {
-        Shift.CompletedAction deed = deeds.get(index);
+        OnCallShift.CompletedAction deed = deeds.get(index);
         return IntStream.rangeClosed(deed.began(), deed.ended())
-                .mapToObj(from -> impact.of(shift.watched(), from, from + Shift.SETTLING))
+                .mapToObj(from -> impact.of(shift.watched(), from, from + OnCallShift.SETTLING))
                 .anyMatch(count -> count.all() > 0 && 2 * count.percent() < before.percent());
     }
 

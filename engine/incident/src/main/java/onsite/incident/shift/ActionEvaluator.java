@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.ActionType;
-import onsite.incident.drill.AnticipatedAction;
+import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
@@ -29,23 +29,23 @@ final class ActionEvaluator {
             ActionType.SET,
             ActionType.RUN);
 
-    private final Shift shift;
+    private final OnCallShift shift;
     private final Drill drill;
     private final CustomerImpact impact;
-    private final List<Shift.CompletedAction> deeds;
+    private final List<OnCallShift.CompletedAction> deeds;
     private final List<OperatorAction> actions;
     private final boolean fixed;
 
     private final ActionErrorRates measures;
 
     /// @param fixed whether the root cause was gone in the end
-    ActionEvaluator(Shift shift, boolean fixed) {
+    ActionEvaluator(OnCallShift shift, boolean fixed) {
         this.shift = shift;
         this.fixed = fixed;
         drill = shift.drill();
         impact = shift.impact();
         deeds = shift.completedActions();
-        actions = deeds.stream().map(Shift.CompletedAction::action).toList();
+        actions = deeds.stream().map(OnCallShift.CompletedAction::action).toList();
         measures = new ActionErrorRates(shift);
     }
 
@@ -71,13 +71,13 @@ final class ActionEvaluator {
     private boolean followsRelief(int index) {
         return IntStream.range(0, index)
                 .filter(at -> fixes(at) || isRecommended(at))
-                .anyMatch(at -> deeds.get(at).ended() + Shift.SETTLING
+                .anyMatch(at -> deeds.get(at).ended() + OnCallShift.SETTLING
                         > deeds.get(index).began());
     }
 
     private EvaluatedAction move(int index) {
         OperatorAction action = actions.get(index);
-        Optional<AnticipatedAction> remedy = drill.remedy(action);
+        Optional<AuthoredActionOutcome> remedy = drill.remedy(action);
         Optional<String> damage = EvaluatedAction.damage(drill, action);
         if (damage.isPresent()) {
             return measured(index, EvaluatedAction.Outcome.HARMED, damage.get());
@@ -90,7 +90,7 @@ final class ActionEvaluator {
         return harm.orElseGet(() -> harmless(index, remedy, recommended));
     }
 
-    private EvaluatedAction fixing(int index, Optional<AnticipatedAction> remedy) {
+    private EvaluatedAction fixing(int index, Optional<AuthoredActionOutcome> remedy) {
         boolean stayed = IntStream.rangeClosed(index + 1, actions.size()).allMatch(this::wasFixedBefore);
         if (fixed && stayed) {
             return measured(
@@ -104,23 +104,23 @@ final class ActionEvaluator {
                         : "That addressed the cause, but you undid it later.");
     }
 
-    private EvaluatedAction harmless(int index, Optional<AnticipatedAction> remedy, boolean recommended) {
+    private EvaluatedAction harmless(int index, Optional<AuthoredActionOutcome> remedy, boolean recommended) {
         CustomerImpact.Count before = measures.before(index, shift.watched());
         Optional<CustomerImpact.Count> after = measures.after(index);
         boolean hurting = before.bad() >= 2;
         boolean better = hurting
                 && after.filter(it -> 2 * it.percent() < before.percent()).isPresent();
         boolean gone = wasFixedBefore(index);
-        Optional<AnticipatedAction> known = remedy.filter(_ -> !gone);
+        Optional<AuthoredActionOutcome> known = remedy.filter(_ -> !gone);
         OperatorAction action = actions.get(index);
         // Some repairs take two steps, such as a rollback and then a restart or a refund.
         boolean completes = gone && hurting && (action.verb() == ActionType.RESTART || action.verb() == ActionType.RUN);
         boolean own = gone ? (completes || recommended) && !followsRelief(index) : recommended || !followsRelief(index);
-        if (better && own && !known.map(AnticipatedAction::effect).equals(Optional.of(ActionEffect.NOTHING))) {
+        if (better && own && !known.map(AuthoredActionOutcome::effect).equals(Optional.of(ActionEffect.NOTHING))) {
             return improving(index, known);
         }
         if (hurting
-                && known.map(AnticipatedAction::effect).equals(Optional.of(ActionEffect.RETURNS))
+                && known.map(AuthoredActionOutcome::effect).equals(Optional.of(ActionEffect.RETURNS))
                 && after.isPresent()
                 && measures.dipped(index, before)) {
             return measured(
@@ -140,7 +140,7 @@ final class ActionEvaluator {
         return measured(index, EvaluatedAction.Outcome.NOTHING, useless(index, hurting, better, known));
     }
 
-    private String useless(int index, boolean hurting, boolean better, Optional<AnticipatedAction> known) {
+    private String useless(int index, boolean hurting, boolean better, Optional<AuthoredActionOutcome> known) {
         if (wasFixedBefore(index)) {
             return "You had already dealt with the cause.";
         }
@@ -163,10 +163,10 @@ final class ActionEvaluator {
                         .contains(new OperatorAction(ActionType.PUT_BACK, action.target()));
     }
 
-    private EvaluatedAction improving(int index, Optional<AnticipatedAction> known) {
-        int from = deeds.get(index).ended() + Shift.SETTLING;
+    private EvaluatedAction improving(int index, Optional<AuthoredActionOutcome> known) {
+        int from = deeds.get(index).ended() + OnCallShift.SETTLING;
         int percent = measures.before(index, shift.watched()).percent();
-        Optional<Integer> back = IntStream.rangeClosed(from + Shift.WINDOW, measures.next(index))
+        Optional<Integer> back = IntStream.rangeClosed(from + OnCallShift.WINDOW, measures.next(index))
                 .filter(end -> shift.isTroubled(shift.watched(), end))
                 .filter(end -> 2
                                 * impact.of(shift.watched(), end - measures.window(), end)
@@ -175,7 +175,7 @@ final class ActionEvaluator {
                 .boxed()
                 .findFirst();
         if (back.isPresent()) {
-            int lasted = back.get() - Shift.WINDOW / 2 - deeds.get(index).ended();
+            int lasted = back.get() - OnCallShift.WINDOW / 2 - deeds.get(index).ended();
             return measured(
                     index,
                     EvaluatedAction.Outcome.RETURNED,
@@ -191,14 +191,14 @@ final class ActionEvaluator {
                         : "That helped." + says(known, ActionEffect.HELPS));
     }
 
-    private Optional<EvaluatedAction> harm(int index, Optional<AnticipatedAction> remedy) {
-        Shift.CompletedAction deed = deeds.get(index);
+    private Optional<EvaluatedAction> harm(int index, Optional<AuthoredActionOutcome> remedy) {
+        OnCallShift.CompletedAction deed = deeds.get(index);
         boolean expected =
                 remedy.filter(it -> it.effect() == ActionEffect.HURTS).isPresent();
         if (!expected && !RISKY.contains(deed.action().verb())) {
             return Optional.empty();
         }
-        int to = Math.max(deed.ended() + 1, Math.min(deed.ended() + Shift.SETTLING, measures.next(index)));
+        int to = Math.max(deed.ended() + 1, Math.min(deed.ended() + OnCallShift.SETTLING, measures.next(index)));
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
             CustomerImpact.Count during = impact.of(journey, deed.began(), to);
             CustomerImpact.Count before = measures.before(index, journey);
@@ -221,7 +221,7 @@ final class ActionEvaluator {
         return Optional.empty();
     }
 
-    private static String says(Optional<AnticipatedAction> remedy, ActionEffect effect) {
+    private static String says(Optional<AuthoredActionOutcome> remedy, ActionEffect effect) {
         return remedy.filter(it -> it.effect() == effect)
                 .map(it -> " " + it.says())
                 .orElse("");
@@ -243,7 +243,7 @@ final class ActionEvaluator {
 
     /// Describes the failures during a fix, or during another action that raised the error rate.
     private String cost(int index) {
-        Shift.CompletedAction deed = deeds.get(index);
+        OnCallShift.CompletedAction deed = deeds.get(index);
         var text = new StringBuilder();
         for (UserJourney journey : UserJourney.OF_CUSTOMERS) {
             CustomerImpact.Count during = impact.of(journey, deed.began(), deed.ended());

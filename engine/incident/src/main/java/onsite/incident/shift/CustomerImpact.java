@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
+import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.drill.RequestStats;
-import onsite.incident.drill.TrafficSecond;
 import onsite.incident.drill.UserJourney;
 
 /// Request counts by journey for each second of a shift. Ranges exclude their end, and may extend outside the shift.
@@ -44,9 +44,9 @@ public record CustomerImpact(List<Map<UserJourney, Count>> seconds) {
     }
 
     /// Serializes the counts, such as `buy=6/2/0,browse=3/0/1;` for each second.
-    public static String text(List<TrafficSecond> seconds) {
+    public static String text(List<PerSecondTraffic> seconds) {
         var text = new StringBuilder();
-        for (TrafficSecond second : seconds) {
+        for (PerSecondTraffic second : seconds) {
             text.append(Stream.of(UserJourney.values())
                             .filter(journey -> second.of(journey).all() > 0)
                             .map(journey -> text(journey, second.of(journey)))

@@ -9,13 +9,13 @@ import java.util.stream.IntStream;
 import onsite.coach.memory.Rating;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.exercise.interview.Grade;
 import onsite.incident.drill.ActionEffect;
-import onsite.incident.drill.AnticipatedAction;
+import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
+import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.OperatorAction;
-import onsite.incident.drill.Signal;
 
 /// A drill as an interview, without a running shop: the candidate asks and acts, and a scripted interviewer answers
 /// from the drill's file. The interviewer's lines are derived from the stored entries.
@@ -38,16 +38,16 @@ public final class DrillConversation implements SessionState {
     private final List<ShiftEvent> entries;
     private final Instant latest;
     private final List<Line> lines = new ArrayList<>();
-    private final List<Signal> heard = new ArrayList<>();
+    private final List<IncidentSignal> heard = new ArrayList<>();
     private final List<OperatorAction> actions = new ArrayList<>();
     private final List<EvaluatedAction.Outcome> outcomes = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
     private Optional<ShiftEvent> cause = Optional.empty();
     private boolean askedBeforeFix;
 
-    public DrillConversation(Drill drill, List<Timed<ShiftEvent>> events) {
+    public DrillConversation(Drill drill, List<TimedEvent<ShiftEvent>> events) {
         this.drill = drill;
-        entries = events.stream().map(Timed::event).toList();
+        entries = events.stream().map(TimedEvent::event).toList();
         latest = events.getLast().at();
         reply(
                 "You're on call for an online tea shop. It has a catalog service, orders, payments, a mailer and one database. A colleague left you this note: “"
@@ -75,7 +75,7 @@ public final class DrillConversation implements SessionState {
             reply(nextQuestion());
             return;
         }
-        Optional<Signal> signal = drill.signals().stream()
+        Optional<IncidentSignal> signal = drill.signals().stream()
                 .filter(each -> each.id().equals(entry.get("signal")))
                 .findFirst();
         List<String> maybe = entry.get("maybe").lines().toList();
@@ -97,18 +97,18 @@ public final class DrillConversation implements SessionState {
         boolean undoes = EvaluatedAction.undoes(action, actions);
         boolean again = actions.contains(action);
         actions.add(action);
-        Optional<AnticipatedAction> remedy = drill.remedy(action);
-        Optional<ActionEffect> effect = remedy.map(AnticipatedAction::effect);
+        Optional<AuthoredActionOutcome> remedy = drill.remedy(action);
+        Optional<ActionEffect> effect = remedy.map(AuthoredActionOutcome::effect);
         Optional<String> damage = EvaluatedAction.damage(drill, action);
         if (damage.isPresent()) {
             outcome(
                     EvaluatedAction.Outcome.HARMED,
-                    remedy.filter(_ -> !gone).map(AnticipatedAction::says).orElse(damage.get()));
+                    remedy.filter(_ -> !gone).map(AuthoredActionOutcome::says).orElse(damage.get()));
         } else if (!gone && drill.isFixedBy(actions)) {
             outcome(
                     EvaluatedAction.Outcome.FIXED,
                     remedy.filter(it -> it.effect() == ActionEffect.FIXES)
-                            .map(AnticipatedAction::says)
+                            .map(AuthoredActionOutcome::says)
                             .orElse("That works."));
         } else if (gone && !drill.isFixedBy(actions)) {
             outcome(EvaluatedAction.Outcome.HARMED, "Now the problem is back.");
@@ -224,7 +224,7 @@ public final class DrillConversation implements SessionState {
     }
 
     /// Returns the signals that point to the root cause: those that the candidate asked for, or the rest.
-    public List<Signal> decisive(boolean asked) {
+    public List<IncidentSignal> decisive(boolean asked) {
         return drill.signals().stream()
                 .filter(signal -> signal.decides() && heard.contains(signal) == asked)
                 .toList();

@@ -3,7 +3,7 @@ package onsite.incident.shift;
 import java.util.List;
 import java.util.Optional;
 import onsite.incident.drill.ActionType;
-import onsite.incident.drill.AnticipatedAction;
+import onsite.incident.drill.AuthoredActionOutcome;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.OperatorAction;
 import onsite.incident.drill.UserJourney;
@@ -15,7 +15,7 @@ import onsite.incident.drill.UserJourney;
 /// @param after the same afterward, if there was time to measure it
 /// @param note an explanation, in sentences
 public record EvaluatedAction(
-        Shift.CompletedAction deed,
+        OnCallShift.CompletedAction deed,
         Outcome outcome,
         UserJourney journey,
         Optional<Integer> before,
@@ -66,6 +66,6 @@ public record EvaluatedAction(
 
     /// Returns the collateral damage that doesn't show as failed requests.
     static Optional<String> damage(Drill drill, OperatorAction action) {
-        return drill.remedy(action).flatMap(AnticipatedAction::damage).or(action::damage);
+        return drill.remedy(action).flatMap(AuthoredActionOutcome::damage).or(action::damage);
     }
 }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import onsite.exercise.text.HumanFormat;
-import onsite.incident.drill.Signal;
+import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.UserJourney;
 
 /// Builds the annotated timeline of a shift.
@@ -20,7 +20,7 @@ public final class IncidentTimeline {
     public record Step(int second, String what, String note, Optional<EvaluatedAction> move) {}
 
     private final ShiftEvaluation findings;
-    private final Shift shift;
+    private final OnCallShift shift;
 
     private IncidentTimeline(ShiftEvaluation findings) {
         this.findings = findings;
@@ -64,9 +64,9 @@ public final class IncidentTimeline {
     }
 
     private String pinned(ShiftEvent pin) {
-        Optional<Signal> signal = findings.signals(pin).stream().findFirst();
-        if (signal.filter(Signal::decides).isEmpty()) {
-            return signal.flatMap(Signal::but)
+        Optional<IncidentSignal> signal = findings.signals(pin).stream().findFirst();
+        if (signal.filter(IncidentSignal::decides).isEmpty()) {
+            return signal.flatMap(IncidentSignal::but)
                     .map(but -> "That's a red herring. " + but)
                     .orElse("");
         }
@@ -74,7 +74,8 @@ public final class IncidentTimeline {
         Optional<Integer> first = pin.number("first");
         return "That points to the cause."
                 + first.or(() -> pin.number("visible"))
-                        .filter(at -> at > Shift.WINDOW && at + Shift.WINDOW < Math.min(paged, pin.second()))
+                        .filter(at ->
+                                at > OnCallShift.WINDOW && at + OnCallShift.WINDOW < Math.min(paged, pin.second()))
                         .map(at -> (first.isPresent() ? " It first showed at " : " It was clearly visible by ")
                                 + shift.clock(at)
                                 + ", "
@@ -99,7 +100,10 @@ public final class IncidentTimeline {
         List<String> omitted = shift.troubled(at).stream()
                 .filter(journey -> journey != UserJourney.CHECK
                         && !named.contains(journey)
-                        && shift.impact().of(journey, at - Shift.SETTLING, at).bad() > 0)
+                        && shift.impact()
+                                        .of(journey, at - OnCallShift.SETTLING, at)
+                                        .bad()
+                                > 0)
                 .map(UserJourney::plural)
                 .toList();
         String wrong = (invented.isEmpty()

@@ -31,7 +31,7 @@ public final class PostmortemFactCheck {
     public record Doubt(int from, String sentence) {}
 
     private final ShiftEvaluation findings;
-    private final Shift shift;
+    private final OnCallShift shift;
 
     public PostmortemFactCheck(ShiftEvaluation findings) {
         this.findings = findings;

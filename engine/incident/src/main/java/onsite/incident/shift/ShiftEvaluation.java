@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.exercise.text.HumanFormat;
 import onsite.incident.drill.Drill;
-import onsite.incident.drill.Signal;
+import onsite.incident.drill.IncidentSignal;
 import onsite.incident.drill.UserJourney;
 
 /// Evaluates a candidate's incident response from the record of a shift.
@@ -20,29 +20,29 @@ public final class ShiftEvaluation {
     /// Seconds of hesitation that cost the best rating.
     private static final int DELAY = 120;
 
-    private final Shift shift;
+    private final OnCallShift shift;
     private final int calmSince;
     private final boolean fine;
     private final boolean fixed;
     private final List<EvaluatedAction> moves;
     private final GradedDiagnosis diagnosis;
 
-    public ShiftEvaluation(Shift shift) {
+    public ShiftEvaluation(OnCallShift shift) {
         this.shift = shift;
         Drill drill = shift.drill();
         calmSince = shift.calmSince();
         boolean removed = drill.isFixedBy(shift.completedActions().stream()
-                .map(Shift.CompletedAction::action)
+                .map(OnCallShift.CompletedAction::action)
                 .toList());
         // Without a fix, a few healthy seconds prove nothing.
-        int needed = removed ? Math.max(Shift.SETTLING, drill.periodSeconds()) : shift.lastMinute();
+        int needed = removed ? Math.max(OnCallShift.SETTLING, drill.periodSeconds()) : shift.lastMinute();
         fine = shift.now() - calmSince >= needed || shift.ending().equals(Optional.of(ShiftEvent.Ending.HELD));
         fixed = removed && fine;
         moves = new ActionEvaluator(shift, fixed).all();
         diagnosis = GradedDiagnosis.of(drill, shift.last(ShiftEvent.Type.CAUSE));
     }
 
-    public Shift shift() {
+    public OnCallShift shift() {
         return shift;
     }
 
@@ -83,7 +83,7 @@ public final class ShiftEvaluation {
     /// evidence.
     private int blind() {
         Optional<Integer> evidence = shift.all(ShiftEvent.Type.PIN).stream()
-                .filter(pin -> signals(pin).stream().anyMatch(Signal::decides))
+                .filter(pin -> signals(pin).stream().anyMatch(IncidentSignal::decides))
                 .findFirst()
                 .map(ShiftEvent::second);
         return repaired()
@@ -94,7 +94,7 @@ public final class ShiftEvaluation {
     }
 
     /// Returns the signals that a pin shows, decisive ones first.
-    List<Signal> signals(ShiftEvent pin) {
+    List<IncidentSignal> signals(ShiftEvent pin) {
         return shift.drill().signals().stream()
                 .filter(signal -> pin.words("signals").contains(signal.id()))
                 .sorted(Comparator.comparing(signal -> !signal.decides()))
@@ -102,7 +102,7 @@ public final class ShiftEvaluation {
     }
 
     private Stream<ShiftEvent> proofs() {
-        return shift.pins().stream().filter(pin -> signals(pin).stream().anyMatch(Signal::decides));
+        return shift.pins().stream().filter(pin -> signals(pin).stream().anyMatch(IncidentSignal::decides));
     }
 
     /// The first pin that points to the cause.
@@ -117,7 +117,7 @@ public final class ShiftEvaluation {
                 .filter(at -> at >= shift.paged().orElse(Integer.MAX_VALUE))
                 .findFirst()
                 .filter(at -> diagnosis.isRight()
-                        && !shift.troubled(at + Shift.SETTLING).isEmpty())
+                        && !shift.troubled(at + OnCallShift.SETTLING).isEmpty())
                 .filter(at -> relief(at)
                         .filter(move -> move.deed().began() - at >= HESITATION
                                 && shift.impact().suffered(at, move.deed().began()) > 0)
@@ -127,7 +127,7 @@ public final class ShiftEvaluation {
     /// Returns the first helpful action that hadn't already taken effect by this second.
     private Optional<EvaluatedAction> relief(int from) {
         return moves.stream()
-                .filter(move -> move.outcome().isRelief() && move.deed().ended() + Shift.WINDOW >= from)
+                .filter(move -> move.outcome().isRelief() && move.deed().ended() + OnCallShift.WINDOW >= from)
                 .findFirst();
     }
 
@@ -235,7 +235,7 @@ public final class ShiftEvaluation {
     }
 
     /// Signals that point to the cause, and that no pin shows.
-    public List<Signal> missed() {
+    public List<IncidentSignal> missed() {
         return shift.drill().signals().stream()
                 .filter(signal -> signal.decides()
                         && shift.pins().stream().noneMatch(pin -> signals(pin).contains(signal)))

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.exercise.Identified;
+import onsite.exercise.KebabCaseEnum;
 import onsite.incident.drill.OperatorAction;
 
 /// One stored event of a drill attempt.
@@ -13,7 +13,7 @@ import onsite.incident.drill.OperatorAction;
 public record ShiftEvent(Type type, int second, Map<String, String> fields) {
 
     /// The event types. Each one's comment lists its fields.
-    public enum Type implements Identified {
+    public enum Type implements KebabCaseEnum {
         /// The attempt starts. Fields: `exercise`; for a conversation also `talk` and `round`.
         BEGIN,
         /// The shop is up. Field: `clock`, the time of day at second 0.
@@ -59,7 +59,7 @@ public record ShiftEvent(Type type, int second, Map<String, String> fields) {
     }
 
     /// Why a shift ended.
-    public enum Ending implements Identified {
+    public enum Ending implements KebabCaseEnum {
         /// The fix held: customers were fine during the final minute.
         HELD,
         STOPPED,

@@ -1,7 +1,7 @@
 /// Grades a candidate's on-call shift: one attempt at an incident drill. Pure functions.
 ///
-/// In: the stored [onsite.incident.shift.ShiftEvent]s, and the drill. [onsite.incident.shift.Shift] replays them for a
-/// running shop, and [onsite.incident.shift.DrillConversation] for an interview without one. Out:
+/// In: the stored [onsite.incident.shift.ShiftEvent]s, and the drill. [onsite.incident.shift.OnCallShift] replays them
+/// for a running shop, and [onsite.incident.shift.DrillConversation] for an interview without one. Out:
 /// [onsite.incident.shift.ShiftEvaluation], with a [onsite.incident.shift.EvaluatedAction] for each action, and the
 /// [onsite.incident.shift.DrillRating] that decides the rating.
 ///

@@ -30,10 +30,10 @@ class AlertRuleTest {
 
     @Test
     void slowAnswersCountAndSilenceDoesNotEndIt() {
-        var shift = new ArrayList<TrafficSecond>();
-        shift.add(new TrafficSecond(
+        var shift = new ArrayList<PerSecondTraffic>();
+        shift.add(new PerSecondTraffic(
                 0, Map.of(UserJourney.BUY, new RequestStats(List.of(2_001, 2_500, 2_000), Map.of()))));
-        IntStream.range(1, 30).forEach(at -> shift.add(new TrafficSecond(at, Map.of())));
+        IntStream.range(1, 30).forEach(at -> shift.add(new PerSecondTraffic(at, Map.of())));
         assertThat(ALERT.pages(shift))
                 .containsExactly(new AlertRule.Page(
                         1, "In the last 10 seconds, 67% of checkouts took over 2 seconds.", Optional.empty()));

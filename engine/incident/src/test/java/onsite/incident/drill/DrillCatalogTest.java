@@ -66,7 +66,7 @@ class DrillCatalogTest {
     void aSettingCountsAsTheListedOneOnlyInTheSameDirection() {
         Drill drill = TestDrills.drill("checkout-fails");
         assertThat(drill.remedy(OperatorAction.parse("set connections of orders to 7"))
-                        .map(AnticipatedAction::effect))
+                        .map(AuthoredActionOutcome::effect))
                 .contains(ActionEffect.RETURNS);
         assertThat(drill.remedy(OperatorAction.parse("set connections of orders to 5")))
                 .isEmpty();
@@ -98,7 +98,7 @@ class DrillCatalogTest {
 
     @Test
     void evidenceShowsASignalOnlyWithItsKindPlaceAndAmount() {
-        Signal pool = TestDrills.drill("checkout-fails").signals().get(1);
+        IncidentSignal pool = TestDrills.drill("checkout-fails").signals().get(1);
         assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "orders-2", 6)))
                 .isTrue();
         assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "orders-2", 5)))

@@ -22,7 +22,7 @@ class OperatorActionTest {
             };
             for (String target : targets) {
                 int value = verb == ActionType.SET
-                        ? DrillSyntax.parse(ShopSetting.class, target.split(" ", -1)[0], "setting")
+                        ? DrillValueParser.parse(ShopSetting.class, target.split(" ", -1)[0], "setting")
                                 .most()
                         : 0;
                 var action = new OperatorAction(verb, target, value);

@@ -22,13 +22,13 @@ public final class TestDrills {
     /// Ten checkouts a second.
     ///
     /// @param stretches pairs: for how many seconds, and how many of the ten fail
-    public static List<TrafficSecond> checkouts(int... stretches) {
-        var seconds = new ArrayList<TrafficSecond>();
+    public static List<PerSecondTraffic> checkouts(int... stretches) {
+        var seconds = new ArrayList<PerSecondTraffic>();
         for (int i = 0; i < stretches.length; i += 2) {
             int failed = stretches[i + 1];
             var tally = new RequestStats(Collections.nCopies(10 - failed, 80), Map.of("HTTP 500", failed));
             for (int n = 0; n < stretches[i]; n++) {
-                seconds.add(new TrafficSecond(seconds.size(), Map.of(UserJourney.BUY, tally)));
+                seconds.add(new PerSecondTraffic(seconds.size(), Map.of(UserJourney.BUY, tally)));
             }
         }
         return seconds;

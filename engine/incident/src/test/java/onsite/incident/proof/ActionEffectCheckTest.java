@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.AlertRule;
+import onsite.incident.drill.PerSecondTraffic;
 import onsite.incident.drill.TestDrills;
-import onsite.incident.drill.TrafficSecond;
 import onsite.incident.drill.UserJourney;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class ActionEffectCheckTest {
 
     /// The claims that a proof accepts, which sees one second after the other.
     private static List<ActionEffect> accepted(int... stretches) {
-        List<TrafficSecond> shift = TestDrills.checkouts(stretches);
+        List<PerSecondTraffic> shift = TestDrills.checkouts(stretches);
         return Stream.of(ActionEffect.values())
                 .filter(effect -> IntStream.rangeClosed(22, shift.size())
                         .mapToObj(now -> TRIAL.judge(effect, shift.subList(0, now)))

@@ -79,7 +79,7 @@ final class Recording {
         return end("stopped", "connection-leak");
     }
 
-    Shift shift() {
-        return new Shift(drill("checkout-fails"), entries);
+    OnCallShift shift() {
+        return new OnCallShift(drill("checkout-fails"), entries);
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.coach.memory.Rating;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.incident.drill.ActionEffect;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.RootCause;
@@ -339,6 +339,8 @@ class ShiftEvaluationTest {
     private static DrillConversation conversation(Drill drill, List<ShiftEvent> entries) {
         return new DrillConversation(
                 drill,
-                entries.stream().map(entry -> new Timed<>(entry, Instant.EPOCH)).toList());
+                entries.stream()
+                        .map(entry -> new TimedEvent<>(entry, Instant.EPOCH))
+                        .toList());
     }
 }

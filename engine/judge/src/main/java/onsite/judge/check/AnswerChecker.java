@@ -13,8 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.catalog.TypedValues;
-import onsite.exercise.Checker;
+import onsite.catalog.JsonSignatureValidator;
+import onsite.exercise.AnswerCheckerType;
 import onsite.exercise.Problem;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestSuitePool;
@@ -72,7 +72,8 @@ public final class AnswerChecker {
             return Optional.of("the answer is no value: " + e.getOriginalMessage());
         }
         JsonNode wanted = json.readTree(expected);
-        Optional<String> wrongType = TypedValues.answerMismatch(problem.signature(), json.readTree(input), answer);
+        Optional<String> wrongType =
+                JsonSignatureValidator.answerMismatch(problem.signature(), json.readTree(input), answer);
         if (wrongType.isPresent()) {
             return wrongType;
         }
@@ -80,10 +81,10 @@ public final class AnswerChecker {
             return Optional.of(OVERFLOWED);
         }
         return switch (problem.checker()) {
-            case Checker.Exact exact -> differing(same(wanted, answer, 0));
-            case Checker.Unordered unordered -> differing(sameBag(wanted, answer));
-            case Checker.Tolerance(double epsilon) -> differing(same(wanted, answer, epsilon));
-            case Checker.AnyValid anyValid ->
+            case AnswerCheckerType.Exact exact -> differing(same(wanted, answer, 0));
+            case AnswerCheckerType.Unordered unordered -> differing(sameBag(wanted, answer));
+            case AnswerCheckerType.Tolerance(double epsilon) -> differing(same(wanted, answer, epsilon));
+            case AnswerCheckerType.AnyValid anyValid ->
                 suites.ask(problem, suite -> suite.check(input, wanted.toString(), answer.toString()));
         };
     }
@@ -95,7 +96,8 @@ public final class AnswerChecker {
         var undecided = new ArrayList<Integer>();
         for (int i = 0; i < answers.size(); i++) {
             TestSuiteProcess.Answered answer = answers.get(i);
-            if (problem.checker() instanceof Checker.AnyValid && fits(problem, answer.input(), answer.actual())) {
+            if (problem.checker() instanceof AnswerCheckerType.AnyValid
+                    && fits(problem, answer.input(), answer.actual())) {
                 undecided.add(i);
             } else {
                 wrong.set(
@@ -116,7 +118,8 @@ public final class AnswerChecker {
 
     private boolean fits(Problem problem, String input, String actual) throws IOException {
         try {
-            return TypedValues.answerMismatch(problem.signature(), json.readTree(input), json.readTree(actual))
+            return JsonSignatureValidator.answerMismatch(
+                            problem.signature(), json.readTree(input), json.readTree(actual))
                     .isEmpty();
         } catch (JsonProcessingException e) {
             return false;

@@ -4,15 +4,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.ComplexityClaim.Outcome;
-import onsite.judge.explain.GrowthFit.Evidence;
+import onsite.judge.explain.ComplexityCurveFit.Evidence;
 
 /// Checks the candidate's claimed complexity against the measurements.
 ///
-/// Uses the claim as the expected class of a [GrowthFit]. It's confirmed if at least one family fits it and none
-/// contradicts it. It's refuted only if another class is certain: a worse one in any family, since the worst case
+/// Uses the claim as the expected class of a [ComplexityCurveFit]. It's confirmed if at least one family fits it and
+/// none contradicts it. It's refuted only if another class is certain: a worse one in any family, since the worst case
 /// counts, or a better one in all. Otherwise it's inconclusive.
 ///
 /// A claim that implies more steps than any CPU could run in the measured time is refuted without a fit.
@@ -30,11 +30,11 @@ final class ComplexityClaimCheck {
 
     private ComplexityClaimCheck() {}
 
-    static ComplexityClaim check(Growth stated, GrowthCurves curves) {
+    static ComplexityClaim check(ComplexityClass stated, ComplexityCurves curves) {
         Outcome outcome = outcome(stated, curves);
-        List<Growth> others = switch (outcome) {
+        List<ComplexityClass> others = switch (outcome) {
             case CONFIRMED ->
-                Stream.of(Growth.values())
+                Stream.of(ComplexityClass.values())
                         .filter(each -> each != stated)
                         .filter(each -> outcome(each, curves) == Outcome.CONFIRMED)
                         .toList();
@@ -44,12 +44,12 @@ final class ComplexityClaimCheck {
         return new ComplexityClaim(stated, outcome, others);
     }
 
-    private static Outcome outcome(Growth stated, GrowthCurves curves) {
+    private static Outcome outcome(ComplexityClass stated, ComplexityCurves curves) {
         if (isImpossible(stated, curves)) {
             return Outcome.REFUTED;
         }
-        List<GrowthFit> fits = curves.fits(stated);
-        List<GrowthFit> contradicting = fits.stream()
+        List<ComplexityCurveFit> fits = curves.fits(stated);
+        List<ComplexityCurveFit> contradicting = fits.stream()
                 .filter(fit -> contradicts(fit, stated, curves.evidence()))
                 .toList();
         boolean inAll = !fits.isEmpty() && contradicting.size() == fits.size();
@@ -57,29 +57,29 @@ final class ComplexityClaimCheck {
             return Outcome.REFUTED;
         }
         boolean shown = fits.stream().anyMatch(fit -> fit.measured().equals(Optional.of(stated)))
-                && fits.stream().noneMatch(GrowthFit::isDoubtful);
+                && fits.stream().noneMatch(ComplexityCurveFit::isDoubtful);
         return shown ? Outcome.CONFIRMED : Outcome.NOT_CLEAR;
     }
 
     /// Exponential growth is detected from the curve's shape, which is enough to confirm a claim. Refuting one also
     /// takes a large excess.
-    private static boolean contradicts(GrowthFit fit, Growth stated, Evidence evidence) {
+    private static boolean contradicts(ComplexityCurveFit fit, ComplexityClass stated, Evidence evidence) {
         if (fit.measured().isEmpty() || fit.measured().get() == stated) {
             return false;
         }
-        return fit.measured().get() != Growth.EXPONENTIAL
+        return fit.measured().get() != ComplexityClass.EXPONENTIAL
                 || (fit.excess() > EXPONENTIAL_EXCESS_MIN && evidence.suffices(fit.samples()));
     }
 
     /// Whether every family has a size at which the claimed class couldn't have finished in the measured time.
-    private static boolean isImpossible(Growth stated, GrowthCurves curves) {
+    private static boolean isImpossible(ComplexityClass stated, ComplexityCurves curves) {
         return !curves.slowestFirst().isEmpty()
                 && curves.slowestFirst().stream()
                         .allMatch(family -> family.stream().anyMatch(sample -> isImpossible(stated, sample)));
     }
 
-    private static boolean isImpossible(Growth stated, GrowthSample sample) {
-        if (stated == Growth.EXPONENTIAL) {
+    private static boolean isImpossible(ComplexityClass stated, ComplexitySample sample) {
+        if (stated == ComplexityClass.EXPONENTIAL) {
             return sample.size() > EXPONENTIAL_SIZE_MAX;
         }
         double micros = sample.amount() + 1.0; // times are cut to whole ones
@@ -87,12 +87,12 @@ final class ComplexityClaimCheck {
     }
 
     /// The class that fits instead of the claimed one; of several, the one with the smallest excess.
-    private static Optional<Growth> instead(Growth stated, GrowthCurves curves) {
-        Optional<Growth> certain = curves.fit(stated).measured();
+    private static Optional<ComplexityClass> instead(ComplexityClass stated, ComplexityCurves curves) {
+        Optional<ComplexityClass> certain = curves.fit(stated).measured();
         if (certain.isPresent() && certain.get() != stated) {
             return certain;
         }
-        return Stream.of(Growth.values())
+        return Stream.of(ComplexityClass.values())
                 .filter(each -> each != stated && outcome(each, curves) == Outcome.CONFIRMED)
                 .min(Comparator.comparingDouble(
                         each -> Math.abs(curves.fit(each).excess())));

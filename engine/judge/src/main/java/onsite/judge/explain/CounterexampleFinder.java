@@ -19,7 +19,7 @@ import onsite.judge.tests.TestSuitePool;
 import onsite.judge.tests.TestSuiteProcess;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.ExceptionMessages;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.GoCrashParser;
 import onsite.workshop.run.HarnessSession;
 import onsite.workshop.run.RunLog;
@@ -36,7 +36,7 @@ public final class CounterexampleFinder {
 
     private final TestSuitePool suites;
     private final AnswerChecker checker;
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final References references;
     private final Duration budget;
     private final BooleanSupplier othersWait;
@@ -64,7 +64,7 @@ public final class CounterexampleFinder {
     public CounterexampleFinder(
             TestSuitePool suites,
             AnswerChecker checker,
-            FunctionRunner runner,
+            FunctionSubmissionRunner runner,
             References references,
             Duration budget,
             BooleanSupplier othersWait) {
@@ -87,7 +87,8 @@ public final class CounterexampleFinder {
         String followUp = failed.getFirst().followUp();
         try (var search = new Search(problem, followUp, submission, kind, late)) {
             String first = failed.getFirst().input();
-            Optional<FailureOracle.Failing> alone = search.of(List.of(first)).getFirst();
+            Optional<ShrinkCandidateRunner.Failing> alone =
+                    search.of(List.of(first)).getFirst();
             if (alone.isEmpty() && search.answered()) {
                 return new Finding(true, Optional.empty());
             }
@@ -105,7 +106,7 @@ public final class CounterexampleFinder {
                     .stream()
                     .limit(STARTS_MAX)
                     .toList();
-            List<Optional<FailureOracle.Failing>> outcomes = search.of(starts);
+            List<Optional<ShrinkCandidateRunner.Failing>> outcomes = search.of(starts);
             int start = 0;
             while (start < outcomes.size() && outcomes.get(start).isEmpty()) {
                 start++;
@@ -133,7 +134,7 @@ public final class CounterexampleFinder {
         Collections.reverse(simplestFirst);
         for (InputShrinker.Found each : simplestFirst.subList(0, Math.min(CONFIRMATIONS_MAX, simplestFirst.size()))) {
             try (var alone = new Search(problem, followUp, submission, kind, () -> false)) {
-                Optional<FailureOracle.Failing> failing =
+                Optional<ShrinkCandidateRunner.Failing> failing =
                         alone.of(List.of(each.input())).getFirst();
                 if (failing.isPresent()) {
                     return Optional.of(counterexample(problem, each.input(), failing.get(), each.size()));
@@ -144,7 +145,8 @@ public final class CounterexampleFinder {
     }
 
     /// Builds a counterexample whose message describes this input, not the test that failed first.
-    private Counterexample counterexample(Problem problem, String input, FailureOracle.Failing failing, int size)
+    private Counterexample counterexample(
+            Problem problem, String input, ShrinkCandidateRunner.Failing failing, int size)
             throws IOException, InterruptedException, BrokenPackageException {
         String message = failing.message().isEmpty()
                 ? checker.mismatch(problem, input, failing.expected(), failing.actual())
@@ -160,7 +162,7 @@ public final class CounterexampleFinder {
     }
 
     /// Tries inputs by running the reference solution and the submission.
-    private final class Search implements FailureOracle, AutoCloseable {
+    private final class Search implements ShrinkCandidateRunner, AutoCloseable {
         private static final int PROCESSES_MAX = 8;
         private static final int AT_ONCE_MIN = 4;
         private static final int AT_ONCE_MAX = 512;

@@ -10,7 +10,7 @@ import onsite.exercise.Problem;
 import onsite.judge.explain.HeapMeasurementSession.HeapUsage;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 
 /// Measures the bytes that a submission allocates beyond an in-place reference solution. Both counts include the input,
 /// so the difference is the submission's own. Thread-safe.
@@ -23,9 +23,9 @@ public final class ExtraMemoryMeter {
     /// Above the runtime's own occasional allocations.
     private static final int BYTES_MIN = 8 << 10;
 
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
 
-    public ExtraMemoryMeter(FunctionRunner runner) {
+    public ExtraMemoryMeter(FunctionSubmissionRunner runner) {
         this.runner = runner;
     }
 

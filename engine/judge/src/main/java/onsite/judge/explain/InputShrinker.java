@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import onsite.catalog.TypedValues;
+import onsite.catalog.JsonSignatureValidator;
 import onsite.exercise.Signature;
 import onsite.judge.tests.BrokenPackageException;
 
@@ -38,7 +38,7 @@ final class InputShrinker {
 
     private final Signature signature;
     private final ShrinkCandidates reductions;
-    private final FailureOracle oracle;
+    private final ShrinkCandidateRunner oracle;
     private final BooleanSupplier outOfTime;
     private final Set<Long> tried = new HashSet<>();
 
@@ -46,7 +46,7 @@ final class InputShrinker {
     record Found(String input, int size) {}
 
     /// @param outOfTime checked before each batch
-    InputShrinker(Signature signature, FailureOracle oracle, BooleanSupplier outOfTime) {
+    InputShrinker(Signature signature, ShrinkCandidateRunner oracle, BooleanSupplier outOfTime) {
         this.signature = signature;
         this.reductions = new ShrinkCandidates(signature);
         this.oracle = oracle;
@@ -55,19 +55,21 @@ final class InputShrinker {
 
     /// The number of elements in an input.
     static int size(Signature signature, String input) {
-        return ShrinkOrder.of(signature, parsed(input)).size();
+        return InputSimplicityOrder.of(signature, parsed(input)).size();
     }
 
     static boolean isSimpler(Signature signature, String input, String other) {
-        return ShrinkOrder.of(signature, parsed(input)).compareTo(ShrinkOrder.of(signature, parsed(other))) < 0;
+        return InputSimplicityOrder.of(signature, parsed(input))
+                        .compareTo(InputSimplicityOrder.of(signature, parsed(other)))
+                < 0;
     }
 
     /// Sorts inputs, the simplest first.
     static List<String> simplestFirst(Signature signature, List<String> inputs) {
         return inputs.stream()
-                .map(input -> ShrinkOrder.of(signature, parsed(input)))
+                .map(input -> InputSimplicityOrder.of(signature, parsed(input)))
                 .sorted()
-                .map(ShrinkOrder::text)
+                .map(InputSimplicityOrder::text)
                 .toList();
     }
 
@@ -100,7 +102,7 @@ final class InputShrinker {
             if (outOfTime.getAsBoolean()) {
                 break;
             }
-            List<ShrinkOrder> guesses = guesses(best, stages[stage]);
+            List<InputSimplicityOrder> guesses = guesses(best, stages[stage]);
             Optional<Found> simpler = simplest(guesses);
             if (simpler.isPresent()) {
                 found.add(simpler.get());
@@ -117,13 +119,13 @@ final class InputShrinker {
 
     /// Finds a piece of a long input that still fails: the smallest one among those tried.
     private Optional<Found> piece(JsonNode input) throws IOException, InterruptedException, BrokenPackageException {
-        ShrinkOrder bound = ShrinkOrder.of(signature, input);
-        var batch = new TreeSet<ShrinkOrder>();
+        InputSimplicityOrder bound = InputSimplicityOrder.of(signature, input);
+        var batch = new TreeSet<InputSimplicityOrder>();
         long characters = 0;
-        for (int cut = 0; cut < IndexSubsets.CUTS && !outOfTime.getAsBoolean(); cut++) {
+        for (int cut = 0; cut < ShrinkIndexSubsets.CUTS && !outOfTime.getAsBoolean(); cut++) {
             for (JsonNode guess : reductions.cut(input, cut)) {
-                if (TypedValues.inputMismatch(signature, guess).isEmpty()) {
-                    ShrinkOrder simplicity = ShrinkOrder.of(signature, guess);
+                if (JsonSignatureValidator.inputMismatch(signature, guess).isEmpty()) {
+                    InputSimplicityOrder simplicity = InputSimplicityOrder.of(signature, guess);
                     if (simplicity.compareTo(bound) < 0 && batch.add(simplicity)) {
                         characters += simplicity.text().length();
                     }
@@ -141,13 +143,13 @@ final class InputShrinker {
         return simplest(List.copyOf(batch));
     }
 
-    private Optional<Found> simplest(List<ShrinkOrder> guesses)
+    private Optional<Found> simplest(List<InputSimplicityOrder> guesses)
             throws IOException, InterruptedException, BrokenPackageException {
-        List<Optional<FailureOracle.Failing>> outcomes =
-                oracle.of(guesses.stream().map(ShrinkOrder::text).toList());
+        List<Optional<ShrinkCandidateRunner.Failing>> outcomes =
+                oracle.of(guesses.stream().map(InputSimplicityOrder::text).toList());
         for (int i = 0; i < outcomes.size(); i++) {
             if (outcomes.get(i).isPresent()) {
-                ShrinkOrder guess = guesses.get(i);
+                InputSimplicityOrder guess = guesses.get(i);
                 return Optional.of(new Found(guess.text(), guess.size()));
             }
         }
@@ -155,18 +157,18 @@ final class InputShrinker {
     }
 
     /// The untried candidates, simplest first. If there are too many, takes an even sample.
-    private List<ShrinkOrder> guesses(JsonNode input, ShrinkCandidates.Stage stage) {
-        ShrinkOrder bound = ShrinkOrder.of(signature, input);
-        var ordered = new TreeSet<ShrinkOrder>();
+    private List<InputSimplicityOrder> guesses(JsonNode input, ShrinkCandidates.Stage stage) {
+        InputSimplicityOrder bound = InputSimplicityOrder.of(signature, input);
+        var ordered = new TreeSet<InputSimplicityOrder>();
         for (JsonNode guess : reductions.of(input, stage)) {
-            if (TypedValues.inputMismatch(signature, guess).isEmpty()) {
-                ShrinkOrder simplicity = ShrinkOrder.of(signature, guess);
+            if (JsonSignatureValidator.inputMismatch(signature, guess).isEmpty()) {
+                InputSimplicityOrder simplicity = InputSimplicityOrder.of(signature, guess);
                 if (simplicity.compareTo(bound) < 0 && !tried.contains(fingerprint(simplicity.text()))) {
                     ordered.add(simplicity);
                 }
             }
         }
-        List<ShrinkOrder> chosen = thinned(List.copyOf(ordered));
+        List<InputSimplicityOrder> chosen = thinned(List.copyOf(ordered));
         chosen.forEach(guess -> tried.add(fingerprint(guess.text())));
         return chosen;
     }
@@ -180,14 +182,14 @@ final class InputShrinker {
         return print;
     }
 
-    private static List<ShrinkOrder> thinned(List<ShrinkOrder> guesses) {
+    private static List<InputSimplicityOrder> thinned(List<InputSimplicityOrder> guesses) {
         long characters =
                 guesses.stream().mapToLong(guess -> guess.text().length()).sum();
         double tooMany = Math.max((double) guesses.size() / GUESSES_MAX, (double) characters / CHARACTERS_MAX);
         if (tooMany <= 1) {
             return guesses;
         }
-        var chosen = new ArrayList<ShrinkOrder>();
+        var chosen = new ArrayList<InputSimplicityOrder>();
         for (double place = 0; place < guesses.size() - 1; place += tooMany) {
             chosen.add(guesses.get((int) place));
         }

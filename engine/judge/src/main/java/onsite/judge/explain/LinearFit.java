@@ -17,16 +17,16 @@ record LinearFit(double slope, double deviation, double scatter) {
 
     /// Fits the logarithms of the amounts, minus `takenAway`.
     static LinearFit through(
-            List<GrowthSample> samples,
-            ToDoubleFunction<GrowthSample> doubt,
-            ToDoubleFunction<GrowthSample> takenAway,
+            List<ComplexitySample> samples,
+            ToDoubleFunction<ComplexitySample> doubt,
+            ToDoubleFunction<ComplexitySample> takenAway,
             Axis axis) {
         int n = samples.size();
         double[] x = new double[n];
         double[] y = new double[n];
         double[] weight = new double[n];
         for (int i = 0; i < n; i++) {
-            GrowthSample sample = samples.get(i);
+            ComplexitySample sample = samples.get(i);
             x[i] = axis.of((double) sample.size());
             y[i] = Math.log(Math.max(1.0, (double) sample.amount())) - takenAway.applyAsDouble(sample);
             weight[i] = Math.pow(doubt.applyAsDouble(sample), -2);

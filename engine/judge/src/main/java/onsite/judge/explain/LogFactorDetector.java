@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.ComplexityClaim.Outcome;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -20,10 +20,10 @@ import onsite.judge.source.SourceText;
 /// logarithmic time, such as sorting, halving or recursion, there is none. Otherwise a claim stays unconfirmed.
 public final class LogFactorDetector {
     /// Maps each class to the same class times log n.
-    private static final Map<Growth, Growth> WITH = Map.of(
-            Growth.CONSTANT, Growth.LOGARITHMIC,
-            Growth.LINEAR, Growth.LINEARITHMIC,
-            Growth.QUADRATIC, Growth.QUADRATIC_LOG);
+    private static final Map<ComplexityClass, ComplexityClass> WITH = Map.of(
+            ComplexityClass.CONSTANT, ComplexityClass.LOGARITHMIC,
+            ComplexityClass.LINEAR, ComplexityClass.LINEARITHMIC,
+            ComplexityClass.QUADRATIC, ComplexityClass.QUADRATIC_LOG);
 
     /// Sorting, and structures that keep their elements in order.
     private static final Pattern ORDER =
@@ -72,7 +72,7 @@ public final class LogFactorDetector {
         var code = new LogFactorDetector(submission);
         boolean sorts = code.sortsAParameter(parameters);
         boolean could = sorts || code.couldTakeLogarithmicTime();
-        Optional<Growth> measured = found.measured().map(each -> named(each, sorts, could));
+        Optional<ComplexityClass> measured = found.measured().map(each -> named(each, sorts, could));
         return new MeasuredComplexity(
                 found.expected(),
                 measured,
@@ -83,18 +83,18 @@ public final class LogFactorDetector {
                 found.timesReference());
     }
 
-    private static boolean hasTwin(Growth growth) {
+    private static boolean hasTwin(ComplexityClass growth) {
         return WITH.containsKey(growth) || WITH.containsValue(growth);
     }
 
-    private static Growth named(Growth measured, boolean sorts, boolean could) {
-        if (measured == Growth.LINEAR && sorts) {
-            return Growth.LINEARITHMIC;
+    private static ComplexityClass named(ComplexityClass measured, boolean sorts, boolean could) {
+        if (measured == ComplexityClass.LINEAR && sorts) {
+            return ComplexityClass.LINEARITHMIC;
         }
-        return could || measured == Growth.LOGARITHMIC ? measured : without(measured);
+        return could || measured == ComplexityClass.LOGARITHMIC ? measured : without(measured);
     }
 
-    private static Growth without(Growth growth) {
+    private static ComplexityClass without(ComplexityClass growth) {
         return WITH.entrySet().stream()
                 .filter(each -> each.getValue() == growth)
                 .map(Map.Entry::getKey)
@@ -102,19 +102,20 @@ public final class LogFactorDetector {
                 .orElse(growth);
     }
 
-    private static ComplexityClaim settled(ComplexityClaim statement, Growth expected, boolean sorts, boolean could) {
-        Growth stated = statement.stated();
+    private static ComplexityClaim settled(
+            ComplexityClaim statement, ComplexityClass expected, boolean sorts, boolean could) {
+        ComplexityClass stated = statement.stated();
         if (statement.outcome() != Outcome.CONFIRMED || statement.others().isEmpty()) {
             return statement;
         }
-        Growth least = without(stated);
-        Growth twin = least == stated ? WITH.getOrDefault(stated, stated) : least;
+        ComplexityClass least = without(stated);
+        ComplexityClass twin = least == stated ? WITH.getOrDefault(stated, stated) : least;
         if (!statement.others().equals(List.of(twin))) {
             return new ComplexityClaim(stated, Outcome.NOT_CLEAR, statement.others());
         }
-        Optional<Growth> truth = Optional.empty();
-        if (sorts && least == Growth.LINEAR) {
-            truth = Optional.of(Growth.LINEARITHMIC);
+        Optional<ComplexityClass> truth = Optional.empty();
+        if (sorts && least == ComplexityClass.LINEAR) {
+            truth = Optional.of(ComplexityClass.LINEARITHMIC);
         } else if (!could) {
             truth = Optional.of(least);
         } else if (stated == expected && stated != least) {

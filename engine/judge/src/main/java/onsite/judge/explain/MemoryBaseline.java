@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Signature;
 import onsite.exercise.Type;
 import onsite.judge.tests.TestCase;
@@ -23,20 +23,20 @@ final class MemoryBaseline {
     private MemoryBaseline() {}
 
     /// @param families in ascending order of size
-    static Growth growth(Collection<List<TestCase>> families) {
+    static ComplexityClass growth(Collection<List<TestCase>> families) {
         return growth(families, test -> test.input().length() + test.expected().length());
     }
 
     /// The growth of the answer alone. An answer that reuses the input takes no memory: a modified argument, or the
     /// nodes of the only list or tree passed in.
-    static Growth answer(Signature signature, Collection<List<TestCase>> families) {
+    static ComplexityClass answer(Signature signature, Collection<List<TestCase>> families) {
         return signature instanceof Signature.Function function && reusesInput(function)
-                ? Growth.CONSTANT
+                ? ComplexityClass.CONSTANT
                 : answer(families);
     }
 
     /// A short answer varies a lot by chance, but it can't outgrow the whole test.
-    static Growth answer(Collection<List<TestCase>> families) {
+    static ComplexityClass answer(Collection<List<TestCase>> families) {
         return Collections.min(List.of(growth(families, test -> test.expected().length()), growth(families)));
     }
 
@@ -54,30 +54,30 @@ final class MemoryBaseline {
         };
     }
 
-    private static Growth growth(Collection<List<TestCase>> families, ToIntFunction<TestCase> characters) {
+    private static ComplexityClass growth(Collection<List<TestCase>> families, ToIntFunction<TestCase> characters) {
         return families.stream()
                 .map(family -> growthOfOne(family, characters))
-                .max(Growth::compareTo)
-                .orElse(Growth.CONSTANT);
+                .max(ComplexityClass::compareTo)
+                .orElse(ComplexityClass.CONSTANT);
     }
 
-    private static Growth growthOfOne(List<TestCase> family, ToIntFunction<TestCase> characters) {
+    private static ComplexityClass growthOfOne(List<TestCase> family, ToIntFunction<TestCase> characters) {
         TestCase first = family.getFirst();
         TestCase last = family.getLast();
         if (characters.applyAsInt(last) <= NUMBER_CHARACTERS_MAX) {
-            return Growth.CONSTANT;
+            return ComplexityClass.CONSTANT;
         }
         double factor = (double) characters.applyAsInt(last) / Math.max(1, characters.applyAsInt(first));
         double power = Math.log(factor) / Math.log((double) last.size() / first.size());
         if (last.size() <= EXPONENTIAL_SIZE_MAX && power >= EXPONENTIAL_POWER_MIN) {
-            return Growth.EXPONENTIAL;
+            return ComplexityClass.EXPONENTIAL;
         }
         if (power <= MORE_DIGITS) {
-            return Growth.CONSTANT;
+            return ComplexityClass.CONSTANT;
         }
         if (power <= 1 + MORE_DIGITS) {
-            return Growth.LINEAR;
+            return ComplexityClass.LINEAR;
         }
-        return power <= 2 + MORE_DIGITS ? Growth.QUADRATIC : Growth.CUBIC;
+        return power <= 2 + MORE_DIGITS ? ComplexityClass.QUADRATIC : ComplexityClass.CUBIC;
     }
 }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Judgement.MeasuredMemory.Kind;
 import onsite.exercise.Problem;
@@ -17,7 +17,7 @@ import onsite.judge.explain.HeapMeasurementSession.HeapUsage;
 import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 
 /// Measures how a submission's heap usage grows over the scale families: in total, and without the input, which is the
 /// extra space that interviewers ask about. Thread-safe.
@@ -38,12 +38,12 @@ public final class MemoryMeter {
     private static final int SIZES_LOOKED_AT = 5;
     private static final long BYTES_TO_LOOK_AT = 64 << 10;
 
-    private final FunctionRunner runner;
-    private final SmallScaleInputs smaller;
+    private final FunctionSubmissionRunner runner;
+    private final ReducedSizeInputs smaller;
     private final Duration budget;
 
     /// @param budget CPU time
-    public MemoryMeter(SmallScaleInputs smaller, FunctionRunner runner, Duration budget) {
+    public MemoryMeter(ReducedSizeInputs smaller, FunctionSubmissionRunner runner, Duration budget) {
         this.runner = runner;
         this.smaller = smaller;
         this.budget = budget;
@@ -70,13 +70,17 @@ public final class MemoryMeter {
             more.addAll(family);
             sizes.add(more);
         }
-        Growth least = MemoryBaseline.growth(families);
-        Growth space = problem.complexity().space();
+        ComplexityClass least = MemoryBaseline.growth(families);
+        ComplexityClass space = problem.complexity().space();
         return conclude(subject, sizes, least, space.compareTo(least) > 0 ? space : least, budget);
     }
 
     private Optional<MeasuredMemory> conclude(
-            Subject subject, List<List<TestCase>> sizes, Growth least, Growth expected, Duration budget)
+            Subject subject,
+            List<List<TestCase>> sizes,
+            ComplexityClass least,
+            ComplexityClass expected,
+            Duration budget)
             throws IOException, InterruptedException {
         List<List<HeapUsage>> weighed = new ArrayList<>();
         Duration left;
@@ -91,7 +95,7 @@ public final class MemoryMeter {
         if (weighed.stream().allMatch(family -> family.size() < SIZES_MIN)) {
             return Optional.empty();
         }
-        GrowthFit most = HeapFit.of(expected, weighed, HeapUsage::allocated);
+        ComplexityCurveFit most = MemoryComplexityFit.of(expected, weighed, HeapUsage::allocated);
         boolean isExact = weighed.stream().flatMap(List::stream).allMatch(HeapUsage::isExact);
         if (isExact && most.isDoubtful() && budget.equals(this.budget)) {
             // On a slow machine, the sizes within the budget can be too small to be sure.
@@ -112,10 +116,10 @@ public final class MemoryMeter {
             List<List<HeapUsage>> weighed,
             Kind kind,
             MeasuredMemory total) {
-        Growth space = problem.complexity().space();
-        Growth answer = MemoryBaseline.answer(problem.signature(), sizes);
-        Growth expected = space.compareTo(answer) > 0 ? space : answer;
-        GrowthFit fit = HeapFit.ofExtra(expected, weighed);
+        ComplexityClass space = problem.complexity().space();
+        ComplexityClass answer = MemoryBaseline.answer(problem.signature(), sizes);
+        ComplexityClass expected = space.compareTo(answer) > 0 ? space : answer;
+        ComplexityCurveFit fit = MemoryComplexityFit.ofExtra(expected, weighed);
         boolean mayBeGarbage = kind == Kind.ALLOCATED
                 && fit.isSlowerThan(expected)
                 && !fit.measured().equals(total.measured());
@@ -127,10 +131,14 @@ public final class MemoryMeter {
     ///
     /// @param left the remaining budget
     private MeasuredMemory lookedAt(
-            Subject subject, List<List<HeapUsage>> weighed, Growth expected, GrowthFit most, Duration left)
+            Subject subject,
+            List<List<HeapUsage>> weighed,
+            ComplexityClass expected,
+            ComplexityCurveFit most,
+            Duration left)
             throws IOException, InterruptedException {
         List<TestCase> large = largest(weighed);
-        GrowthFit live = live(subject, large, expected, left);
+        ComplexityCurveFit live = live(subject, large, expected, left);
         boolean certain = live.isSlowerThan(expected)
                 ? live(subject, large, expected, budget).measured().equals(live.measured())
                 : live.measured().isPresent() && live.measured().equals(most.measured());
@@ -144,11 +152,11 @@ public final class MemoryMeter {
         return weighing;
     }
 
-    private GrowthFit live(Subject subject, List<TestCase> tests, Growth expected, Duration most)
+    private ComplexityCurveFit live(Subject subject, List<TestCase> tests, ComplexityClass expected, Duration most)
             throws IOException, InterruptedException {
         try (HeapMeasurementSession weighing = weighing(subject, most)) {
             List<HeapUsage> looked = weighing.measure(tests, LOOKS, 1);
-            return HeapFit.of(expected, List.of(looked), HeapUsage::live);
+            return MemoryComplexityFit.of(expected, List.of(looked), HeapUsage::live);
         }
     }
 
@@ -178,7 +186,7 @@ public final class MemoryMeter {
         return families.values();
     }
 
-    private static MeasuredMemory memory(Growth expected, GrowthFit fit, Kind kind) {
+    private static MeasuredMemory memory(ComplexityClass expected, ComplexityCurveFit fit, Kind kind) {
         return new MeasuredMemory(
                 expected,
                 fit.measured(),

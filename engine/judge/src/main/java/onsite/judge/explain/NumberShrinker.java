@@ -149,10 +149,10 @@ final class NumberShrinker {
         lower.add((double) (long) value);
         lower.add(-value);
         lower.add(value - sign);
-        double weight = ShrinkOrder.weight(value);
+        double weight = InputSimplicityOrder.weight(value);
         return lower.stream()
                 .map(each -> each + 0.0) // no negative zero
-                .filter(each -> each != value && ShrinkOrder.weight(each) <= weight)
+                .filter(each -> each != value && InputSimplicityOrder.weight(each) <= weight)
                 .distinct()
                 .toList();
     }

@@ -38,13 +38,13 @@ final class ShrinkCandidates {
     List<JsonNode> of(JsonNode input, Stage stage) {
         return switch (stage) {
             case RUNS -> {
-                var smaller = new ArrayList<>(structural(input, IndexSubsets::runs));
-                smaller.addAll(together(input, IndexSubsets::runs));
+                var smaller = new ArrayList<>(structural(input, ShrinkIndexSubsets::runs));
+                smaller.addAll(together(input, ShrinkIndexSubsets::runs));
                 yield smaller;
             }
             case FEW -> {
-                var smaller = new ArrayList<>(structural(input, IndexSubsets::few));
-                smaller.addAll(together(input, IndexSubsets::few));
+                var smaller = new ArrayList<>(structural(input, ShrinkIndexSubsets::few));
+                smaller.addAll(together(input, ShrinkIndexSubsets::few));
                 smaller.addAll(counted(input));
                 smaller.addAll(EdgeListShrinker.smaller(signature, input));
                 yield smaller;
@@ -60,9 +60,9 @@ final class ShrinkCandidates {
 
     /// A few much smaller candidates for a long input.
     ///
-    /// @param way as for [IndexSubsets#cut]
+    /// @param way as for [ShrinkIndexSubsets#cut]
     List<JsonNode> cut(JsonNode input, int way) {
-        IntFunction<List<BitSet>> subsets = length -> IndexSubsets.cut(length, way);
+        IntFunction<List<BitSet>> subsets = length -> ShrinkIndexSubsets.cut(length, way);
         var smaller = new ArrayList<>(structural(input, subsets));
         smaller.addAll(together(input, subsets));
         return smaller;
@@ -153,10 +153,10 @@ final class ShrinkCandidates {
         if (Math.max(longest, calls ? input.size() : 0) > COMBINED_OF_MAX) {
             return smaller;
         }
-        List<JsonNode> shorter = new ArrayList<>(structural(input, IndexSubsets::single));
-        shorter.addAll(together(input, IndexSubsets::single));
+        List<JsonNode> shorter = new ArrayList<>(structural(input, ShrinkIndexSubsets::single));
+        shorter.addAll(together(input, ShrinkIndexSubsets::single));
         if (calls) {
-            shorter.addAll(structural(input, IndexSubsets::few));
+            shorter.addAll(structural(input, ShrinkIndexSubsets::few));
         }
         for (JsonNode each : shorter) {
             JsonNode scalars = calls ? each.get(0) : each;

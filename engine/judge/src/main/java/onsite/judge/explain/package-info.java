@@ -2,8 +2,8 @@
 /// expected and what the candidate stated.
 ///
 /// [CounterexampleFinder] runs the processes for the search for the smallest failing input, and [InputShrinker] is the
-/// algorithm. [GrowthMeter], [SlowGrowthMeter] and [MemoryMeter] measure complexity; [GrowthFit] fits a complexity
-/// class to the measurements.
+/// algorithm. [TimeComplexityMeter], [TimedOutComplexityMeter] and [MemoryMeter] measure complexity;
+/// [ComplexityCurveFit] fits a complexity class to the measurements.
 @NullMarked
 package onsite.judge.explain;
 

@@ -3,13 +3,13 @@ package onsite.judge.source;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import onsite.exercise.Ban;
+import onsite.exercise.BannedTechnique;
 import onsite.exercise.Language;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 
-/// Finds where code uses what a [Ban] forbids. When in doubt, it reports nothing: rejecting honest
-/// code is worse than missing a workaround.
+/// Finds where code uses what a [BannedTechnique] forbids. When in doubt, it reports nothing: rejecting honest code is
+/// worse than missing a workaround.
 public final class BannedCodeScanner {
     /// A call of the submission's own method isn't a call of the library.
     private static final String FOREIGN_DOT = "(?<!self|this)\\.";
@@ -71,13 +71,14 @@ public final class BannedCodeScanner {
         this.source = SourceText.of(submission);
     }
 
-    /// Finds the first violation. For [Ban#EXTRA_MEMORY], that's only the first allocation of something growable.
-    public Optional<Use> find(Ban ban) {
-        boolean bansCalls = ban != Ban.EXTRA_MEMORY && ban != Ban.CHANGING_INPUT;
+    /// Finds the first violation. For [BannedTechnique#EXTRA_MEMORY], that's only the first allocation of something
+    /// growable.
+    public Optional<Use> find(BannedTechnique ban) {
+        boolean bansCalls = ban != BannedTechnique.EXTRA_MEMORY && ban != BannedTechnique.CHANGING_INPUT;
         return named(ban).or(() -> bansCalls ? first(CALLS_BY_NAME) : Optional.empty());
     }
 
-    private Optional<Use> named(Ban ban) {
+    private Optional<Use> named(BannedTechnique ban) {
         return switch (ban) {
             case ADDITION ->
                 first(

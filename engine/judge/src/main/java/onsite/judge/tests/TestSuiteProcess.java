@@ -20,7 +20,7 @@ import onsite.exercise.Problem;
 import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.JavaToolchain;
-import onsite.workshop.language.SignatureLines;
+import onsite.workshop.language.SignatureWireFormat;
 import onsite.workshop.sandbox.ProcessDeadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,7 @@ public final class TestSuiteProcess implements AutoCloseable {
         };
         var suite = new TestSuiteProcess(jdk.startAuthorWorker());
         try {
-            suite.requests.append(SignatureLines.of(problem.signature()));
+            suite.requests.append(SignatureWireFormat.of(problem.signature()));
             suite.requests.append(JavaProgram.lines(classes));
             suite.expectOk(suite.converse(""));
             return suite;

@@ -103,7 +103,7 @@ final class InputEnumerator {
         return parameters.allMatch(parameter -> TinyValues.supports(parameter.type()));
     }
 
-    JsonNode input(int size, SequenceStyle style, ChoiceSource choices) {
+    JsonNode input(int size, EnumerableSequenceKind style, GeneratorChoiceSource choices) {
         return switch (signature) {
             case Signature.Function function -> {
                 List<Parameter> parameters = function.method().parameters();
@@ -117,15 +117,21 @@ final class InputEnumerator {
     }
 
     /// The bound on scalar arguments: enough for a count or an index, and in some styles for a sum.
-    private static int amountMax(int size, SequenceStyle style) {
-        return style == SequenceStyle.WIDE || style == SequenceStyle.GAPS || style == SequenceStyle.POSITIVE
+    private static int amountMax(int size, EnumerableSequenceKind style) {
+        return style == EnumerableSequenceKind.WIDE
+                        || style == EnumerableSequenceKind.GAPS
+                        || style == EnumerableSequenceKind.POSITIVE
                 ? 3 * size + 2
                 : size;
     }
 
     /// The first list or string has the given size, and the others are at most as large.
     private ArrayNode arguments(
-            List<Parameter> parameters, int size, int amountMax, SequenceStyle style, ChoiceSource choices) {
+            List<Parameter> parameters,
+            int size,
+            int amountMax,
+            EnumerableSequenceKind style,
+            GeneratorChoiceSource choices) {
         boolean isGraph = parameters.stream().anyMatch(Variants::isEdgeList);
         int nodes = isGraph ? choices.between(1 + size / 3, Math.min(size + 2, NODES_MAX)) : 0;
         ArrayNode arguments = NODES.arrayNode();
@@ -156,7 +162,8 @@ final class InputEnumerator {
     }
 
     /// Generates a call sequence that ends with a query, because the effect of later calls couldn't be observed.
-    private JsonNode calls(Signature.ClassOf type, int size, SequenceStyle style, ChoiceSource choices) {
+    private JsonNode calls(
+            Signature.ClassOf type, int size, EnumerableSequenceKind style, GeneratorChoiceSource choices) {
         ArrayNode input = NODES.arrayNode();
         int small = 1 + size / 3;
         input.add(arguments(type.constructor(), small, small, style, choices));
@@ -173,7 +180,7 @@ final class InputEnumerator {
                 ParameterDomain domain = domain(place);
                 var values = new TinyValues(domain, all, style, choices);
                 if (!falling.contains(place) && TinyValues.isNumber(parameter.type())) {
-                    clock += choices.between(style == SequenceStyle.TWO ? 0 : 1, 2);
+                    clock += choices.between(style == EnumerableSequenceKind.TWO ? 0 : 1, 2);
                     call.add(TinyValues.number(clock));
                 } else if (hasLength(parameter)) {
                     int longest = Math.min(domain.longest(0), Math.min(small, WORD_LENGTH_MAX));

@@ -16,7 +16,7 @@ final class InputMutator {
     private InputMutator() {}
 
     /// Deletes, duplicates, swaps or replaces one element or character, or changes a number by 1.
-    static JsonNode of(JsonNode input, Signature signature, ChoiceSource choices) {
+    static JsonNode of(JsonNode input, Signature signature, GeneratorChoiceSource choices) {
         if (!(signature instanceof Signature.Function function)) {
             List<JsonNode> calls = elements(input);
             rearrange(calls.subList(1, calls.size()), choices);
@@ -30,7 +30,7 @@ final class InputMutator {
         return with(input, i, argument -> edited(argument, type, choices));
     }
 
-    private static JsonNode edited(JsonNode value, Type type, ChoiceSource choices) {
+    private static JsonNode edited(JsonNode value, Type type, GeneratorChoiceSource choices) {
         return switch (type) {
             case Type.ArrayOf(Type element) -> editedList(value, element, choices);
             case Type.ListOf(Type element) -> editedList(value, element, choices);
@@ -51,13 +51,13 @@ final class InputMutator {
     }
 
     /// Adds or subtracts 1, unless the value isn't an int or could overflow.
-    private static JsonNode nudged(JsonNode value, ChoiceSource choices) {
+    private static JsonNode nudged(JsonNode value, GeneratorChoiceSource choices) {
         return value.isInt() && Math.abs(value.longValue()) < Integer.MAX_VALUE
                 ? TinyValues.number(value.longValue() + 2L * choices.below(2) - 1)
                 : value;
     }
 
-    private static JsonNode editedList(JsonNode list, Type element, ChoiceSource choices) {
+    private static JsonNode editedList(JsonNode list, Type element, GeneratorChoiceSource choices) {
         if (!list.isArray() || list.isEmpty()) {
             return list;
         }
@@ -69,7 +69,7 @@ final class InputMutator {
         return NODES.arrayNode().addAll(elements);
     }
 
-    private static <T> void rearrange(List<T> list, ChoiceSource choices) {
+    private static <T> void rearrange(List<T> list, GeneratorChoiceSource choices) {
         if (list.isEmpty()) {
             return;
         }

@@ -21,7 +21,7 @@ final class ParameterDomain {
 
     private static final int DEPTHS = 4;
 
-    private record Alphabet(SequenceStyle style, int count) {}
+    private record Alphabet(EnumerableSequenceKind style, int count) {}
 
     private final Map<Alphabet, long[]> alphabets = new HashMap<>();
     private final TreeSet<Long> numbers = new TreeSet<>();
@@ -111,7 +111,7 @@ final class ParameterDomain {
     }
 
     /// A small amount, count or index: up to `most`, and negative only if some are.
-    long amount(int most, ChoiceSource choices) {
+    long amount(int most, GeneratorChoiceSource choices) {
         long low = numbers.isEmpty() ? 0 : Math.max(numbers.first(), -1 - most / 2);
         long high = Math.min(Math.max(most, low + 1), randomNumberMax);
         return high <= low ? low : low + choices.below((int) (high - low + 1));
@@ -123,7 +123,7 @@ final class ParameterDomain {
     }
 
     /// Up to `count` values for the elements of a sequence, in ascending order.
-    long[] numbers(SequenceStyle style, int count) {
+    long[] numbers(EnumerableSequenceKind style, int count) {
         if (numbers.isEmpty()) {
             return new long[] {0};
         }
@@ -132,10 +132,11 @@ final class ParameterDomain {
         }
         long low = numbers.first();
         long high = numbers.last();
-        if (style == SequenceStyle.EXTREMES) {
+        if (style == EnumerableSequenceKind.EXTREMES) {
             return new long[] {low, low < 0 && high > 1 ? 0 : low + 1, high - 1, high};
         }
-        long wanted = style == SequenceStyle.TWO ? 0 : style == SequenceStyle.POSITIVE ? 1 : -count / 2;
+        long wanted =
+                style == EnumerableSequenceKind.TWO ? 0 : style == EnumerableSequenceKind.POSITIVE ? 1 : -count / 2;
         long first = Math.clamp(wanted, low, high);
         return LongStream.range(0, count)
                 .map(i -> first + i)
@@ -146,11 +147,11 @@ final class ParameterDomain {
     /// The alphabet for a string, once all tests are seen. Callers must not modify it.
     ///
     /// @param all the domain of all parameters together, so that two strings share their characters
-    long[] letters(SequenceStyle style, int count, ParameterDomain all) {
+    long[] letters(EnumerableSequenceKind style, int count, ParameterDomain all) {
         return alphabets.computeIfAbsent(new Alphabet(style, count), _ -> chooseLetters(style, count, all));
     }
 
-    private long[] chooseLetters(SequenceStyle style, int count, ParameterDomain all) {
+    private long[] chooseLetters(EnumerableSequenceKind style, int count, ParameterDomain all) {
         var letters = new ArrayList<>(letterCounts.keySet());
         if (letters.isEmpty()) {
             return new long[] {'a'};

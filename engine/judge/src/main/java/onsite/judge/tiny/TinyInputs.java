@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.Set;
 import onsite.exercise.Signature;
 
-/// Generates the tiny inputs of a problem: all of them for each size and [SequenceStyle], or a sample if there are too
-/// many, plus mutations of the package's own tests. Many are invalid.
+/// Generates the tiny inputs of a problem: all of them for each size and [EnumerableSequenceKind], or a sample if there
+/// are too many, plus mutations of the package's own tests. Many are invalid.
 public final class TinyInputs {
     static final ObjectMapper JSON = new ObjectMapper();
 
@@ -67,8 +67,8 @@ public final class TinyInputs {
         var random = new Random(effort);
         for (int i = 0; i <= SIZE_MAX; i++) {
             int size = i;
-            for (SequenceStyle style : SequenceStyle.values()) {
-                List<JsonNode> values = ChoiceSource.explore(
+            for (EnumerableSequenceKind style : EnumerableSequenceKind.values()) {
+                List<JsonNode> values = GeneratorChoiceSource.explore(
                         choices -> enumerator.input(size, style, choices),
                         effort * ALL_MAX,
                         effort * SAMPLES,

@@ -14,7 +14,8 @@ import onsite.exercise.Type;
 /// Builds the values of one parameter as JSON, by type.
 ///
 /// @param all the domain of all parameters together
-record TinyValues(ParameterDomain domain, ParameterDomain all, SequenceStyle style, ChoiceSource choices) {
+record TinyValues(
+        ParameterDomain domain, ParameterDomain all, EnumerableSequenceKind style, GeneratorChoiceSource choices) {
     static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /// The maximum length of a word or row in a list, unless all observed ones are longer.
@@ -108,13 +109,13 @@ record TinyValues(ParameterDomain domain, ParameterDomain all, SequenceStyle sty
         return table;
     }
 
-    /// Edges as rows of two nodes, and a weight if there usually is one. Only [SequenceStyle#TWO] has loops
+    /// Edges as rows of two nodes, and a weight if there usually is one. Only [EnumerableSequenceKind#TWO] has loops
     /// and parallel edges, which most problems exclude.
     JsonNode edges(int count, int nodes) {
         var pairs = new ArrayList<List<Integer>>();
         for (int from = 0; from < nodes; from++) {
             for (int to = 0; to < nodes; to++) {
-                if (from != to || style == SequenceStyle.TWO) {
+                if (from != to || style == EnumerableSequenceKind.TWO) {
                     pairs.add(List.of(from, to));
                 }
             }
@@ -122,10 +123,10 @@ record TinyValues(ParameterDomain domain, ParameterDomain all, SequenceStyle sty
         ArrayNode edges = NODES.arrayNode();
         while (edges.size() < count && !pairs.isEmpty()) {
             List<Integer> pair = pairs.get(choices.below(pairs.size()));
-            if (style != SequenceStyle.TWO) {
+            if (style != EnumerableSequenceKind.TWO) {
                 pairs.remove(pair);
             }
-            if (style != SequenceStyle.TWO && style != SequenceStyle.THREE) {
+            if (style != EnumerableSequenceKind.TWO && style != EnumerableSequenceKind.THREE) {
                 pairs.remove(pair.reversed());
             }
             ArrayNode edge = edges.addArray();
@@ -145,7 +146,7 @@ record TinyValues(ParameterDomain domain, ParameterDomain all, SequenceStyle sty
         return sequence(length, (each, count) -> domain.letters(each, count, all));
     }
 
-    private long[] sequence(int length, BiFunction<SequenceStyle, Integer, long[]> palette) {
+    private long[] sequence(int length, BiFunction<EnumerableSequenceKind, Integer, long[]> palette) {
         long[] values = palette.apply(style, style.values(length));
         return Arrays.stream(style.sequence(length, values.length, choices))
                 .mapToLong(i -> values[i])

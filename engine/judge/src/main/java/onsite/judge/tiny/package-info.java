@@ -4,7 +4,7 @@
 /// answered them, the few hundred that every verdict runs. Deterministic for a package. Start with [TinyInputs], then
 /// read [TinyTestSelector].
 ///
-/// [InputEnumerator] lists inputs by type, in each [SequenceStyle], from the values in a [ParameterDomain].
+/// [InputEnumerator] lists inputs by type, in each [EnumerableSequenceKind], from the values in a [ParameterDomain].
 /// [InputMutator] mutates the package's own tests, which also works if few inputs are valid. Neither knows the
 /// constraints: the package's `valid` decides.
 @NullMarked

@@ -7,39 +7,39 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import onsite.catalog.PackagedSubmission;
-import onsite.exercise.Growth;
+import onsite.catalog.ExampleSubmission;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Problem;
 import onsite.exercise.TestScope;
-import onsite.judge.AcceptedSolutions;
 import onsite.judge.Judge;
+import onsite.judge.ReferenceSolutionRunner;
 
 /// Checks the time complexity in `problem.yaml` against the accepted solutions. Their verdict runs are usually enough;
 /// a doubtful one is measured at more sizes, and reported only if it contradicts the claim twice.
 final class DeclaredComplexityCheck {
     private final Judge judge;
-    private final AcceptedSolutions solutions;
+    private final ReferenceSolutionRunner solutions;
 
-    DeclaredComplexityCheck(Judge judge, AcceptedSolutions solutions) {
+    DeclaredComplexityCheck(Judge judge, ReferenceSolutionRunner solutions) {
         this.judge = judge;
         this.solutions = solutions;
     }
 
     /// @param accepted solutions with the verdicts' own runs
     /// @return a sentence for each solution that contradicts the claim
-    List<String> contradictions(Problem problem, Map<PackagedSubmission, Judgement> accepted)
+    List<String> contradictions(Problem problem, Map<ExampleSubmission, Judgement> accepted)
             throws IOException, InterruptedException {
-        Map<PackagedSubmission, Optional<Growth>> shown = new LinkedHashMap<>();
+        Map<ExampleSubmission, Optional<ComplexityClass>> shown = new LinkedHashMap<>();
         accepted.forEach((solution, judgement) ->
                 shown.put(solution, judgement.complexity().flatMap(MeasuredComplexity::measured)));
-        Optional<PackagedSubmission> reference = accepted.keySet().stream()
+        Optional<ExampleSubmission> reference = accepted.keySet().stream()
                 .filter(each -> each.file().equals(solutions.referenceFile(problem)))
                 .findFirst();
         List<String> contradictions = new ArrayList<>();
-        for (PackagedSubmission solution : doubted(problem.complexity().time(), shown, reference)) {
+        for (ExampleSubmission solution : doubted(problem.complexity().time(), shown, reference)) {
             if (contradiction(problem, solution).isPresent()) {
                 contradiction(problem, solution).ifPresent(contradictions::add);
             }
@@ -51,7 +51,8 @@ final class DeclaredComplexityCheck {
     /// shows the claimed one.
     ///
     /// @param shown the class that each solution's verdict run shows, if any
-    static <T> List<T> doubted(Growth claimed, Map<T, Optional<Growth>> shown, Optional<T> reference) {
+    static <T> List<T> doubted(
+            ComplexityClass claimed, Map<T, Optional<ComplexityClass>> shown, Optional<T> reference) {
         List<T> doubted = new ArrayList<>();
         shown.forEach((solution, growth) -> {
             if (growth.filter(other -> other != claimed).isPresent()) {
@@ -66,10 +67,13 @@ final class DeclaredComplexityCheck {
 
     /// Measures an accepted solution fully, and describes how it contradicts `problem.yaml`. Empty unless the
     /// result is conclusive.
-    private Optional<String> contradiction(Problem problem, PackagedSubmission packaged)
+    private Optional<String> contradiction(Problem problem, ExampleSubmission packaged)
             throws IOException, InterruptedException {
         return judge.judge(
-                        problem, AcceptedSolutions.read(problem, packaged), new TestScope.All(), JudgingListener.NONE)
+                        problem,
+                        ReferenceSolutionRunner.read(problem, packaged),
+                        new TestScope.All(),
+                        JudgingListener.NONE)
                 .complexity()
                 .flatMap(complexity -> complexity
                         .measured()

@@ -11,7 +11,7 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.RunLog;
 
 /// Differential testing on thousands of random inputs that aren't part of any verdict. Looks for a difference between
@@ -25,10 +25,10 @@ final class DifferentialTester {
 
     private final Problem problem;
     private final List<TestCase> cases;
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final AnswerChecker checker;
 
-    DifferentialTester(Problem problem, TestCaseCache tests, FunctionRunner runner, AnswerChecker checker)
+    DifferentialTester(Problem problem, TestCaseCache tests, FunctionSubmissionRunner runner, AnswerChecker checker)
             throws IOException, InterruptedException, BrokenPackageException {
         this.problem = problem;
         this.cases = tests.spare(problem, COUNT);

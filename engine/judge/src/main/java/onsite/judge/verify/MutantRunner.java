@@ -12,7 +12,7 @@ import onsite.judge.tests.BrokenPackageException;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestSuiteProcess;
 import onsite.workshop.language.JavaProgram;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 import onsite.workshop.run.HarnessSession;
 import onsite.workshop.run.RunLog;
 
@@ -28,12 +28,12 @@ final class MutantRunner implements AutoCloseable {
 
     private final Problem problem;
     private final List<TestCase> tests;
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final AnswerChecker checker;
     private Optional<HarnessSession> running = Optional.empty();
     private Duration cpuPerTest;
 
-    MutantRunner(Problem problem, List<TestCase> tests, FunctionRunner runner, AnswerChecker checker) {
+    MutantRunner(Problem problem, List<TestCase> tests, FunctionSubmissionRunner runner, AnswerChecker checker) {
         this.problem = problem;
         this.tests = tests;
         this.runner = runner;

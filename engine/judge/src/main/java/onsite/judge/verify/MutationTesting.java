@@ -20,7 +20,7 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.JavaSupport;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 
 /// Mutation testing for a package: every mutant of the reference solution has to fail a test.
 ///
@@ -33,10 +33,10 @@ final class MutationTesting {
 
     private final Judge judge;
     private final JavaSupport java;
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final AnswerChecker checker;
 
-    MutationTesting(Judge judge, JavaSupport java, FunctionRunner runner, AnswerChecker checker) {
+    MutationTesting(Judge judge, JavaSupport java, FunctionSubmissionRunner runner, AnswerChecker checker) {
         this.judge = judge;
         this.java = java;
         this.runner = runner;
@@ -54,7 +54,7 @@ final class MutationTesting {
         JavaProgram original = compiled(problem, source)
                 .orElseThrow(() -> new BrokenPackageException("the reference does not compile"));
         List<Compiled> mutants = distinct(problem, source, original, made(source));
-        var declarations = new DeclaredEquivalents(EquivalentMutant.list(problem.directory()));
+        var declarations = new EquivalentMutantTracker(EquivalentMutant.list(problem.directory()));
         int declared = 0;
         var survivors = new ArrayList<Mutant>();
         for (Compiled each : afterSmallTests(problem, cases, original, mutants, declarations)) {
@@ -133,7 +133,7 @@ final class MutationTesting {
             List<TestCase> cases,
             JavaProgram original,
             List<Compiled> mutants,
-            DeclaredEquivalents declarations)
+            EquivalentMutantTracker declarations)
             throws IOException, InterruptedException, BrokenPackageException {
         var left = new ArrayList<Compiled>();
         List<TestCase> small = cases.stream().filter(TestCase::isSmall).toList();

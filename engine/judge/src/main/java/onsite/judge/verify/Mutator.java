@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// tests find (DeMillo, Lipton and Sayward: Hints on Test Data Selection, 1978).
 ///
 /// Finds mutation sites in the syntax tree, so that comments and strings are never mistaken for code, but edits the
-/// text, so that each mutant reads as a one-line diff. Skips what [EquivalenceRules] recognizes as equivalent, and
+/// text, so that each mutant reads as a one-line diff. Skips what [EquivalentMutantRules] recognizes as equivalent, and
 /// redundant mutants: negating a condition that is also set to `true` and `false`, removing the only statement of an
 /// `if`, and changing a `for` loop's update.
 final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
@@ -147,17 +147,17 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitMethod(MethodTree tree, @Nullable Void nothing) {
-        return EquivalenceRules.isForHashOrText(tree) ? null : super.visitMethod(tree, null);
+        return EquivalentMutantRules.isForHashOrText(tree) ? null : super.visitMethod(tree, null);
     }
 
     @Override
     public @Nullable Void visitVariable(VariableTree tree, @Nullable Void nothing) {
-        return EquivalenceRules.isSeed(tree) ? null : super.visitVariable(tree, null);
+        return EquivalentMutantRules.isSeed(tree) ? null : super.visitVariable(tree, null);
     }
 
     @Override
     public @Nullable Void visitNewClass(NewClassTree tree, @Nullable Void nothing) {
-        if (!EquivalenceRules.startsWithCapacity(tree)) {
+        if (!EquivalentMutantRules.startsWithCapacity(tree)) {
             return super.visitNewClass(tree, null);
         }
         List<? extends ExpressionTree> arguments = tree.getArguments();
@@ -169,14 +169,14 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitBinary(BinaryTree tree, @Nullable Void nothing) {
-        if (OperatorMutation.isOne(tree.getKind()) && !EquivalenceRules.joinsText(tree)) {
+        if (OperatorMutation.isOne(tree.getKind()) && !EquivalentMutantRules.joinsText(tree)) {
             OperatorMutation operator = OperatorMutation.of(tree.getKind());
             int at = collector.token(end(tree.getLeftOperand()));
-            if (!EquivalenceRules.isBestSoFar(getCurrentPath())) {
+            if (!EquivalentMutantRules.isBestSoFar(getCurrentPath())) {
                 replaceOperator(tree, at, operator, operator.boundary());
             }
             boolean covered =
-                    (operator.negates() && isWholeCondition()) || EquivalenceRules.enlargesArray(getCurrentPath());
+                    (operator.negates() && isWholeCondition()) || EquivalentMutantRules.enlargesArray(getCurrentPath());
             if (!covered) {
                 replaceOperator(tree, at, operator, operator.others());
             }
@@ -186,7 +186,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     /// Whether the current tree is an entire condition, so that the constant mutants make a negation redundant.
     private boolean isWholeCondition() {
-        TreePath whole = EquivalenceRules.outsideParentheses(getCurrentPath());
+        TreePath whole = EquivalentMutantRules.outsideParentheses(getCurrentPath());
         return switch (whole.getParentPath().getLeaf()) {
             case IfTree choice -> true;
             case ConditionalExpressionTree choice -> choice.getCondition() == whole.getLeaf();
@@ -196,7 +196,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitCompoundAssignment(CompoundAssignmentTree tree, @Nullable Void nothing) {
-        if (!EquivalenceRules.isText(tree.getExpression())) {
+        if (!EquivalentMutantRules.isText(tree.getExpression())) {
             OperatorMutation operator = OperatorMutation.of(tree.getKind());
             replaceOperator(tree, collector.token(end(tree.getVariable())), operator, operator.others());
         }
@@ -205,7 +205,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitUnary(UnaryTree tree, @Nullable Void nothing) {
-        boolean counts = EquivalenceRules.isForUpdate(getCurrentPath());
+        boolean counts = EquivalentMutantRules.isForUpdate(getCurrentPath());
         boolean covered = tree.getKind() == Tree.Kind.LOGICAL_COMPLEMENT && isWholeCondition();
         if (OperatorMutation.isOne(tree.getKind()) && !counts && !covered) {
             OperatorMutation operator = OperatorMutation.of(tree.getKind());
@@ -244,7 +244,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     private void numbers(LiteralTree tree, long value, String suffix) {
-        for (long other : EquivalenceRules.neighbors(getCurrentPath(), value)) {
+        for (long other : EquivalentMutantRules.neighbors(getCurrentPath(), value)) {
             replace(tree, other + suffix, shownAround(tree));
         }
     }
@@ -299,7 +299,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     @Override
     public @Nullable Void visitExpressionStatement(ExpressionStatementTree tree, @Nullable Void nothing) {
-        if (!EquivalenceRules.callsConstructor(tree)) {
+        if (!EquivalentMutantRules.callsConstructor(tree)) {
             remove(tree);
         }
         return super.visitExpressionStatement(tree, null);
@@ -318,7 +318,8 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     private void remove(StatementTree tree) {
-        if (EquivalenceRules.isForHeader(getCurrentPath()) || EquivalenceRules.isAllOfAnIf(getCurrentPath())) {
+        if (EquivalentMutantRules.isForHeader(getCurrentPath())
+                || EquivalentMutantRules.isAllOfAnIf(getCurrentPath())) {
             return;
         }
         boolean arrow = parent() instanceof CaseTree branch && branch.getCaseKind() == CaseTree.CaseKind.RULE;

@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import onsite.catalog.PackagedSubmission;
-import onsite.exercise.Ban;
-import onsite.exercise.Checker;
+import onsite.catalog.ExampleSubmission;
+import onsite.exercise.AnswerCheckerType;
+import onsite.exercise.BannedTechnique;
 import onsite.exercise.Judgement;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
@@ -23,8 +23,8 @@ import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.TestScope;
 import onsite.exercise.Verdict;
-import onsite.judge.AcceptedSolutions;
 import onsite.judge.Judge;
+import onsite.judge.ReferenceSolutionRunner;
 import onsite.judge.SignatureAdapters;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.BrokenPackageException;
@@ -33,7 +33,7 @@ import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestCaseCache;
 import onsite.workshop.language.JavaSupport;
 import onsite.workshop.language.Program;
-import onsite.workshop.run.FunctionRunner;
+import onsite.workshop.run.FunctionSubmissionRunner;
 
 /// Verifies a problem package by running everything in it.
 public final class PackageCheck {
@@ -44,10 +44,10 @@ public final class PackageCheck {
 
     private final Judge judge;
     private final TestCaseCache tests;
-    private final AcceptedSolutions solutions;
+    private final ReferenceSolutionRunner solutions;
     private final AnswerChecker checker;
     private final CpuLimits limits;
-    private final FunctionRunner runner;
+    private final FunctionSubmissionRunner runner;
     private final MutationTesting mutation;
     private final DeclaredComplexityCheck complexityCheck;
 
@@ -59,11 +59,11 @@ public final class PackageCheck {
     public PackageCheck(
             Judge judge,
             TestCaseCache tests,
-            AcceptedSolutions solutions,
+            ReferenceSolutionRunner solutions,
             CpuLimits limits,
             AnswerChecker checker,
             JavaSupport java,
-            FunctionRunner runner) {
+            FunctionSubmissionRunner runner) {
         this.judge = judge;
         this.tests = tests;
         this.solutions = solutions;
@@ -78,9 +78,9 @@ public final class PackageCheck {
     public PackageReport check(Problem problem, boolean mutants, Listener listener) throws InterruptedException {
         var faults = new ArrayList<String>();
         var warnings = new ArrayList<String>();
-        var costs = new EnumMap<Language, SolutionCost>(Language.class);
+        var costs = new EnumMap<Language, SlowestSolutionTime>(Language.class);
         Optional<MutationReport> mutation = Optional.empty();
-        List<PackagedSubmission> submissions = PackagedSubmission.list(problem.directory());
+        List<ExampleSubmission> submissions = ExampleSubmission.list(problem.directory());
         int testCount = 0;
         try {
             listener.step("tests");
@@ -101,11 +101,11 @@ public final class PackageCheck {
                 warnings.add("statement.md says '" + word + "', which gives the answer away");
             }
             bans(problem, faults);
-            Map<PackagedSubmission, Judgement> accepted = judgeAll(problem, submissions, listener, costs, faults);
+            Map<ExampleSubmission, Judgement> accepted = judgeAll(problem, submissions, listener, costs, faults);
             listener.step("growth");
             faults.addAll(complexityCheck.contradictions(problem, accepted));
             costs.values().stream()
-                    .filter(SolutionCost::isMoreThanHalf)
+                    .filter(SlowestSolutionTime::isMoreThanHalf)
                     .forEach(cost -> warnings.add("submissions/accepted in "
                             + cost.language().label()
                             + " needs more than half of its CPU limit: "
@@ -127,10 +127,10 @@ public final class PackageCheck {
     /// Judges only the accepted solutions.
     public PackageReport checkSolutions(Problem problem, Listener listener) throws InterruptedException {
         var faults = new ArrayList<String>();
-        var costs = new EnumMap<Language, SolutionCost>(Language.class);
-        List<PackagedSubmission> all = PackagedSubmission.list(problem.directory());
-        List<PackagedSubmission> accepted =
-                all.stream().filter(PackagedSubmission::solvesEverything).toList();
+        var costs = new EnumMap<Language, SlowestSolutionTime>(Language.class);
+        List<ExampleSubmission> all = ExampleSubmission.list(problem.directory());
+        List<ExampleSubmission> accepted =
+                all.stream().filter(ExampleSubmission::solvesEverything).toList();
         presence(all, faults);
         int testCount = 0;
         try {
@@ -147,19 +147,19 @@ public final class PackageCheck {
     }
 
     /// @return the judgements of those that were accepted
-    private Map<PackagedSubmission, Judgement> judgeAll(
+    private Map<ExampleSubmission, Judgement> judgeAll(
             Problem problem,
-            List<PackagedSubmission> submissions,
+            List<ExampleSubmission> submissions,
             Listener listener,
-            Map<Language, SolutionCost> costs,
+            Map<Language, SlowestSolutionTime> costs,
             List<String> faults)
             throws IOException, InterruptedException, BrokenPackageException {
         listener.step("limits");
-        var judged = new HashMap<PackagedSubmission, Judgement>();
+        var judged = new HashMap<ExampleSubmission, Judgement>();
         measureLimits(problem, submissions, judged);
-        var accepted = new LinkedHashMap<PackagedSubmission, Judgement>();
-        for (PackagedSubmission submission : submissions) {
-            if (!AcceptedSolutions.isBruteForce(submission)) {
+        var accepted = new LinkedHashMap<ExampleSubmission, Judgement>();
+        for (ExampleSubmission submission : submissions) {
+            if (!ReferenceSolutionRunner.isBruteForce(submission)) {
                 listener.step(problem.directory().relativize(submission.file()).toString());
                 verdict(problem, submission, Optional.ofNullable(judged.get(submission)), costs, faults)
                         .filter(judgement -> judgement.verdict() == Verdict.ACCEPTED)
@@ -202,7 +202,7 @@ public final class PackageCheck {
                 return; // one is enough to begin with
             }
         }
-        if (problem.checker() instanceof Checker.AnyValid) {
+        if (problem.checker() instanceof AnswerCheckerType.AnyValid) {
             selfAgreement(problem, small, faults);
         }
     }
@@ -225,7 +225,7 @@ public final class PackageCheck {
 
     private static void bans(Problem problem, List<String> faults) {
         String statement = problem.statement().replaceAll("\\s+", " ");
-        for (Ban ban : Ban.values()) {
+        for (BannedTechnique ban : BannedTechnique.values()) {
             if (problem.limits().bans().contains(ban) && !statement.contains(ban.words())) {
                 faults.add("statement.md must state its ban with the words: " + ban.words());
             }
@@ -252,7 +252,7 @@ public final class PackageCheck {
     private static void followUps(
             Problem problem,
             List<TestCase> cases,
-            List<PackagedSubmission> submissions,
+            List<ExampleSubmission> submissions,
             List<String> faults,
             List<String> warnings) {
         List<String> questions = cases.stream()
@@ -271,13 +271,13 @@ public final class PackageCheck {
         if (problem.statement().lines().noneMatch("## Follow-up"::equals)) {
             faults.add("statement.md must end with a section ## Follow-up");
         }
-        if (submissions.stream().noneMatch(PackagedSubmission::expectsFollowUp)) {
+        if (submissions.stream().noneMatch(ExampleSubmission::expectsFollowUp)) {
             warnings.add("submissions/follow_up is empty: show what earns a follow-up");
         }
     }
 
     /// An error message if an accepted program got an unexpected follow-up, or missed an expected one.
-    private Optional<String> followUpFault(Problem problem, PackagedSubmission packaged, Judgement judgement)
+    private Optional<String> followUpFault(Problem problem, ExampleSubmission packaged, Judgement judgement)
             throws IOException, InterruptedException {
         Optional<Judgement.FollowUp> followUp = judgement.followUp();
         if (packaged.solvesEverything()) {
@@ -288,7 +288,7 @@ public final class PackageCheck {
         if (!packaged.expectsFollowUp() || followUp.isPresent()) {
             return Optional.empty();
         }
-        Submission code = AcceptedSolutions.read(problem, packaged); // its growth may earn one
+        Submission code = ReferenceSolutionRunner.read(problem, packaged); // its growth may earn one
         return judge.judge(problem, code, new TestScope.All(), JudgingListener.NONE)
                         .followUp()
                         .isPresent()
@@ -300,12 +300,12 @@ public final class PackageCheck {
         return ": " + (failure.test().isEmpty() ? "" : "test '" + failure.test() + "', ") + failure.message();
     }
 
-    private static void presence(List<PackagedSubmission> submissions, List<String> faults) {
+    private static void presence(List<ExampleSubmission> submissions, List<String> faults) {
         Set<Language> accepted = EnumSet.noneOf(Language.class);
         int wrong = 0;
         int slow = 0;
-        for (PackagedSubmission submission : submissions) {
-            if (submission.solvesEverything() && !AcceptedSolutions.isBruteForce(submission)) {
+        for (ExampleSubmission submission : submissions) {
+            if (submission.solvesEverything() && !ReferenceSolutionRunner.isBruteForce(submission)) {
                 accepted.add(submission.language());
             }
             wrong += submission.expected() == Verdict.WRONG_ANSWER ? 1 : 0;
@@ -332,9 +332,9 @@ public final class PackageCheck {
     /// @return empty if the language isn't installed
     private Optional<Judgement> verdict(
             Problem problem,
-            PackagedSubmission packaged,
+            ExampleSubmission packaged,
             Optional<Judgement> known,
-            Map<Language, SolutionCost> costs,
+            Map<Language, SlowestSolutionTime> costs,
             List<String> faults)
             throws IOException, InterruptedException, BrokenPackageException {
         if (!judge.toolchain(packaged.language()).isPresent()) {
@@ -343,8 +343,9 @@ public final class PackageCheck {
                     + judge.toolchain(packaged.language()).advice());
             return Optional.empty();
         }
-        Judgement judgement =
-                known.isPresent() ? known.get() : judge.verdict(problem, AcceptedSolutions.read(problem, packaged));
+        Judgement judgement = known.isPresent()
+                ? known.get()
+                : judge.verdict(problem, ReferenceSolutionRunner.read(problem, packaged));
         Path file = problem.directory().relativize(packaged.file());
         if (judgement.verdict() == Verdict.ACCEPTED) {
             followUpFault(problem, packaged, judgement).ifPresent(fault -> faults.add(file + fault));
@@ -367,9 +368,9 @@ public final class PackageCheck {
         return Optional.of(judgement);
     }
 
-    private SolutionCost cost(Problem problem, Judgement judgement)
+    private SlowestSolutionTime cost(Problem problem, Judgement judgement)
             throws IOException, InterruptedException, BrokenPackageException {
-        return new SolutionCost(
+        return new SlowestSolutionTime(
                 judgement.language(),
                 Duration.ofNanos(1_000 * slowestMicros(judgement)),
                 limits.of(problem, judgement.language()));
@@ -378,16 +379,16 @@ public final class PackageCheck {
     /// If the limit for a language hasn't been measured yet, the run that judges its reference also
     /// measures it.
     private void measureLimits(
-            Problem problem, List<PackagedSubmission> submissions, Map<PackagedSubmission, Judgement> judged)
+            Problem problem, List<ExampleSubmission> submissions, Map<ExampleSubmission, Judgement> judged)
             throws IOException, InterruptedException {
-        for (PackagedSubmission submission : submissions) {
+        for (ExampleSubmission submission : submissions) {
             Language language = submission.language();
-            if (AcceptedSolutions.isReference(submission)
+            if (ReferenceSolutionRunner.isReference(submission)
                     && judge.toolchain(language).isPresent()
                     && !limits.isKnown(problem, language)) {
                 Judgement found = judge.verdict(
                         problem,
-                        AcceptedSolutions.read(problem, submission),
+                        ReferenceSolutionRunner.read(problem, submission),
                         problem.limits().cpuMax());
                 if (found.verdict() == Verdict.ACCEPTED && found.followUp().isEmpty()) {
                     limits.remember(problem, language, slowestMicros(found));

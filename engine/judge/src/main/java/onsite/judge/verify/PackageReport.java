@@ -14,7 +14,7 @@ public record PackageReport(
         List<String> warnings,
         int tests,
         int submissions,
-        List<SolutionCost> costs,
+        List<SlowestSolutionTime> costs,
         Optional<MutationReport> mutants) {
     public PackageReport {
         faults = List.copyOf(faults);

@@ -36,7 +36,7 @@ final class DifferingFunctions {
             Predicate<JsonNode> valid,
             Function<JsonNode, Object> right,
             Function<JsonNode, Object> wrong) {
-        FailureOracle oracle = inputs -> inputs.stream()
+        ShrinkCandidateRunner oracle = inputs -> inputs.stream()
                 .map(DifferingFunctions::parsed)
                 .map(each -> valid.test(each) ? differing(each, right, wrong) : none())
                 .toList();
@@ -51,14 +51,16 @@ final class DifferingFunctions {
         }
     }
 
-    private static Optional<FailureOracle.Failing> none() {
+    private static Optional<ShrinkCandidateRunner.Failing> none() {
         return Optional.empty();
     }
 
-    private static Optional<FailureOracle.Failing> differing(
+    private static Optional<ShrinkCandidateRunner.Failing> differing(
             JsonNode input, Function<JsonNode, Object> right, Function<JsonNode, Object> wrong) {
         String expected = String.valueOf(right.apply(input));
         String actual = String.valueOf(wrong.apply(input));
-        return expected.equals(actual) ? Optional.empty() : Optional.of(new FailureOracle.Failing(expected, actual));
+        return expected.equals(actual)
+                ? Optional.empty()
+                : Optional.of(new ShrinkCandidateRunner.Failing(expected, actual));
     }
 }

@@ -203,8 +203,8 @@ class InputShrinkerTest {
 
     @Test
     void stopsWhenTimeIsUp() throws Exception {
-        FailureOracle oracle = inputs -> inputs.stream()
-                .map(input -> Optional.of(new FailureOracle.Failing("1", "2")))
+        ShrinkCandidateRunner oracle = inputs -> inputs.stream()
+                .map(input -> Optional.of(new ShrinkCandidateRunner.Failing("1", "2")))
                 .toList();
         List<InputShrinker.Found> found =
                 new InputShrinker(function("f(n: int) -> int"), oracle, () -> true).from("[12]");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.exercise.Judgement.ComplexityClaim;
 import onsite.exercise.Judgement.ComplexityClaim.Outcome;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -39,37 +39,39 @@ class LogFactorDetectorTest {
             }
             """;
 
-    private static MeasuredComplexity settled(Language language, String source, Growth stated, boolean grows) {
-        Growth twin = stated == Growth.LINEAR ? Growth.LINEARITHMIC : Growth.LINEAR;
-        var measured = new MeasuredComplexity(Growth.LINEAR, Optional.of(Growth.LINEAR), 1, List.of())
+    private static MeasuredComplexity settled(Language language, String source, ComplexityClass stated, boolean grows) {
+        ComplexityClass twin = stated == ComplexityClass.LINEAR ? ComplexityClass.LINEARITHMIC : ComplexityClass.LINEAR;
+        var measured = new MeasuredComplexity(ComplexityClass.LINEAR, Optional.of(ComplexityClass.LINEAR), 1, List.of())
                 .withStatement(Optional.of(new ComplexityClaim(stated, Outcome.CONFIRMED, List.of(twin))));
         return LogFactorDetector.settled(
                 measured, Submission.of(new Slug("any"), language, source), place -> place == 0 && grows);
     }
 
-    private static ComplexityClaim statement(Language language, String source, Growth stated, boolean grows) {
+    private static ComplexityClaim statement(Language language, String source, ComplexityClass stated, boolean grows) {
         return settled(language, source, stated, grows).statement().orElseThrow();
     }
 
     @Test
     void sortingIsNotLinear() {
-        ComplexityClaim wrong = statement(Language.PYTHON, SORTS, Growth.LINEAR, true);
+        ComplexityClaim wrong = statement(Language.PYTHON, SORTS, ComplexityClass.LINEAR, true);
 
         assertThat(wrong.outcome()).isEqualTo(Outcome.REFUTED);
-        assertThat(wrong.others()).containsExactly(Growth.LINEARITHMIC);
-        assertThat(settled(Language.PYTHON, SORTS, Growth.LINEAR, true).measured())
-                .contains(Growth.LINEARITHMIC);
-        assertThat(statement(Language.PYTHON, SORTS, Growth.LINEARITHMIC, true).outcome())
+        assertThat(wrong.others()).containsExactly(ComplexityClass.LINEARITHMIC);
+        assertThat(settled(Language.PYTHON, SORTS, ComplexityClass.LINEAR, true).measured())
+                .contains(ComplexityClass.LINEARITHMIC);
+        assertThat(statement(Language.PYTHON, SORTS, ComplexityClass.LINEARITHMIC, true)
+                        .outcome())
                 .isEqualTo(Outcome.CONFIRMED);
     }
 
     @Test
     void aHashMapAddsNoLogarithm() {
-        ComplexityClaim wrong = statement(Language.JAVA, HASHES, Growth.LINEARITHMIC, true);
+        ComplexityClaim wrong = statement(Language.JAVA, HASHES, ComplexityClass.LINEARITHMIC, true);
 
         assertThat(wrong.outcome()).isEqualTo(Outcome.REFUTED);
-        assertThat(wrong.others()).containsExactly(Growth.LINEAR);
-        assertThat(statement(Language.JAVA, HASHES, Growth.LINEAR, true).outcome())
+        assertThat(wrong.others()).containsExactly(ComplexityClass.LINEAR);
+        assertThat(statement(Language.JAVA, HASHES, ComplexityClass.LINEAR, true)
+                        .outcome())
                 .isEqualTo(Outcome.CONFIRMED);
     }
 
@@ -92,15 +94,18 @@ class LogFactorDetectorTest {
                 }
                 """;
 
-        assertThat(settled(Language.JAVA, sortsWords, Growth.LINEAR, true).measured())
-                .contains(Growth.LINEAR);
+        assertThat(settled(Language.JAVA, sortsWords, ComplexityClass.LINEAR, true)
+                        .measured())
+                .contains(ComplexityClass.LINEAR);
     }
 
     @Test
     void whoSortsWhatStaysShortIsNotAccused() {
-        assertThat(statement(Language.GO, SORTS_FEW, Growth.LINEAR, false).outcome())
+        assertThat(statement(Language.GO, SORTS_FEW, ComplexityClass.LINEAR, false)
+                        .outcome())
                 .isEqualTo(Outcome.NOT_CLEAR);
-        assertThat(settled(Language.GO, SORTS_FEW, Growth.LINEAR, false).measured())
-                .contains(Growth.LINEAR);
+        assertThat(settled(Language.GO, SORTS_FEW, ComplexityClass.LINEAR, false)
+                        .measured())
+                .contains(ComplexityClass.LINEAR);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import onsite.judge.tests.TestCase;
 import org.junit.jupiter.api.Test;
 
@@ -29,39 +29,39 @@ class MemoryBaselineTest {
     @Test
     void anArrayIsHeldAnyway() {
         assertThat(MemoryBaseline.growth(List.of(family(DOUBLING, n -> 7 * n, n -> 1))))
-                .isEqualTo(Growth.LINEAR);
+                .isEqualTo(ComplexityClass.LINEAR);
     }
 
     @Test
     void aNumberIsNothingToHold() {
         assertThat(MemoryBaseline.growth(List.of(family(DOUBLING, n -> 3, n -> 1))))
-                .isEqualTo(Growth.CONSTANT);
+                .isEqualTo(ComplexityClass.CONSTANT);
     }
 
     @Test
     void anAnswerIsHeldToo() {
         assertThat(MemoryBaseline.growth(List.of(family(DOUBLING, n -> 3, n -> 2 * n))))
-                .isEqualTo(Growth.LINEAR);
+                .isEqualTo(ComplexityClass.LINEAR);
         assertThat(MemoryBaseline.growth(List.of(family(new int[] {8, 10, 12, 14}, n -> n, n -> n * (1 << n)))))
-                .isEqualTo(Growth.EXPONENTIAL);
+                .isEqualTo(ComplexityClass.EXPONENTIAL);
     }
 
     @Test
     void aShortAnswerThatVariesIsNotQuadratic() {
         assertThat(MemoryBaseline.answer(List.of(family(DOUBLING, n -> 5 * n, n -> n > 100 ? n / 2 : 9))))
-                .isEqualTo(Growth.LINEAR);
+                .isEqualTo(ComplexityClass.LINEAR);
     }
 
     @Test
     void aGridOfSideNIsASquare() {
         assertThat(MemoryBaseline.growth(List.of(family(DOUBLING, n -> n * n, n -> 1))))
-                .isEqualTo(Growth.QUADRATIC);
+                .isEqualTo(ComplexityClass.QUADRATIC);
     }
 
     @Test
     void theLargestFamilyCountsAndNoneIsNothing() {
         assertThat(MemoryBaseline.growth(List.of(family(DOUBLING, n -> 3, n -> 1), family(DOUBLING, n -> n, n -> 1))))
-                .isEqualTo(Growth.LINEAR);
-        assertThat(MemoryBaseline.growth(List.of())).isEqualTo(Growth.CONSTANT);
+                .isEqualTo(ComplexityClass.LINEAR);
+        assertThat(MemoryBaseline.growth(List.of())).isEqualTo(ComplexityClass.CONSTANT);
     }
 }

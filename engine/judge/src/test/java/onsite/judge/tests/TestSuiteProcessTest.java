@@ -12,7 +12,7 @@ import onsite.exercise.Problem;
 import onsite.exercise.Slug;
 import onsite.workshop.language.CompileWorkers;
 import onsite.workshop.language.JavaToolchain;
-import onsite.workshop.sandbox.Sandboxes;
+import onsite.workshop.sandbox.SandboxSelector;
 import onsite.workshop.sandbox.SharedLibraries;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class TestSuiteProcessTest {
     void thePackageStillAnswersAfterItsTestsWereTooLarge() throws Exception {
         Path cache = Files.createDirectories(Path.of("target/judge-cache").toAbsolutePath());
         var libraries = new SharedLibraries(cache);
-        try (var sandbox = Sandboxes.open(cache, libraries, new ArrayList<>())) {
+        try (var sandbox = SandboxSelector.open(cache, libraries, new ArrayList<>())) {
             var jdk = new JavaToolchain(sandbox, libraries, cache);
             try (var compiler = new CompileWorkers(jdk, 1, true);
                     var suites = new TestSuitePool(compiler, jdk)) {

@@ -35,7 +35,7 @@ class TinyInputsTest {
 
     @Test
     void choicesThatDependOnEachOtherAreAllMadeOnce() {
-        List<String> all = ChoiceSource.explore(
+        List<String> all = GeneratorChoiceSource.explore(
                 choices -> {
                     int first = choices.below(3);
                     return first + "" + choices.below(first + 1);

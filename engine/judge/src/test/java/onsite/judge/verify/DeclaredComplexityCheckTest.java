@@ -6,21 +6,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import onsite.exercise.Growth;
+import onsite.exercise.ComplexityClass;
 import org.junit.jupiter.api.Test;
 
 /// Which solutions a package's check measures again, by what the runs that judged them showed.
 class DeclaredComplexityCheckTest {
-    private static final Optional<Growth> LINEAR = Optional.of(Growth.LINEAR);
-    private static final Optional<Growth> QUADRATIC = Optional.of(Growth.QUADRATIC);
-    private static final Optional<Growth> UNCLEAR = Optional.empty();
+    private static final Optional<ComplexityClass> LINEAR = Optional.of(ComplexityClass.LINEAR);
+    private static final Optional<ComplexityClass> QUADRATIC = Optional.of(ComplexityClass.QUADRATIC);
+    private static final Optional<ComplexityClass> UNCLEAR = Optional.empty();
 
-    private static List<String> doubted(Optional<Growth> java, Optional<Growth> python, Optional<Growth> go) {
-        Map<String, Optional<Growth>> shown = new LinkedHashMap<>();
+    private static List<String> doubted(
+            Optional<ComplexityClass> java, Optional<ComplexityClass> python, Optional<ComplexityClass> go) {
+        Map<String, Optional<ComplexityClass>> shown = new LinkedHashMap<>();
         shown.put("java", java);
         shown.put("python", python);
         shown.put("go", go);
-        return DeclaredComplexityCheck.doubted(Growth.LINEAR, shown, Optional.of("java"));
+        return DeclaredComplexityCheck.doubted(ComplexityClass.LINEAR, shown, Optional.of("java"));
     }
 
     @Test

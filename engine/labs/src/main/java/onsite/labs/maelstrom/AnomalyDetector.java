@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import onsite.linearizability.LinearizabilityResult;
 import onsite.linearizability.Operation;
-import onsite.linearizability.Result;
 import onsite.linearizability.SearchBudget;
 
 /// Finds isolation anomalies that a consistency model forbids, in transactions that share keys. The names come from
@@ -67,7 +67,7 @@ final class AnomalyDetector {
         if (!model.includes(ConsistencyModel.READ_COMMITTED)) {
             return Optional.empty();
         }
-        if (writer.outcome() == Exchange.Outcome.FAILED) {
+        if (writer.outcome() == RequestResponsePair.Outcome.FAILED) {
             return wrong(reader, read, "from a transaction that aborted (G1a)", writer);
         }
         return writer.written(read.key()) == read.value()
@@ -114,8 +114,8 @@ final class AnomalyDetector {
     /// Checks strict serializability first: real time makes the search fast, and success satisfies both models.
     /// Cycles come next, because they make the shortest proofs.
     private Optional<RunVerdict> unserializable(SearchBudget budget) {
-        Result strict = SerializabilityModel.search(all, true, budget);
-        if (strict instanceof Result.Linearizable) {
+        LinearizabilityResult strict = SerializabilityModel.search(all, true, budget);
+        if (strict instanceof LinearizabilityResult.Linearizable) {
             return Optional.empty();
         }
         Optional<RunVerdict> found = cycle(
@@ -131,11 +131,11 @@ final class AnomalyDetector {
                 .or(() -> conclusion(strict));
     }
 
-    private static Optional<RunVerdict> conclusion(Result result) {
+    private static Optional<RunVerdict> conclusion(LinearizabilityResult result) {
         return switch (result) {
-            case Result.Linearizable _ -> Optional.empty();
-            case Result.Undecided _ -> Optional.of(UNDECIDED);
-            case Result.Violation(String reason, List<Operation> proof) ->
+            case LinearizabilityResult.Linearizable _ -> Optional.empty();
+            case LinearizabilityResult.Undecided _ -> Optional.of(UNDECIDED);
+            case LinearizabilityResult.Violation(String reason, List<Operation> proof) ->
                 Optional.of(new RunVerdict(
                         RunVerdict.Validity.INVALID,
                         reason,

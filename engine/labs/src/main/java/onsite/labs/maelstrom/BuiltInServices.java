@@ -27,8 +27,8 @@ final class BuiltInServices {
     }
 
     /// @param request for one of [#NAMES]
-    /// @throws RunStopped if the stores are full
-    ObjectNode answer(Envelope request) {
+    /// @throws RunAbortedException if the stores are full
+    ObjectNode answer(MessageEnvelope request) {
         String type = request.body().path("type").asText();
         boolean oracle = request.dest().equals("lin-tso");
         List<String> fields = StoreRequest.FIELDS.get(type);
@@ -42,7 +42,7 @@ final class BuiltInServices {
             return ErrorCode.MALFORMED_REQUEST.body(type + " needs " + String.join(", ", fields));
         }
         if (linearizable.bytes() + sequential.bytes() + lastWriteWins.bytes() > STORED_BYTES_MAX) {
-            throw new RunStopped(
+            throw new RunAbortedException(
                     RunVerdict.unknown("The nodes stored more than %d MB in the services, which is all they hold."
                             .formatted(STORED_BYTES_MAX >> 20)));
         }

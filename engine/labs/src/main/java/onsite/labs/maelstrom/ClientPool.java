@@ -28,13 +28,14 @@ final class ClientPool {
 
     /// @param client must have no pending request
     /// @param ended called once, with the response or after the timeout
-    void ask(int client, String node, ObjectNode request, Duration timeout, Consumer<Exchange> ended) {
+    void ask(int client, String node, ObjectNode request, Duration timeout, Consumer<RequestResponsePair> ended) {
         String name = "c" + client;
         long id = lastIds.merge(name, 1L, Long::sum);
         int call = positions++;
         long start = loop.now();
         waiting.put(name, response -> {
-            var exchange = new Exchange(client, node, request, response, call, positions++, start, loop.now());
+            var exchange =
+                    new RequestResponsePair(client, node, request, response, call, positions++, start, loop.now());
             if (exchange.isOk() && !response.path("type").asText().equals(exchange.type() + "_ok")) {
                 throw exchange.wrong(
                         "%s's answer to %s must have the type %<s_ok or error.".formatted(node, exchange.type()));
@@ -42,10 +43,10 @@ final class ClientPool {
             ended.accept(exchange);
         });
         loop.after(timeout.toNanos(), () -> end(name, id, MissingNode.getInstance()));
-        router.fromClient(new Envelope(name, node, request.deepCopy().put("msg_id", id)));
+        router.fromClient(new MessageEnvelope(name, node, request.deepCopy().put("msg_id", id)));
     }
 
-    void receive(Envelope message) {
+    void receive(MessageEnvelope message) {
         JsonNode id = message.body().path("in_reply_to");
         if (MessageJson.isInteger(id) && id.asLong() >= 1 && id.asLong() <= lastIds.getOrDefault(message.dest(), 0L)) {
             end(message.dest(), id.asLong(), message.body().without(List.of("in_reply_to", "msg_id")));

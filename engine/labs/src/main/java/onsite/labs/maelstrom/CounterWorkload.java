@@ -31,7 +31,7 @@ final class CounterWorkload implements Workload {
     }
 
     @Override
-    public void see(Exchange exchange) {
+    public void see(RequestResponsePair exchange) {
         int delta = exchange.request().path("delta").asInt();
         if (exchange.type().equals("read")) {
             if (exchange.isOk()) {
@@ -40,7 +40,7 @@ final class CounterWorkload implements Workload {
         } else if (exchange.isOk()) {
             sum += delta;
             changed |= delta != 0;
-        } else if (exchange.outcome() == Exchange.Outcome.INDEFINITE) {
+        } else if (exchange.outcome() == RequestResponsePair.Outcome.INDEFINITE) {
             open.add(delta);
         }
     }
@@ -51,14 +51,14 @@ final class CounterWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
         long lowest = sum + open.stream().mapToLong(delta -> Math.min(delta, 0)).sum();
         // Bit i says whether lowest + i is possible. Leaving out a negative delta adds its size.
         BigInteger possible = BigInteger.ONE;
         for (int delta : open) {
             possible = possible.or(possible.shiftLeft(Math.abs(delta)));
         }
-        for (Exchange read : finalReads) {
+        for (RequestResponsePair read : finalReads) {
             long value = read.integer(read.field("value"));
             if (value < lowest || value >= lowest + possible.bitLength() || !possible.testBit((int) (value - lowest))) {
                 String others =

@@ -15,7 +15,7 @@ final class EchoWorkload implements Workload {
     }
 
     @Override
-    public void see(Exchange exchange) {
+    public void see(RequestResponsePair exchange) {
         JsonNode asked = exchange.request().path("echo");
         if (exchange.isOk() && !exchange.field("echo").equals(asked)) {
             throw exchange.wrong("%s echoed %s instead of %s."
@@ -24,7 +24,7 @@ final class EchoWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
         return RunVerdict.valid("Every answer repeated its request.");
     }
 }

@@ -38,10 +38,10 @@ final class KafkaLogChecker {
         this.key = "log \"" + key + "\"";
     }
 
-    void sent(Exchange send) {
+    void sent(RequestResponsePair send) {
         long message = send.request().path("msg").asLong();
         String line = send.line();
-        sends.put(message, new Send(send.outcome() == Exchange.Outcome.FAILED, line));
+        sends.put(message, new Send(send.outcome() == RequestResponsePair.Outcome.FAILED, line));
         if (!send.isOk()) {
             return;
         }
@@ -49,7 +49,7 @@ final class KafkaLogChecker {
         place(entry);
         Entry before = lastSends.put(send.client(), entry);
         if (before != null && before.offset() > entry.offset()) {
-            throw new RunStopped(RunVerdict.invalid(
+            throw new RunAbortedException(RunVerdict.invalid(
                     "%s gave a message offset %d of %s, although the same client's previous message got offset %d."
                             .formatted(send.node(), entry.offset(), key, before.offset()),
                     before.line(),
@@ -59,7 +59,7 @@ final class KafkaLogChecker {
 
     /// @param messages at least one
     /// @return the last offset
-    long polled(Exchange poll, long from, JsonNode messages) {
+    long polled(RequestResponsePair poll, long from, JsonNode messages) {
         String line = poll.line();
         long next = from;
         for (JsonNode pair : messages) {
@@ -85,7 +85,7 @@ final class KafkaLogChecker {
     private void place(Entry entry) {
         Entry rival = byOffset.putIfAbsent(entry.offset(), entry);
         if (rival != null && rival.message() != entry.message()) {
-            throw new RunStopped(RunVerdict.invalid(
+            throw new RunAbortedException(RunVerdict.invalid(
                     "%s has message %d at offset %d of %s, where %s had message %d."
                             .formatted(
                                     entry.node(), entry.message(), entry.offset(), key, rival.node(), rival.message()),
@@ -94,7 +94,7 @@ final class KafkaLogChecker {
         }
         Entry twin = byMessage.putIfAbsent(entry.message(), entry);
         if (twin != null && twin.offset() != entry.offset()) {
-            throw new RunStopped(RunVerdict.invalid(
+            throw new RunAbortedException(RunVerdict.invalid(
                     "%s has message %d at offset %d of %s, but %s had it at offset %d."
                             .formatted(entry.node(), entry.message(), entry.offset(), key, twin.node(), twin.offset()),
                     twin.line(),
@@ -103,11 +103,11 @@ final class KafkaLogChecker {
     }
 
     /// Even a commit that failed shows that a client had processed the messages.
-    void committed(Exchange commit, long offset) {
+    void committed(RequestResponsePair commit, long offset) {
         commits.add(new Commit(offset, commit.call()));
     }
 
-    void listed(Exchange listing, long offset) {
+    void listed(RequestResponsePair listing, long offset) {
         listings.add(new Listing(offset, listing.end(), listing.node(), listing.line()));
     }
 

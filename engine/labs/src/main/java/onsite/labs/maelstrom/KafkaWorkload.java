@@ -57,7 +57,7 @@ final class KafkaWorkload implements Workload {
     }
 
     @Override
-    public void see(Exchange exchange) {
+    public void see(RequestResponsePair exchange) {
         JsonNode request = exchange.request();
         if (exchange.type().equals("send")) {
             log(request.path("key").asText()).sent(exchange);
@@ -70,7 +70,7 @@ final class KafkaWorkload implements Workload {
         }
     }
 
-    private void polled(Exchange poll, String key, long from) {
+    private void polled(RequestResponsePair poll, String key, long from) {
         JsonNode messages = poll.map(poll.field("msgs")).path(key);
         if (!messages.isMissingNode() && !poll.list(messages).isEmpty()) {
             long last = log(key).polled(poll, from, messages);
@@ -80,7 +80,7 @@ final class KafkaWorkload implements Workload {
         }
     }
 
-    private void listed(Exchange exchange) {
+    private void listed(RequestResponsePair exchange) {
         var starts = new TreeMap<String, Long>();
         for (JsonNode name : exchange.request().path("keys")) {
             String key = name.asText();
@@ -93,7 +93,7 @@ final class KafkaWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
         return logs.values().stream()
                 .flatMap(log -> log.mistake().stream())
                 .findFirst()

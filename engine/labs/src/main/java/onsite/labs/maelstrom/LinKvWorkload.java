@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.Random;
 import onsite.linearizability.History;
 import onsite.linearizability.Linearizability;
-import onsite.linearizability.Model;
+import onsite.linearizability.LinearizabilityResult;
 import onsite.linearizability.Operation;
-import onsite.linearizability.Result;
 import onsite.linearizability.SearchBudget;
+import onsite.linearizability.SequentialModel;
 import org.jspecify.annotations.Nullable;
 
 /// `lin-kv`: each key is a linearizable register with compare-and-set.
@@ -53,7 +53,7 @@ final class LinKvWorkload implements Workload {
     }
 
     @Override
-    public void see(Exchange exchange) {
+    public void see(RequestResponsePair exchange) {
         JsonNode request = exchange.request();
         if (exchange.type().equals("read")) {
             if (exchange.isOk()) {
@@ -62,7 +62,7 @@ final class LinKvWorkload implements Workload {
             } else if (exchange.got(ErrorCode.KEY_DOES_NOT_EXIST)) {
                 add(exchange, null, null, exchange.end());
             }
-        } else if (exchange.outcome() != Exchange.Outcome.FAILED) {
+        } else if (exchange.outcome() != RequestResponsePair.Outcome.FAILED) {
             boolean cas = exchange.type().equals("cas");
             long value = request.path(cas ? "to" : "value").asLong();
             Object argument = cas ? List.of(request.path("from").asLong(), value) : Long.valueOf(value);
@@ -73,25 +73,26 @@ final class LinKvWorkload implements Workload {
         }
     }
 
-    private void add(Exchange exchange, @Nullable Object argument, @Nullable Object result, int end) {
+    private void add(RequestResponsePair exchange, @Nullable Object argument, @Nullable Object result, int end) {
         String key = "key " + exchange.request().path("key");
         operations.add(new Operation(exchange.client(), exchange.type(), key, argument, result, exchange.call(), end));
         lines.put(exchange.call(), exchange.line());
     }
 
     @Override
-    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
         operations.sort(Comparator.comparingInt(Operation::call));
-        Model<?> register = Objects.requireNonNull(Model.byName().get("cas-register"));
+        SequentialModel<?> register =
+                Objects.requireNonNull(SequentialModel.byName().get("cas-register"));
         return switch (Linearizability.check(new History(operations), register, budget)) {
-            case Result.Linearizable _ ->
+            case LinearizabilityResult.Linearizable _ ->
                 operations.stream().anyMatch(it -> it.result() != null)
                         ? RunVerdict.valid(
                                 "Every key was linearizable: one order of the requests explains all answers.")
                         : RunVerdict.unknown("No read returned a value. Raise --rate or --time-limit.");
-            case Result.Undecided _ ->
+            case LinearizabilityResult.Undecided _ ->
                 RunVerdict.unknown("Too many requests overlap to try all their orders. Lower --concurrency or --rate.");
-            case Result.Violation(String reason, List<Operation> proof) ->
+            case LinearizabilityResult.Violation(String reason, List<Operation> proof) ->
                 new RunVerdict(
                         RunVerdict.Validity.INVALID,
                         reason.replaceFirst(", and nobody had written key \\d+ = null", ""),

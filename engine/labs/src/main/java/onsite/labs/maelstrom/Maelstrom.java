@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.Random;
 import java.util.function.Consumer;
 import onsite.exercise.JudgingListener;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
-import onsite.workshop.Slot;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.ProgramGroup;
 
@@ -23,8 +23,8 @@ public final class Maelstrom {
             Random random,
             Consumer<String> progress)
             throws IOException, InterruptedException {
-        try (Slot slot = programRunner.acquire(JudgingListener.NONE);
-                StdioProgram program = NodeMounts.program(command, programRunner);
+        try (ExecutionSlot slot = programRunner.acquire(JudgingListener.NONE);
+                StdioProgram program = NodeSandboxMounts.program(command, programRunner);
                 ProgramGroup job = slot.runner().job();
                 var run = new MaelstromRun(settings, random, progress)) {
             return run.play(job, program);

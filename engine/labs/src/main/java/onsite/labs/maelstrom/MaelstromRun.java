@@ -33,7 +33,7 @@ final class MaelstromRun implements AutoCloseable {
     private final Workload workload;
     private final MessageRouter router;
     private final ClientPool clients;
-    private final RequestTally tally = new RequestTally();
+    private final RequestStatistics tally = new RequestStatistics();
     private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
     private final Map<String, Long> printed = new HashMap<>();
     private final List<Integer> idle = new ArrayList<>();
@@ -74,7 +74,7 @@ final class MaelstromRun implements AutoCloseable {
             initialize();
             sendRequests();
             return report(check(finalReads()), Optional.empty());
-        } catch (RunStopped stopped) {
+        } catch (RunAbortedException stopped) {
             return report(stopped.conclusion(), stopped.node());
         } catch (Exited exited) {
             return report(node(exited.node).exit(), Optional.of(exited.node));
@@ -95,7 +95,7 @@ final class MaelstromRun implements AutoCloseable {
                     node,
                     count,
                     loop.now() / 1e9);
-            throw new RunStopped(
+            throw new RunAbortedException(
                     line.isBlank()
                             ? RunVerdict.unknown(sentence)
                             : RunVerdict.unknown(sentence, MessageJson.shown(line)),
@@ -123,9 +123,9 @@ final class MaelstromRun implements AutoCloseable {
         }
     }
 
-    private static void requireOk(Exchange exchange) {
+    private static void requireOk(RequestResponsePair exchange) {
         if (!exchange.isOk()) {
-            throw new RunStopped(
+            throw new RunAbortedException(
                     exchange.timedOut()
                             ? RunVerdict.unknown(
                                     exchange.failure() + "; a node must end each message with a newline and flush it.")
@@ -135,7 +135,7 @@ final class MaelstromRun implements AutoCloseable {
     }
 
     /// Sends a request to every node, each from a dedicated client.
-    private void askAll(Function<String, ObjectNode> request, Duration timeout, Consumer<Exchange> ended)
+    private void askAll(Function<String, ObjectNode> request, Duration timeout, Consumer<RequestResponsePair> ended)
             throws InterruptedException {
         for (int i = 0; i < names.size(); i++) {
             clients.ask(settings.clients() + 1 + i, names.get(i), request.apply(names.get(i)), timeout, ended);
@@ -186,8 +186,8 @@ final class MaelstromRun implements AutoCloseable {
         loop.after(Math.max(0, dueNanos - loop.now()), this::sendNext);
     }
 
-    private List<Exchange> finalReads() throws InterruptedException {
-        var reads = new ArrayList<Exchange>();
+    private List<RequestResponsePair> finalReads() throws InterruptedException {
+        var reads = new ArrayList<RequestResponsePair>();
         if (workload.converges()) {
             progress.accept("letting the nodes catch up");
             loop.runFor(settings.recovery());
@@ -196,11 +196,11 @@ final class MaelstromRun implements AutoCloseable {
         return reads;
     }
 
-    private RunVerdict check(List<Exchange> finalReads) {
+    private RunVerdict check(List<RequestResponsePair> finalReads) {
         progress.accept("checking the answers");
         long deadline = loop.now() + CHECK_TIME.toNanos();
         RunVerdict conclusion = workload.check(
-                finalReads.stream().filter(Exchange::isOk).toList(),
+                finalReads.stream().filter(RequestResponsePair::isOk).toList(),
                 new SearchBudget(STATES_MAX, () -> loop.now() > deadline));
         if (conclusion.isInvalid()) {
             return conclusion;

@@ -54,17 +54,17 @@ final class MessageRouter {
         nodes.put(node, input);
     }
 
-    void fromClient(Envelope message) {
+    void fromClient(MessageEnvelope message) {
         Objects.requireNonNull(nodes.get(message.dest())).accept(delivery(message));
     }
 
     /// Routes a line that a node printed.
     ///
     /// @return the message, if it's for a client
-    Optional<Envelope> fromNode(String node, String line) {
-        Envelope message = Envelope.parse(node, line);
+    Optional<MessageEnvelope> fromNode(String node, String line) {
+        MessageEnvelope message = MessageEnvelope.parse(node, line);
         if (!nodes.containsKey(message.src()) && !CLIENT.matcher(message.src()).matches()) {
-            throw Envelope.misprint(node, line, "a message whose \"src\" isn't the node_id from init");
+            throw MessageEnvelope.misprint(node, line, "a message whose \"src\" isn't the node_id from init");
         }
         if (CLIENT.matcher(message.dest()).matches()) {
             return Optional.of(message);
@@ -77,13 +77,13 @@ final class MessageRouter {
                 dropped++;
             }
         } else if (!nodes.containsKey(message.src())) {
-            throw Envelope.misprint(node, line, "a client's request for somebody who isn't a node");
+            throw MessageEnvelope.misprint(node, line, "a client's request for somebody who isn't a node");
         } else if (BuiltInServices.NAMES.contains(message.dest())) {
             toService(message, line);
         } else if (message.body().hasNonNull("msg_id")) {
             toNode(message.reply(ErrorCode.NODE_NOT_FOUND.body("There is no node " + message.dest())), delay());
         } else {
-            throw Envelope.misprint(
+            throw MessageEnvelope.misprint(
                     node,
                     line,
                     "a message for \"%s\", which doesn't exist".formatted(MessageJson.shown(message.dest())));
@@ -92,18 +92,18 @@ final class MessageRouter {
     }
 
     /// Queues the line rather than its JSON tree, which is many times larger.
-    private void toService(Envelope message, String line) {
+    private void toService(MessageEnvelope message, String line) {
         String src = message.src();
         Runnable read = reserve(message.dest(), line);
         loop.after(delay(), () -> {
             read.run();
-            Envelope request = Envelope.parse(src, line);
+            MessageEnvelope request = MessageEnvelope.parse(src, line);
             messages++;
             toNode(request.reply(services.answer(request)), delay());
         });
     }
 
-    private void toNode(Envelope message, long delayNanos) {
+    private void toNode(MessageEnvelope message, long delayNanos) {
         Consumer<Delivery> input = Objects.requireNonNull(nodes.get(message.dest()));
         Delivery delivery = delivery(message);
         if (delayNanos == 0) {
@@ -113,7 +113,7 @@ final class MessageRouter {
         }
     }
 
-    private Delivery delivery(Envelope message) {
+    private Delivery delivery(MessageEnvelope message) {
         String line = message.line(ids++);
         return new Delivery(line, reserve(message.dest(), line));
     }
@@ -127,7 +127,7 @@ final class MessageRouter {
                             unread.entrySet(),
                             Comparator.comparingLong(it -> it.getValue().get()))
                     .getKey();
-            throw new RunStopped(
+            throw new RunAbortedException(
                     RunVerdict.unknown(
                             "%d MB of messages piled up, most of them for %s, so the nodes send faster than it reads."
                                     .formatted(BACKLOG_BYTES_MAX >> 20, worst)),

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import onsite.workshop.sandbox.HostPrograms;
+import onsite.workshop.sandbox.ExecutableFinder;
 
 /// The command that starts a node.
 ///
@@ -26,7 +26,7 @@ public record NodeLaunchSpec(Path program, List<String> arguments, Path folder) 
         Path file = folder.resolve(name).normalize();
         Path program = Files.isRegularFile(file) || name.contains("/")
                 ? file
-                : HostPrograms.find(name).orElse(file);
+                : ExecutableFinder.find(name).orElse(file);
         if (Files.isDirectory(program)) {
             throw new IllegalArgumentException("--bin needs a program, but %s is a folder.".formatted(program));
         }

@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.linearizability.History;
 import onsite.linearizability.Linearizability;
-import onsite.linearizability.Model;
+import onsite.linearizability.LinearizabilityResult;
 import onsite.linearizability.Operation;
-import onsite.linearizability.Result;
 import onsite.linearizability.SearchBudget;
+import onsite.linearizability.SequentialModel;
 
 /// Models the keys of one round as a single object whose operations are transactions. Strict serializability is
 /// linearizability of that object. Serializability is the same if all transactions count as concurrent.
-final class SerializabilityModel implements Model<List<Long>> {
+final class SerializabilityModel implements SequentialModel<List<Long>> {
     private SerializabilityModel() {}
 
     /// @param transactions in the order in which they started
-    static Result search(List<Transaction> transactions, boolean realTime, SearchBudget budget) {
+    static LinearizabilityResult search(List<Transaction> transactions, boolean realTime, SearchBudget budget) {
         if (budget.expired().getAsBoolean()) {
-            return new Result.Undecided();
+            return new LinearizabilityResult.Undecided();
         }
         Set<Transaction.Step> read = transactions.stream()
                 .flatMap(it -> it.steps().stream())
@@ -34,7 +34,7 @@ final class SerializabilityModel implements Model<List<Long>> {
         for (Transaction each : transactions) {
             // An indefinite transaction whose writes nobody read can be treated as aborted.
             if (each.isOk()
-                    || (each.outcome() == Exchange.Outcome.INDEFINITE
+                    || (each.outcome() == RequestResponsePair.Outcome.INDEFINITE
                             && each.steps().stream().anyMatch(read::contains))) {
                 operations.add(new Operation(
                         operations.size(),

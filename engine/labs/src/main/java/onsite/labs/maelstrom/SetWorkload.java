@@ -28,7 +28,7 @@ final class SetWorkload implements Workload {
     /// The message and field names, which are all that differs between the two workloads.
     private record Names(String add, String value, String values) {}
 
-    private record Addition(Exchange.Outcome outcome, long endNanos, String line) {}
+    private record Addition(RequestResponsePair.Outcome outcome, long endNanos, String line) {}
 
     /// A read that was the first to return a value.
     private record Sighting(int value, String node, String line) {}
@@ -61,7 +61,7 @@ final class SetWorkload implements Workload {
     }
 
     @Override
-    public void see(Exchange exchange) {
+    public void see(RequestResponsePair exchange) {
         if (exchange.type().equals(names.add())) {
             int value = exchange.request().path(names.value()).asInt();
             additions.put(value, new Addition(exchange.outcome(), exchange.endNanos(), exchange.line()));
@@ -77,7 +77,7 @@ final class SetWorkload implements Workload {
     }
 
     /// Records what a read returned, and returns the acknowledged values that it lacks.
-    private BitSet missing(Exchange read) {
+    private BitSet missing(RequestResponsePair read) {
         var missing = (BitSet) acknowledged.clone();
         String line = "";
         for (JsonNode element : read.list(read.field(names.values()))) {
@@ -106,8 +106,8 @@ final class SetWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
-        for (Exchange read : finalReads) {
+    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
+        for (RequestResponsePair read : finalReads) {
             BitSet lost = missing(read);
             if (!lost.isEmpty()) {
                 int value = lost.nextSetBit(0);
@@ -121,7 +121,7 @@ final class SetWorkload implements Workload {
         }
         for (Sighting seen : sightings) {
             Addition added = addition(seen.value());
-            if (added.outcome() == Exchange.Outcome.FAILED) {
+            if (added.outcome() == RequestResponsePair.Outcome.FAILED) {
                 return RunVerdict.invalid(
                         "%s returned %d, although a definite error had promised that it wasn't added."
                                 .formatted(seen.node(), seen.value()),

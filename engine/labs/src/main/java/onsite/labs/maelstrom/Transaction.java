@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 ///
 /// @param steps only its writes, unless it succeeded
 /// @param name such as `client 2's transaction on n1`
-record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end, String name, String line) {
+record Transaction(RequestResponsePair.Outcome outcome, List<Step> steps, int call, int end, String name, String line) {
     /// The result of reading a missing key.
     static final long NOTHING = Long.MIN_VALUE;
 
@@ -25,8 +25,8 @@ record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end
         }
     }
 
-    /// @throws RunStopped unless the response is the request with its reads filled in
-    static Transaction of(Exchange exchange) {
+    /// @throws RunAbortedException unless the response is the request with its reads filled in
+    static Transaction of(RequestResponsePair exchange) {
         JsonNode asked = exchange.request().path("txn");
         JsonNode done = exchange.isOk() ? exchange.list(exchange.field("txn")) : asked;
         if (done.size() != asked.size()) {
@@ -50,7 +50,7 @@ record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end
                 exchange.outcome(), List.copyOf(steps), exchange.call(), exchange.end(), name, exchange.line());
     }
 
-    private static Step step(Exchange exchange, JsonNode json) {
+    private static Step step(RequestResponsePair exchange, JsonNode json) {
         String function = json.path(0).asText();
         exchange.require(
                 json.size() == 3 && (function.equals("r") || function.equals("w")),
@@ -63,7 +63,7 @@ record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end
     }
 
     boolean isOk() {
-        return outcome == Exchange.Outcome.OK;
+        return outcome == RequestResponsePair.Outcome.OK;
     }
 
     /// Whether it had committed when the other one started.

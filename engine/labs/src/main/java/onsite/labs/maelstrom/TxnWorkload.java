@@ -49,7 +49,7 @@ final class TxnWorkload implements Workload {
     }
 
     @Override
-    public void see(Exchange exchange) {
+    public void see(RequestResponsePair exchange) {
         Transaction transaction = Transaction.of(exchange);
         int round = exchange.request().path("txn").path(0).path(1).asInt() / KEYS;
         rounds.computeIfAbsent(round, _ -> new ArrayList<>()).add(transaction);
@@ -57,7 +57,7 @@ final class TxnWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
         Optional<RunVerdict> undecided = Optional.empty();
         for (List<Transaction> round : rounds.values()) {
             Optional<RunVerdict> found = new AnomalyDetector(round, model).find(budget);

@@ -21,7 +21,7 @@ final class UniqueIdsWorkload implements Workload {
     }
 
     @Override
-    public void see(Exchange exchange) {
+    public void see(RequestResponsePair exchange) {
         if (!exchange.isOk()) {
             return;
         }
@@ -31,7 +31,7 @@ final class UniqueIdsWorkload implements Workload {
                 new Issued(exchange.node(), exchange.line()));
         if (earlier != null) {
             String who = earlier.node().equals(exchange.node()) ? "it" : earlier.node();
-            throw new RunStopped(RunVerdict.invalid(
+            throw new RunAbortedException(RunVerdict.invalid(
                     "%s handed out the ID %s, which %s had handed out before."
                             .formatted(exchange.node(), MessageJson.shown(id), who),
                     earlier.line(),
@@ -40,7 +40,7 @@ final class UniqueIdsWorkload implements Workload {
     }
 
     @Override
-    public RunVerdict check(List<Exchange> finalReads, SearchBudget budget) {
+    public RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget) {
         return issued.size() < 2
                 ? RunVerdict.unknown("It takes two IDs to compare them. Raise --rate or --time-limit.")
                 : RunVerdict.valid("All %d IDs were different.".formatted(issued.size()));

@@ -16,8 +16,8 @@ interface Workload {
 
     /// Records a finished request. Keeps only what the check needs, because responses can be large.
     ///
-    /// @throws RunStopped if the response is wrong, whatever happens later
-    void see(Exchange exchange);
+    /// @throws RunAbortedException if the response is wrong, whatever happens later
+    void see(RequestResponsePair exchange);
 
     /// Whether every node gets a `read` at the end, after it had time to catch up.
     default boolean converges() {
@@ -27,8 +27,8 @@ interface Workload {
     /// Checks the history, after all requests have ended.
     ///
     /// @param finalReads those that succeeded
-    /// @throws RunStopped instead of returning an invalid conclusion, where that's simpler
-    RunVerdict check(List<Exchange> finalReads, SearchBudget budget);
+    /// @throws RunAbortedException instead of returning an invalid conclusion, where that's simpler
+    RunVerdict check(List<RequestResponsePair> finalReads, SearchBudget budget);
 
     default Optional<RunReport.Latencies> propagation() {
         return Optional.empty();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Language;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioLanguage;
 import onsite.workshop.language.StdioProgram;
@@ -36,7 +36,7 @@ final class LabCompiler {
     /// The caller must close the result.
     ///
     /// @throws IOException if the language isn't installed, or our own infrastructure failed
-    static StdioProgram of(Slot slot, LabSource source)
+    static StdioProgram of(ExecutionSlot slot, LabSource source)
             throws IOException, InterruptedException, CodeRejectedException {
         StdioLanguage language = slot.languages().of(source.language());
         if (language.missing().isPresent()) {

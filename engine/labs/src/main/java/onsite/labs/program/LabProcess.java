@@ -17,7 +17,7 @@ import onsite.labs.world.HandlerCall;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.ServerAction;
 import onsite.labs.world.SimulatedRun;
-import onsite.workshop.Slot;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.language.StdioProgram;
 import onsite.workshop.run.LaunchSpec;
 import onsite.workshop.run.ProgramGroup;
@@ -65,7 +65,7 @@ public final class LabProcess implements AutoCloseable {
 
     private record Driver(ProgramGroup job, RunningProgram program, BoundedLineReader lines) {}
 
-    private final Slot slot;
+    private final ExecutionSlot slot;
     private final LabSource source;
     private final StdioProgram built;
     private @Nullable Driver process;
@@ -73,14 +73,14 @@ public final class LabProcess implements AutoCloseable {
     private long calls;
     private long earlierCpuNanos;
 
-    private LabProcess(Slot slot, LabSource source, StdioProgram built) {
+    private LabProcess(ExecutionSlot slot, LabSource source, StdioProgram built) {
         this.slot = slot;
         this.source = source;
         this.built = built;
     }
 
     /// @throws IOException if the language isn't installed, or our own infrastructure failed
-    public static LabProcess of(Slot slot, LabSource source)
+    public static LabProcess of(ExecutionSlot slot, LabSource source)
             throws IOException, InterruptedException, CodeRejectedException {
         return new LabProcess(slot, source, LabCompiler.of(slot, source));
     }

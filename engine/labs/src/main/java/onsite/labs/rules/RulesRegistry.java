@@ -1,25 +1,25 @@
 package onsite.labs.rules;
 
 import java.util.Optional;
-import onsite.labs.rules.bookatrip.BookATripRules;
+import onsite.labs.rules.bookatrip.TripSagaRules;
 import onsite.labs.rules.delayedjobs.DelayedJobsRules;
 import onsite.labs.rules.groupchat.GroupChatRules;
-import onsite.labs.rules.growingcache.GrowingCacheRules;
+import onsite.labs.rules.growingcache.CacheRebalancingRules;
 import onsite.labs.rules.likecounter.LikeCounterRules;
-import onsite.labs.rules.oldprice.OldPriceRules;
-import onsite.labs.rules.onlyonewriter.OnlyOneWriterRules;
+import onsite.labs.rules.oldprice.CacheInvalidationRules;
+import onsite.labs.rules.onlyonewriter.LeaseRules;
 import onsite.labs.rules.raft.RaftRules;
 import onsite.labs.rules.ratelimiter.RateLimiterRules;
-import onsite.labs.rules.shiponce.ShipOnceRules;
+import onsite.labs.rules.shiponce.ExactlyOnceShippingRules;
 import onsite.labs.rules.smallkafka.SmallKafkaRules;
 import onsite.labs.rules.storage.BTreeRules;
 import onsite.labs.rules.storage.LsmTreeRules;
 import onsite.labs.rules.storage.PowerFailureRules;
 import onsite.labs.rules.transactions.IsolationRules;
-import onsite.labs.rules.twobanks.TwoBanksRules;
+import onsite.labs.rules.twobanks.BankTransferRules;
 import onsite.labs.rules.uniqueids.UniqueIdsRules;
-import onsite.labs.rules.whosalive.WhosAliveRules;
-import onsite.labs.rules.writelater.WriteLaterRules;
+import onsite.labs.rules.whosalive.FailureDetectorRules;
+import onsite.labs.rules.writelater.WriteBehindRules;
 import onsite.labs.world.LabRules;
 
 /// Looks up the rules of a lab's stage.
@@ -32,22 +32,22 @@ public final class RulesRegistry {
         return Optional.ofNullable(
                 switch (lab) {
                     case "like-counter" -> new LikeCounterRules(stage);
-                    case "whos-alive" -> new WhosAliveRules(stage);
-                    case "growing-cache" -> new GrowingCacheRules(stage);
-                    case "two-banks" -> new TwoBanksRules(stage);
-                    case "book-a-trip" -> new BookATripRules(stage);
+                    case "whos-alive" -> new FailureDetectorRules(stage);
+                    case "growing-cache" -> new CacheRebalancingRules(stage);
+                    case "two-banks" -> new BankTransferRules(stage);
+                    case "book-a-trip" -> new TripSagaRules(stage);
                     case "power-failure" -> new PowerFailureRules(stage);
                     case "lsm-tree" -> new LsmTreeRules(stage);
                     case "b-tree" -> new BTreeRules(stage);
                     case "raft" -> new RaftRules(stage);
                     case "unique-ids" -> new UniqueIdsRules(stage);
                     case "group-chat" -> new GroupChatRules(stage);
-                    case "only-one-writer" -> new OnlyOneWriterRules(stage);
+                    case "only-one-writer" -> new LeaseRules(stage);
                     case "transactions" -> new IsolationRules(stage);
                     case "shared-rate-limiter" -> new RateLimiterRules(stage);
-                    case "old-price" -> new OldPriceRules(stage);
-                    case "write-later" -> new WriteLaterRules(stage);
-                    case "ship-once" -> new ShipOnceRules(stage);
+                    case "old-price" -> new CacheInvalidationRules(stage);
+                    case "write-later" -> new WriteBehindRules(stage);
+                    case "ship-once" -> new ExactlyOnceShippingRules(stage);
                     case "delayed-jobs" -> new DelayedJobsRules(stage);
                     case "small-kafka" -> new SmallKafkaRules(stage);
                     default -> null;

@@ -114,7 +114,7 @@ final class Cluster {
         var next = new HandlerCall(
                 server.name,
                 run.settings.epoch() + now - faults.amount(Fault.Kind.CLOCK, server.name, now),
-                Seeds.ofCall(lucky, now, server.called(now), run.story().seed()),
+                DerivedSeeds.ofCall(lucky, now, server.called(now), run.story().seed()),
                 method,
                 arguments,
                 disks.room(server));

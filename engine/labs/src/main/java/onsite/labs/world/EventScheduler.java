@@ -53,7 +53,7 @@ final class EventScheduler {
 
     /// Schedules a delivery. Messages that arrive at the same time on different links get a pseudo-random order.
     void inAnyOrder(int time, int link, Runnable what) {
-        add(time, 1 + Seeds.ofMessage(link, time, seed), what);
+        add(time, 1 + DerivedSeeds.ofMessage(link, time, seed), what);
     }
 
     private void add(int time, long rank, Runnable what) {

@@ -53,7 +53,7 @@ public interface LabRules {
     }
 
     /// Real systems' results for the same [#measurements].
-    default List<Benchmark> benchmarks() {
+    default List<BaselineResult> benchmarks() {
         return List.of();
     }
 

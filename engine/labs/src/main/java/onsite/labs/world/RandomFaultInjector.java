@@ -85,7 +85,7 @@ public final class RandomFaultInjector {
         var names = new ArrayList<>(Story.names(story.servers()));
         names.addAll(new TreeSet<>(rules.services().keySet()));
         if (kinds.containsAll(List.of(Kind.CRASH, Kind.LATE)) && random.oneIn(3)) {
-            List<Fault> ghosts = StaleReplies.of(story.with(later, all), names, random);
+            List<Fault> ghosts = StaleReplyGenerator.of(story.with(later, all), names, random);
             if (!ghosts.isEmpty()) {
                 left = Math.min(left, random.nextInt(2));
                 all.addAll(ghosts);

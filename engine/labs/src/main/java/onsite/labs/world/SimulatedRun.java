@@ -28,7 +28,7 @@ public final class SimulatedRun {
     final FaultSchedule faults = new FaultSchedule();
     final SimulatedClients clients = new SimulatedClients(this);
     final DiskOperations disks;
-    final FaultApplier strikes;
+    final FaultInjector strikes;
     final Cluster cluster;
     private Story story;
     private final SimulatedNetwork network = new SimulatedNetwork(this);
@@ -44,7 +44,7 @@ public final class SimulatedRun {
         this.agenda = new EventScheduler(story.seed());
         this.recording = new ReplayRecorder(shown);
         this.disks = new DiskOperations(this);
-        this.strikes = new FaultApplier(this, chaos);
+        this.strikes = new FaultInjector(this, chaos);
         this.cluster = new Cluster(this);
         story.faults().forEach(strikes::add);
     }

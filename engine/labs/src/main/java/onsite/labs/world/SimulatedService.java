@@ -49,7 +49,7 @@ public interface SimulatedService {
 
         /// A number from 0 to `bound` - 1.
         public int random(int bound) {
-            luck = Seeds.mixed(luck);
+            luck = DerivedSeeds.mixed(luck);
             return (int) ((luck >>> 1) % bound);
         }
 

@@ -15,7 +15,7 @@ class BuiltInServicesTest {
     private final BuiltInServices services = new BuiltInServices(() -> nanos, new Random(1));
 
     private JsonNode ask(String node, String service, String body) {
-        return services.answer(new Envelope(node, service, (ObjectNode) Script.json(body)));
+        return services.answer(new MessageEnvelope(node, service, (ObjectNode) Script.json(body)));
     }
 
     private void write(String node, String service, String key, int value) {

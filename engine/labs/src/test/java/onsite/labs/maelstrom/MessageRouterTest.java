@@ -53,7 +53,7 @@ class MessageRouterTest {
         MessageRouter router = router(Duration.ofMillis(1));
 
         assertThat(router.fromNode("n0", message("n0", "n1", "{}"))).isEmpty();
-        router.fromClient(new Envelope("c1", "n1", MessageJson.of("read")));
+        router.fromClient(new MessageEnvelope("c1", "n1", MessageJson.of("read")));
         loop.runUntil(() -> delivered.size() == 2);
 
         assertThat(delivered).map(it -> it.path("src").asText()).containsExactly("c1", "n0");
@@ -101,13 +101,13 @@ class MessageRouterTest {
     @Test
     void aLateAnswerIsNotTakenForTheNextOne() throws InterruptedException {
         var clients = new ClientPool(loop, router(Duration.ZERO));
-        var ended = new ArrayList<Exchange>();
+        var ended = new ArrayList<RequestResponsePair>();
         clients.ask(1, "n0", MessageJson.of("read"), Duration.ZERO, ended::add);
         loop.runUntil(clients::isIdle);
         clients.ask(1, "n0", MessageJson.of("read"), Duration.ofHours(1), ended::add);
 
         for (int id = 1; id <= 3; id++) {
-            clients.receive(new Envelope(
+            clients.receive(new MessageEnvelope(
                     "n1", "c1", MessageJson.of("read_ok").put("value", id).put("in_reply_to", id)));
         }
 

@@ -8,8 +8,8 @@ import onsite.linearizability.SearchBudget;
 /// A hand-made history. JSON is written with single quotes.
 final class Script {
     private final Workload workload;
-    private final List<Exchange> exchanges = new ArrayList<>();
-    private final List<Exchange> finalReads = new ArrayList<>();
+    private final List<RequestResponsePair> exchanges = new ArrayList<>();
+    private final List<RequestResponsePair> finalReads = new ArrayList<>();
     private int position;
 
     Script(Workload workload) {
@@ -44,8 +44,8 @@ final class Script {
     }
 
     /// Each position is a millisecond.
-    static Exchange exchange(int client, String request, String response, int call) {
-        return new Exchange(
+    static RequestResponsePair exchange(int client, String request, String response, int call) {
+        return new RequestResponsePair(
                 client,
                 "n" + (client - 1),
                 json(request),
@@ -66,7 +66,7 @@ final class Script {
         try {
             exchanges.forEach(workload::see);
             conclusion = workload.check(finalReads, budget);
-        } catch (RunStopped stopped) {
+        } catch (RunAbortedException stopped) {
             conclusion = stopped.conclusion();
         }
         return conclusion.validity() + ": " + conclusion.sentence();

@@ -170,7 +170,7 @@ class WorkloadsTest {
 
     @Test
     void aNodeThatStopsAnsweringIsNoticed() {
-        var tally = new RequestTally();
+        var tally = new RequestStatistics();
         tally.see(Script.exchange(1, READ, "", 0));
         tally.see(Script.exchange(1, READ, OK, 10));
         assertThat(tally.stalled()).isEmpty();
@@ -183,7 +183,7 @@ class WorkloadsTest {
 
     @Test
     void availabilityCountsTimeoutsButNotAMissingKey() {
-        var tally = new RequestTally();
+        var tally = new RequestStatistics();
         tally.see(Script.exchange(1, READ_KEY, "{'value':1}", 0));
         tally.see(Script.exchange(1, READ_KEY, Script.error(20), 10));
         assertThat(tally.unavailable(1)).isEmpty();

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import onsite.labs.rules.delayedjobs.DelayedJobsRules;
-import onsite.labs.rules.shiponce.ShipOnceRules;
+import onsite.labs.rules.shiponce.ExactlyOnceShippingRules;
 import onsite.labs.rules.smallkafka.SmallKafkaRules;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
@@ -28,7 +28,7 @@ class MessagingRulesTest {
     /// Empty if nothing is wrong.
     private static String mistake(
             LabRules rules, List<ClientRequest> requests, List<Fault> faults, String... responses) {
-        int servers = rules instanceof ShipOnceRules ? 2 : 1;
+        int servers = rules instanceof ExactlyOnceShippingRules ? 2 : 1;
         SimulatedRun run = SimulatedRun.of(rules, new Story(servers, 1, requests, faults, List.of()));
         var left = new ArrayDeque<>(List.of(responses));
         for (Optional<HandlerCall> call = run.next(); call.isPresent(); call = run.next()) {
@@ -113,7 +113,7 @@ class MessagingRulesTest {
         assertThat(mistake(new DelayedJobsRules(2), List.of(ask(1, "deadLetters")), List.of(), "[1]"))
                 .endsWith("instead of a list of names.");
         List<ClientRequest> order = List.of(ask(10, "order", "ann", "k1", "tea"));
-        assertThat(mistake(new ShipOnceRules(1), order, List.of(), "0"))
+        assertThat(mistake(new ExactlyOnceShippingRules(1), order, List.of(), "0"))
                 .isEqualTo("n1 responds to order with 0 instead of a positive integer.");
     }
 }

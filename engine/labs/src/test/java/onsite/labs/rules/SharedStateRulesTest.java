@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import onsite.labs.rules.oldprice.OldPriceRules;
+import onsite.labs.rules.oldprice.CacheInvalidationRules;
 import onsite.labs.rules.ratelimiter.RateLimiterRules;
 import onsite.labs.rules.transactions.IsolationRules;
-import onsite.labs.rules.writelater.WriteLaterRules;
+import onsite.labs.rules.writelater.WriteBehindRules;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.HandlerCall;
@@ -160,7 +160,7 @@ class SharedStateRulesTest {
     void aChangeThatTheDatabaseNeverGotCannotBeConfirmed() {
         Story change = story(3, List.of(ClientRequest.of(10, 1, "n1", "change", "tea", "3.50")));
 
-        assertThat(judged(new OldPriceRules(1), change, always("null")))
+        assertThat(judged(new CacheInvalidationRules(1), change, always("null")))
                 .hasValue("n1 confirms the price \"3.50\", but the database doesn't have it.");
     }
 
@@ -168,10 +168,10 @@ class SharedStateRulesTest {
     void aViewHasToReachTheDatabaseEvenIfNobodyAsksForIt() {
         Story view = story(1, List.of(ClientRequest.of(10, 1, "n1", "view", "cats")));
 
-        assertThat(judged(new WriteLaterRules(1), view, always("null")))
+        assertThat(judged(new WriteBehindRules(1), view, always("null")))
                 .hasValue("n1 confirmed 1 view of cats, but 2 seconds later, the database has 0.");
         assertThat(judged(
-                        new WriteLaterRules(2),
+                        new WriteBehindRules(2),
                         view.with(view.requests(), List.of(Fault.crash(2, 5, "n1"))),
                         always("null")))
                 .hasValue(
@@ -203,9 +203,9 @@ class SharedStateRulesTest {
                 .hasValue("T1's commit returns [] instead of true or false.");
         assertThat(judged(new RateLimiterRules(1), asking.apply("allow"), always("1")))
                 .hasValue("n1 returns 1 instead of true or false.");
-        assertThat(judged(new OldPriceRules(1), asking.apply("price"), always("null")))
+        assertThat(judged(new CacheInvalidationRules(1), asking.apply("price"), always("null")))
                 .hasValue("n1 returns null for cats, but the database hasn't had that price.");
-        assertThat(judged(new WriteLaterRules(1), asking.apply("views"), always("\"0\"")))
+        assertThat(judged(new WriteBehindRules(1), asking.apply("views"), always("\"0\"")))
                 .hasValue("n1 returns \"0\" as the number of views.");
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import onsite.labs.rules.bookatrip.BookATripRules;
-import onsite.labs.rules.twobanks.TwoBanksRules;
+import onsite.labs.rules.bookatrip.TripSagaRules;
+import onsite.labs.rules.twobanks.BankTransferRules;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.Fault;
 import onsite.labs.world.HandlerCall;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /// What the broken versions of two-banks and book-a-trip don't show.
 class TransactionRulesTest {
-    private static final LabRules BANKS = new TwoBanksRules(3);
-    private static final LabRules TRIPS = new BookATripRules(2);
+    private static final LabRules BANKS = new BankTransferRules(3);
+    private static final LabRules TRIPS = new TripSagaRules(2);
     private static final ClientRequest ROME = ClientRequest.of(10, 1, "n1", "book", "Rome");
 
     @Test
@@ -83,7 +83,7 @@ class TransactionRulesTest {
         var random = new StoryRandom(1);
         for (int i = 0; i < 6_000; i++) {
             int stage = 1 + i / 2_000;
-            LabRules rules = i % 2 == 0 ? new TwoBanksRules(stage) : new BookATripRules(stage);
+            LabRules rules = i % 2 == 0 ? new BankTransferRules(stage) : new TripSagaRules(stage);
             Story story = rules.story(random, 2 + random.nextInt(12));
             int last = story.requests().getLast().at();
             assertThat(story.faults())

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /// Computes Whisper's input, a log-mel spectrogram: 30 seconds as 80 bands × 3,000 frames.
 final class Spectrogram {
-    static final int SAMPLES = 30 * Recording.RATE;
+    static final int SAMPLES = 30 * AudioBuffer.RATE;
     static final int BANDS = 80;
     static final int FRAMES = 3_000;
 
@@ -104,7 +104,7 @@ final class Spectrogram {
 
     /// The mel filter bank: overlapping triangles of equal area, evenly spaced on the mel scale.
     private static float[][] triangles() {
-        double top = mel(Recording.RATE / 2.0);
+        double top = mel(AudioBuffer.RATE / 2.0);
         double[] corners = new double[BANDS + 2];
         Arrays.setAll(corners, i -> hertz(top * i / (BANDS + 1)));
         float[][] triangles = new float[BANDS][BINS];
@@ -113,7 +113,7 @@ final class Spectrogram {
             double middle = corners[band + 1];
             double high = corners[band + 2];
             for (int bin = 0; bin < BINS; bin++) {
-                double hertz = (double) bin * Recording.RATE / WINDOW;
+                double hertz = (double) bin * AudioBuffer.RATE / WINDOW;
                 double height = Math.min((hertz - low) / (middle - low), (high - hertz) / (high - middle));
                 triangles[band][bin] = (float) (Math.max(0, height) * 2 / (high - low));
             }

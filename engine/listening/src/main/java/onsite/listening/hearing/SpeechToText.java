@@ -28,7 +28,7 @@ public record SpeechToText(Path model) {
     ///
     /// @param progress receives the percentage completed
     /// @throws IOException if the process fails; the message includes its output
-    public SpeechTranscript transcribe(Recording recording, IntConsumer progress)
+    public SpeechTranscript transcribe(AudioBuffer recording, IntConsumer progress)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command()).redirectErrorStream(true);
         builder.environment().put("ORT_DISABLE_TELEMETRY", "1");
@@ -44,7 +44,7 @@ public record SpeechToText(Path model) {
         }
     }
 
-    private static SpeechTranscript talk(Process process, Recording recording, IntConsumer progress)
+    private static SpeechTranscript talk(Process process, AudioBuffer recording, IntConsumer progress)
             throws IOException {
         var sound = new DataOutputStream(process.getOutputStream());
         sound.writeInt(recording.bytes());

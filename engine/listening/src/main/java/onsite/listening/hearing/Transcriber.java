@@ -11,7 +11,7 @@ import java.util.function.IntConsumer;
 /// Whisper always processes 30 seconds, and hallucinates on silence. So it gets only the voiced passages, one at a
 /// time. Concatenating them would be faster, but a sentence could then end up on the wrong side of a silence.
 final class Transcriber {
-    private static final long WINDOW = Spectrogram.SAMPLES / Recording.PER_MILLI;
+    private static final long WINDOW = Spectrogram.SAMPLES / AudioBuffer.PER_MILLI;
     private static final long PAUSE_MAX = 3_000; // inside a passage
     private static final long REST = 1_500; // too little voice to listen to again
 
@@ -64,9 +64,9 @@ final class Transcriber {
     }
 
     private float[] samples(long from, long to) {
-        float[] samples = new float[(int) (to - from) * Recording.PER_MILLI];
+        float[] samples = new float[(int) (to - from) * AudioBuffer.PER_MILLI];
         for (int i = 0; i < samples.length; i++) {
-            samples[i] = recording.get((int) from * Recording.PER_MILLI + i) / 32_768f;
+            samples[i] = recording.get((int) from * AudioBuffer.PER_MILLI + i) / 32_768f;
         }
         return samples;
     }

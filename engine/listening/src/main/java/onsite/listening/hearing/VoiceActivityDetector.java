@@ -11,7 +11,7 @@ import java.util.List;
 /// rings only briefly. Electrical hum has a pitch, but never gets louder.
 final class VoiceActivityDetector {
     private static final int COARSE = 4; // 4,000 samples per second are enough for a pitch
-    private static final int RATE = Recording.RATE / COARSE;
+    private static final int RATE = AudioBuffer.RATE / COARSE;
     private static final int STEP_MILLIS = 20;
     private static final int STEP = RATE * STEP_MILLIS / 1000;
     private static final int FRAME = 3 * STEP;
@@ -58,7 +58,7 @@ final class VoiceActivityDetector {
         List<TimeRange> voice = new ArrayList<>(syllables);
         List<TimeRange> shortTones = TimeRange.joined(tones, 0);
         widened(syllables, NEAR_MILLIS).forEach(near -> voice.addAll(near.clip(shortTones)));
-        return new TimeRange(0, recording.limit() / Recording.PER_MILLI).clip(widened(voice, MARGIN_MILLIS));
+        return new TimeRange(0, recording.limit() / AudioBuffer.PER_MILLI).clip(widened(voice, MARGIN_MILLIS));
     }
 
     private static List<TimeRange> widened(List<TimeRange> spans, int millis) {

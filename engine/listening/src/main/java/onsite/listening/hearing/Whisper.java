@@ -75,7 +75,7 @@ final class Whisper implements AutoCloseable {
         try (var features = OnnxTensor.createTensor(onnx, mel, shape);
                 // The model also returns its attention weights, which take 200 MB.
                 var sound = encoder.run(Map.of("input_features", features), Set.of("last_hidden_state"))) {
-            return phrases(decode((OnnxTensor) sound.get(0)), samples.length / Recording.PER_MILLI);
+            return phrases(decode((OnnxTensor) sound.get(0)), samples.length / AudioBuffer.PER_MILLI);
         }
     }
 

@@ -1,6 +1,6 @@
 /// Transcribes recorded speech into timestamped sentences, on this computer.
 ///
-/// In: a [Recording], which is an unlinked file, so that no crash can leave it behind. Out: [SpeechTranscript], with
+/// In: an [AudioBuffer], which is an unlinked file, so that no crash can leave it behind. Out: [SpeechTranscript], with
 /// the voiced intervals and the sentences. [SpeechToText] runs the transcription in a low-priority subprocess
 /// ([TranscriptionProcess]). There, [VoiceActivityDetector] detects speech by its pitch, [Transcriber] passes only
 /// those parts to [Whisper], and [SentenceSegmenter] timestamps each sentence.

@@ -26,7 +26,7 @@ public final class ModelStore {
     /// Supplies a model's files.
     @FunctionalInterface
     public interface Source {
-        InputStream open(Model model, Model.File file) throws ModelException;
+        InputStream open(PretrainedModel model, PretrainedModel.File file) throws ModelException;
     }
 
     private final Path folder;
@@ -43,7 +43,7 @@ public final class ModelStore {
     }
 
     /// The model's folder, if all its files are there.
-    public Optional<Path> find(Model model) {
+    public Optional<Path> find(PretrainedModel model) {
         boolean whole = model.files().stream()
                 .allMatch(file -> path(model, file).toFile().length() == file.bytes());
         return whole ? Optional.of(folder.resolve(model.id())) : Optional.empty();
@@ -53,7 +53,7 @@ public final class ModelStore {
     /// load; see [#loadError].
     public synchronized Optional<Embedder> embedder() {
         if (embedder == null && trouble.isEmpty()) {
-            find(Model.MEANING).ifPresent(this::load);
+            find(PretrainedModel.MEANING).ifPresent(this::load);
         }
         return Optional.ofNullable(embedder);
     }
@@ -65,9 +65,9 @@ public final class ModelStore {
 
     private void load(Path meaning) {
         try {
-            for (Model.File file : Model.MEANING.files()) {
-                if (!isIntact(path(Model.MEANING, file), file)) {
-                    trouble = path(Model.MEANING, file) + " is damaged, so fetch the models again.";
+            for (PretrainedModel.File file : PretrainedModel.MEANING.files()) {
+                if (!isIntact(path(PretrainedModel.MEANING, file), file)) {
+                    trouble = path(PretrainedModel.MEANING, file) + " is damaged, so fetch the models again.";
                     return;
                 }
             }
@@ -80,8 +80,8 @@ public final class ModelStore {
     /// Copies the files that are missing or damaged.
     ///
     /// @param progress receives the number of bytes just copied or skipped
-    public void install(Model model, Source source, LongConsumer progress) throws ModelException {
-        for (Model.File file : model.files()) {
+    public void install(PretrainedModel model, Source source, LongConsumer progress) throws ModelException {
+        for (PretrainedModel.File file : model.files()) {
             try {
                 if (isIntact(path(model, file), file)) {
                     progress.accept(file.bytes());
@@ -92,12 +92,12 @@ public final class ModelStore {
                 throw new ModelException("Onsite can't write to " + folder + ".", e);
             }
         }
-        if (model == Model.MEANING) {
+        if (model == PretrainedModel.MEANING) {
             trouble = "";
         }
     }
 
-    private void install(Model model, Model.File file, Source source, LongConsumer progress)
+    private void install(PretrainedModel model, PretrainedModel.File file, Source source, LongConsumer progress)
             throws IOException, ModelException {
         Path target = path(model, file);
         Files.createDirectories(target.getParent());
@@ -117,7 +117,7 @@ public final class ModelStore {
     }
 
     /// Stops as soon as there are too many bytes.
-    private static void copy(Model.File file, InputStream in, OutputStream out, LongConsumer progress)
+    private static void copy(PretrainedModel.File file, InputStream in, OutputStream out, LongConsumer progress)
             throws IOException, ModelException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long copied = 0;
@@ -161,15 +161,15 @@ public final class ModelStore {
         };
     }
 
-    private Path path(Model model, Model.File file) {
+    private Path path(PretrainedModel model, PretrainedModel.File file) {
         return folder.resolve(model.id()).resolve(file.path());
     }
 
-    private static String name(Model.File file) {
+    private static String name(PretrainedModel.File file) {
         return file.repository() + "/" + file.path();
     }
 
-    private static boolean isIntact(Path path, Model.File file) throws IOException {
+    private static boolean isIntact(Path path, PretrainedModel.File file) throws IOException {
         if (path.toFile().length() != file.bytes()) {
             return false;
         }

@@ -40,12 +40,14 @@ final class FeatureExtractor {
     /// @param meanings the keywords of all texts
     private record Option(int number, List<String> ways, List<String> says, List<String> texts, Set<String> meanings) {
         static Option of(int number, Question question) {
-            List<String> ways =
-                    KeywordMatcher.ways(question).map(StatementQuotes::plain).toList();
-            List<String> answer = StatementQuotes.sentences(question.answer()).stream()
-                    .map(StatementQuotes::plain)
+            List<String> ways = KeywordMatcher.ways(question)
+                    .map(StatementSentenceAnswers::plain)
                     .toList();
-            List<String> says = StatementQuotes.isQuote(number) || answer.isEmpty() ? ways.subList(0, 1) : answer;
+            List<String> answer = StatementSentenceAnswers.sentences(question.answer()).stream()
+                    .map(StatementSentenceAnswers::plain)
+                    .toList();
+            List<String> says =
+                    StatementSentenceAnswers.isQuote(number) || answer.isEmpty() ? ways.subList(0, 1) : answer;
             List<String> texts = Stream.concat(ways.stream(), says.stream()).toList();
             Set<String> meanings = texts.stream()
                     .flatMap(text -> KeywordExtractor.of(text).stream())
@@ -113,14 +115,14 @@ final class FeatureExtractor {
             case ANSWER_INTENT -> best(option.says(), this::agreement);
             case SAME_CUE -> IntentClassifier.sameCue(tidy, intent, option.texts());
             case WORST_WORD -> Arrays.stream(closeness(option)).min().orElse(0);
-            case QUOTE -> StatementQuotes.isQuote(option.number()) ? 1 : 0;
-            case EXAMPLE -> StatementQuotes.isExample(option.number()) ? 1 : 0;
+            case QUOTE -> StatementSentenceAnswers.isQuote(option.number()) ? 1 : 0;
+            case EXAMPLE -> StatementSentenceAnswers.isExample(option.number()) ? 1 : 0;
             case OWN_WORDS -> ownWords(option);
             case LENGTH -> Math.log1p(words.size());
             case CONSTRAINTS_FOR_A_CASE ->
                 option.number() == KeywordMatcher.CONSTRAINTS && QuestionPatterns.asksWhatToDo(tidy) ? 1 : 0;
             case QUOTE_FOR_A_RULE ->
-                StatementQuotes.isQuote(option.number()) && QuestionPatterns.asksAboutARule(tidy) ? 1 : 0;
+                StatementSentenceAnswers.isQuote(option.number()) && QuestionPatterns.asksAboutARule(tidy) ? 1 : 0;
             case CONSTRAINTS_FOR_INPUT ->
                 option.number() == KeywordMatcher.CONSTRAINTS && QuestionPatterns.asksWhatCanOccur(tidy) ? 1 : 0;
             case SAME_PAIRS ->

@@ -22,7 +22,7 @@ final class IntentClassifier {
     /// The similarity at which an intent is as likely as none of them.
     private static final double NONE = 0.45;
 
-    private static final List<Map.Entry<String, String>> ALL = ResourceEntries.read("intents.txt");
+    private static final List<Map.Entry<String, String>> ALL = WordListReader.read("intents.txt");
     private static final List<List<String>> EXAMPLES = ALL.stream()
             .map(each ->
                     Stream.of(each.getValue().split("\\|")).map(String::strip).toList())
@@ -47,7 +47,7 @@ final class IntentClassifier {
     private static Map<Integer, Pattern> cues() {
         List<String> names = ALL.stream().map(Map.Entry::getKey).toList();
         Map<Integer, Pattern> cues = new HashMap<>();
-        for (Map.Entry<String, String> cue : ResourceEntries.read("cues.txt")) {
+        for (Map.Entry<String, String> cue : WordListReader.read("cues.txt")) {
             if (!names.contains(cue.getKey())) {
                 throw new IllegalStateException("intents.txt has no intent " + cue.getKey());
             }

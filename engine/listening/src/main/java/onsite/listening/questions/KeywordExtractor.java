@@ -117,7 +117,7 @@ final class KeywordExtractor {
 
     private static Map<List<String>, Set<String>> groups() {
         Map<List<String>, Set<String>> groups = new HashMap<>();
-        for (Map.Entry<String, String> group : ResourceEntries.read("synonyms.txt")) {
+        for (Map.Entry<String, String> group : WordListReader.read("synonyms.txt")) {
             String name = group.getKey();
             Set<String> meaning = name.equals("ignore") ? Set.of() : Set.of("#" + name);
             Stream.of(group.getValue().split(","))

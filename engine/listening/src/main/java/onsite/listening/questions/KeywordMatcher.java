@@ -74,7 +74,7 @@ public final class KeywordMatcher {
     /// @param all the interview's questions, by number. Quotes are ignored, because keywords alone can't match them
     public static Match match(String typed, Map<Integer, Question> all) {
         Map<Integer, Question> questions = new HashMap<>(all);
-        questions.keySet().removeIf(StatementQuotes::isQuote);
+        questions.keySet().removeIf(StatementSentenceAnswers::isQuote);
         List<String> context = questions.values().stream()
                 .flatMap(q -> Stream.concat(ways(q), Stream.of(q.answer())))
                 .toList();

@@ -60,7 +60,8 @@ public final class MatchDecision {
                 .sorted(likeliestFirst)
                 .forEach(each -> {
                     Question question = Objects.requireNonNull(questions.get(each.number()));
-                    String key = StatementQuotes.isQuote(each.number()) ? question.answer() : "#" + each.number();
+                    String key =
+                            StatementSentenceAnswers.isQuote(each.number()) ? question.answer() : "#" + each.number();
                     byAnswer.merge(key, each, Choice::plus);
                 });
         return byAnswer.values().stream()

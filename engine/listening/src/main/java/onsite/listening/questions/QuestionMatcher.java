@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import onsite.exercise.InterviewerNotes.Question;
 import onsite.listening.models.Embedder;
-import onsite.listening.models.Model;
 import onsite.listening.models.ModelStore;
+import onsite.listening.models.PretrainedModel;
 import onsite.listening.questions.KeywordMatcher.Match;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ public final class QuestionMatcher {
 
     /// Loads the model in the background, so that the first question needn't wait two seconds.
     public void prepare() {
-        if (!prepared.get() && models.find(Model.MEANING).isPresent() && !prepared.getAndSet(true)) {
+        if (!prepared.get() && models.find(PretrainedModel.MEANING).isPresent() && !prepared.getAndSet(true)) {
             Thread.ofPlatform()
                     .daemon()
                     .name("preparing-meaning")
@@ -35,7 +35,7 @@ public final class QuestionMatcher {
         }
     }
 
-    /// @param questions by their numbers; may include [StatementQuotes]
+    /// @param questions by their numbers; may include [StatementSentenceAnswers]
     public Match match(String typed, Map<Integer, Question> questions) {
         return clues(typed, questions)
                 .map(clues -> MatchDecision.of(typed, questions, FeatureWeights.FITTED.chances(clues)))

@@ -16,13 +16,13 @@ final class Sounds {
     private final Random random = new Random(1);
 
     Sounds(int seconds) {
-        samples = new double[seconds * Recording.RATE];
+        samples = new double[seconds * AudioBuffer.RATE];
     }
 
     /// @param wave gets the seconds since it began
     private Sounds add(double from, double seconds, DoubleUnaryOperator wave) {
-        for (int i = 0; i < seconds * Recording.RATE; i++) {
-            samples[(int) (from * Recording.RATE) + i] += wave.applyAsDouble((double) i / Recording.RATE);
+        for (int i = 0; i < seconds * AudioBuffer.RATE; i++) {
+            samples[(int) (from * AudioBuffer.RATE) + i] += wave.applyAsDouble((double) i / AudioBuffer.RATE);
         }
         return this;
     }
@@ -33,7 +33,7 @@ final class Sounds {
 
     Sounds fanAndHum() {
         return add(
-                0, (double) samples.length / Recording.RATE, t -> 0.01 * random.nextGaussian() + 0.01 * tone(100, t));
+                0, (double) samples.length / AudioBuffer.RATE, t -> 0.01 * random.nextGaussian() + 0.01 * tone(100, t));
     }
 
     /// Each key clicks, and rings for a moment at a pitch that a voice could have.
@@ -73,7 +73,7 @@ final class Sounds {
             ShortBuffer voice = shorts(in.readAllBytes());
             assertThat(ffmpeg.waitFor()).as("ffmpeg with flite").isZero();
             for (int i = 0; i < voice.limit(); i++) {
-                samples[from * Recording.RATE + i] += voice.get(i) / 32_768.0;
+                samples[from * AudioBuffer.RATE + i] += voice.get(i) / 32_768.0;
             }
         }
         return this;

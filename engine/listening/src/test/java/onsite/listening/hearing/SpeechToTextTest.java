@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import onsite.listening.TestModels;
-import onsite.listening.models.Model;
+import onsite.listening.models.PretrainedModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,10 +29,10 @@ class SpeechToTextTest {
                 .saying(50, "The second example returns the wrong answer.")
                 .bytes();
         List<Integer> progress = new ArrayList<>();
-        try (var recording = new Recording(folder)) {
+        try (var recording = new AudioBuffer(folder)) {
             recording.add(0, room);
             SpeechTranscript speech = new SpeechToText(
-                            TestModels.models().find(Model.HEARING).orElseThrow())
+                            TestModels.models().find(PretrainedModel.HEARING).orElseThrow())
                     .transcribe(recording, progress::add);
 
             assertThat(speech.sentences()).hasSize(2);
@@ -46,7 +46,7 @@ class SpeechToTextTest {
 
     @Test
     void aRecordingNeverHasANameOnTheDisk() throws IOException {
-        try (var recording = new Recording(folder)) {
+        try (var recording = new AudioBuffer(folder)) {
             recording.add(2_000, new Sounds(1).bytes());
             recording.add(0, new Sounds(1).bytes());
             recording.add(2_000, new Sounds(1).bytes());
@@ -59,7 +59,7 @@ class SpeechToTextTest {
     @Tag("long")
     @Test
     void aProcessThatFailsSaysWhy() throws IOException {
-        try (var recording = new Recording(folder)) {
+        try (var recording = new AudioBuffer(folder)) {
             assertThatThrownBy(() -> new SpeechToText(folder).transcribe(recording, _ -> {}))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("encoder_model_quantized.onnx");

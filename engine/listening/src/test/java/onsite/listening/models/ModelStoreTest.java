@@ -26,13 +26,14 @@ class ModelStoreTest {
 
     private ModelStore installed() throws ModelException {
         var models = new ModelStore(folder);
-        models.install(Model.MEANING, ModelStore.from(TestModels.models().folder()), _ -> {});
+        models.install(
+                PretrainedModel.MEANING, ModelStore.from(TestModels.models().folder()), _ -> {});
         return models;
     }
 
     private void assertRefused(ModelStore.Source source, String sentence) throws IOException {
         var models = new ModelStore(folder);
-        assertThatThrownBy(() -> models.install(Model.MEANING, source, _ -> {}))
+        assertThatThrownBy(() -> models.install(PretrainedModel.MEANING, source, _ -> {}))
                 .isInstanceOf(ModelException.class)
                 .hasMessageContaining(sentence);
         assertThat(models.embedder()).isEmpty();
@@ -66,13 +67,13 @@ class ModelStoreTest {
     void whatIsInstalledIsNotFetchedAgain() throws ModelException {
         ModelStore models = installed();
         models.install(
-                Model.MEANING,
+                PretrainedModel.MEANING,
                 (_, file) -> {
                     throw new ModelException("fetched " + file);
                 },
                 _ -> {});
-        assertThat(models.find(Model.MEANING)).isPresent();
-        assertThat(models.find(Model.HEARING)).isEmpty();
+        assertThat(models.find(PretrainedModel.MEANING)).isPresent();
+        assertThat(models.find(PretrainedModel.HEARING)).isEmpty();
     }
 
     @Test
@@ -84,7 +85,7 @@ class ModelStoreTest {
         assertThat(models.embedder()).isEmpty();
         assertThat(models.loadError().orElseThrow()).contains("vocab.txt is damaged");
 
-        models.install(Model.MEANING, ModelStore.from(TestModels.FOLDER), _ -> {});
+        models.install(PretrainedModel.MEANING, ModelStore.from(TestModels.FOLDER), _ -> {});
         assertThat(models.embedder()).isPresent();
     }
 

@@ -49,7 +49,7 @@ class MatchDecisionTest {
 
     @Test
     void sentencesOfAShortParagraphAreOneAnswer() {
-        var quotes = StatementQuotes.of("The smaller one explodes. In a tie, both do.\n\nReturn the rest.");
+        var quotes = StatementSentenceAnswers.of("The smaller one explodes. In a tie, both do.\n\nReturn the rest.");
 
         assertThat(MatchDecision.of("Who wins?", quotes, Map.of(2000, 0.4, 2001, 0.55, 2002, 0.01)))
                 .isEqualTo(new Match(true, List.of(2001)));
@@ -62,7 +62,7 @@ class MatchDecisionTest {
     void anExampleIsQuotedIfItHasAnExplanation() {
         var examples = List.of(new Example("n = 2", "2", ""), new Example("n = 1", "1", "It's alone."));
 
-        assertThat(StatementQuotes.of(examples).values())
+        assertThat(StatementSentenceAnswers.of(examples).values())
                 .extracting(Question::answer)
                 .containsExactly("Look at example 2: “It's alone.”");
     }

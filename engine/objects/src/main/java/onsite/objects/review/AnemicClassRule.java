@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Flags classes that only hold data, while another class changes it through their setters. Records and other immutable
 /// values are fine.
-final class AnemicClassRule implements Rule {
+final class AnemicClassRule implements DesignReviewRule {
     private static final int FIELDS_MIN = 2;
     private static final Set<String> OF_EVERY_OBJECT = Set.of("toString", "equals", "hashCode");
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         for (SourceType type : program.own()) {
             if (type.isClass()
                     && type.fields().size() >= FIELDS_MIN
@@ -39,11 +39,11 @@ final class AnemicClassRule implements Rule {
         return findings;
     }
 
-    private static Finding finding(ParsedProgram program, SourceType type, SourceType other) {
+    private static DesignFlaw finding(ParsedProgram program, SourceType type, SourceType other) {
         return program.finding(
                 type,
                 type.tree(),
-                Principle.BEHAVIOR,
+                DesignPrinciple.BEHAVIOR,
                 type.name()
                         + " only holds data, and "
                         + other.name()

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Exempt are `System.nanoTime()`, which only measures durations, `main`, arguments of `this(…)`, and classes that
 /// exist to hide a clock or a random source behind an interface.
-final class ClockAndRandomRule implements Rule {
+final class ClockAndRandomRule implements DesignReviewRule {
     private static final Set<String> TIMES =
             Set.of("Instant", "LocalDate", "LocalTime", "LocalDateTime", "ZonedDateTime", "OffsetDateTime");
     private static final Set<String> TIME_CALLS =
@@ -23,8 +23,8 @@ final class ClockAndRandomRule implements Rule {
     private static final Set<String> RANDOM_CALLS = Set.of("Math.random", "ThreadLocalRandom.current");
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         for (SourceType type : program.own()) {
             boolean hidesOne = !type.supertypes().isEmpty() && type.methods().size() == 1;
             for (Tree member : hidesOne ? List.<Tree>of() : type.tree().getMembers()) {
@@ -40,9 +40,9 @@ final class ClockAndRandomRule implements Rule {
         private final ParsedProgram program;
         private final SourceType type;
         private final Tree member;
-        private final List<Finding> findings;
+        private final List<DesignFlaw> findings;
 
-        Calls(ParsedProgram program, SourceType type, Tree member, List<Finding> findings) {
+        Calls(ParsedProgram program, SourceType type, Tree member, List<DesignFlaw> findings) {
             this.program = program;
             this.type = type;
             this.member = member;
@@ -117,7 +117,7 @@ final class ClockAndRandomRule implements Rule {
         }
 
         private void add(Tree tree, String advice) {
-            findings.add(program.finding(type, tree, Principle.INJECTED_INPUTS, advice));
+            findings.add(program.finding(type, tree, DesignPrinciple.INJECTED_INPUTS, advice));
         }
     }
 }

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Flags fields with a concrete type, although one of the candidate's interfaces has every method called on them.
-final class ConcreteTypeRule implements Rule {
+final class ConcreteTypeRule implements DesignReviewRule {
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         for (SourceType user : program.own()) {
             for (VariableTree field : user.fields()) {
                 if (field.getType() != null) {
@@ -34,11 +34,11 @@ final class ConcreteTypeRule implements Rule {
         return findings;
     }
 
-    private static Finding finding(ParsedProgram program, SourceType user, VariableTree field, SourceType wanted) {
+    private static DesignFlaw finding(ParsedProgram program, SourceType user, VariableTree field, SourceType wanted) {
         return program.finding(
                 user,
                 field,
-                Principle.DEPENDENCY_INVERSION,
+                DesignPrinciple.DEPENDENCY_INVERSION,
                 "%s only calls methods of %s, but depends on %s. Declare %s as %s."
                         .formatted(user.name(), wanted.name(), field.getType(), field.getName(), wanted.name()));
     }

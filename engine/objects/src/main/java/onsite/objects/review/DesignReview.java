@@ -17,7 +17,7 @@ public final class DesignReview {
     /// Deeper nesting costs the parser and the rules far more time and memory than the code's length suggests.
     private static final int NESTING_MAX = 40;
 
-    private static final List<Rule> RULES = List.of(
+    private static final List<DesignReviewRule> RULES = List.of(
             new StaticStateRule(),
             new AnemicClassRule(),
             new ClockAndRandomRule(),
@@ -38,12 +38,12 @@ public final class DesignReview {
     ///
     /// @param files the candidate's, by name
     /// @param given the interviewer's, by name
-    public static List<Finding> of(Map<String, String> files, Map<String, String> given) {
+    public static List<DesignFlaw> of(Map<String, String> files, Map<String, String> given) {
         return of(files, given, Map.of());
     }
 
     /// @param reference a good solution, which shows how many types are enough
-    public static List<Finding> of(
+    public static List<DesignFlaw> of(
             Map<String, String> files, Map<String, String> given, Map<String, String> reference) {
         if (files.values().stream().mapToInt(String::length).sum() > CHARACTERS_MAX
                 || files.values().stream().anyMatch(text -> nesting(text) > NESTING_MAX)) {
@@ -78,11 +78,11 @@ public final class DesignReview {
         return most;
     }
 
-    private static List<Finding> best(ParsedProgram program, Rule size) {
-        Map<Principle, Finding> first = new EnumMap<>(Principle.class);
+    private static List<DesignFlaw> best(ParsedProgram program, DesignReviewRule size) {
+        Map<DesignPrinciple, DesignFlaw> first = new EnumMap<>(DesignPrinciple.class);
         Stream.concat(RULES.stream(), Stream.of(size))
                 .flatMap(rule -> rule.findings(program).stream())
-                .sorted(comparing(Finding::file).thenComparingInt(Finding::line))
+                .sorted(comparing(DesignFlaw::file).thenComparingInt(DesignFlaw::line))
                 .forEach(finding -> first.putIfAbsent(finding.principle(), finding));
         return first.values().stream().limit(FINDINGS_MAX).toList();
     }

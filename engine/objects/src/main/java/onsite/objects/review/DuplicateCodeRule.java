@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Flags statements that occur twice, verbatim. Only the longest repetition is reported.
-final class DuplicateCodeRule implements Rule {
+final class DuplicateCodeRule implements DesignReviewRule {
     /// Shorter ones are often easier to read where they are.
     private static final int STATEMENTS_MIN = 7;
 
@@ -40,7 +40,7 @@ final class DuplicateCodeRule implements Rule {
     private record Repetition(Place first, Place second, int size) {}
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
+    public List<DesignFlaw> findings(ParsedProgram program) {
         Map<String, List<Place>> places = new HashMap<>();
         for (SourceType type : program.own()) {
             Stream.concat(type.constructors().stream(), type.methods().stream())
@@ -106,14 +106,14 @@ final class DuplicateCodeRule implements Rule {
         return repetitions.stream().max(comparingInt(Repetition::size));
     }
 
-    private static Finding finding(ParsedProgram program, Repetition repetition) {
+    private static DesignFlaw finding(ParsedProgram program, Repetition repetition) {
         Place second = repetition.second;
         String there = ParsedProgram.name(repetition.first.method);
         String here = ParsedProgram.name(second.method);
         return program.finding(
                 second.type,
                 second.block.get(second.index).tree,
-                Principle.REPETITION,
+                DesignPrinciple.REPETITION,
                 repetition.first.method == second.method
                         ? "The same %d statements occur twice in %s. Move them to a method of their own."
                                 .formatted(repetition.size, here)

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// - A field is public, or another class assigns it.
 /// - A method returns a collection that the object itself changes.
 /// - The constructor keeps the interviewer's collection, and the object changes it.
-final class ExposedStateRule implements Rule {
+final class ExposedStateRule implements DesignReviewRule {
     private static final Set<String> COLLECTIONS = Set.of(
             "List",
             "ArrayList",
@@ -49,8 +49,8 @@ final class ExposedStateRule implements Rule {
             "PriorityQueue");
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         for (SourceType type : program.own()) {
             if (type.isClass() && !type.nested()) {
                 fields(program, type).forEach(findings::add);
@@ -63,7 +63,7 @@ final class ExposedStateRule implements Rule {
         return findings;
     }
 
-    private static Stream<Finding> fields(ParsedProgram program, SourceType type) {
+    private static Stream<DesignFlaw> fields(ParsedProgram program, SourceType type) {
         return type.fields().stream()
                 .filter(field -> !ParsedProgram.has(field.getModifiers(), Modifier.FINAL)
                         && !ParsedProgram.has(field.getModifiers(), Modifier.PRIVATE))
@@ -77,7 +77,7 @@ final class ExposedStateRule implements Rule {
                             : Stream.of(program.finding(
                                     type,
                                     field,
-                                    Principle.ENCAPSULATION,
+                                    DesignPrinciple.ENCAPSULATION,
                                     "Every class can change "
                                             + name
                                             + writer.map(each -> ", and " + each.name() + " does")
@@ -89,7 +89,7 @@ final class ExposedStateRule implements Rule {
     }
 
     /// Flags final but non-private collections, which any class can modify.
-    private static Stream<Finding> open(ParsedProgram program, SourceType type) {
+    private static Stream<DesignFlaw> open(ParsedProgram program, SourceType type) {
         Set<String> filled = FieldMutations.filled(type);
         return type.fields().stream()
                 .filter(field -> ParsedProgram.has(field.getModifiers(), Modifier.FINAL)
@@ -99,7 +99,7 @@ final class ExposedStateRule implements Rule {
                 .map(field -> program.finding(
                         type,
                         field,
-                        Principle.ENCAPSULATION,
+                        DesignPrinciple.ENCAPSULATION,
                         "Every class can change what's in "
                                 + type.name()
                                 + "."
@@ -173,8 +173,8 @@ final class ExposedStateRule implements Rule {
                 .collect(Collectors.toSet());
     }
 
-    private static Stream<Finding> returned(ParsedProgram program, SourceType type, Set<String> changed) {
-        var findings = new ArrayList<Finding>();
+    private static Stream<DesignFlaw> returned(ParsedProgram program, SourceType type, Set<String> changed) {
+        var findings = new ArrayList<DesignFlaw>();
         for (MethodTree method : type.methods()) {
             if (ParsedProgram.has(method.getModifiers(), Modifier.PRIVATE)
                     || !COLLECTIONS.contains(ParsedProgram.simpleName(method.getReturnType()))) {
@@ -208,13 +208,13 @@ final class ExposedStateRule implements Rule {
         return findings.stream();
     }
 
-    private static Finding leak(ParsedProgram program, SourceType type, MethodTree method, ReturnTree tree) {
+    private static DesignFlaw leak(ParsedProgram program, SourceType type, MethodTree method, ReturnTree tree) {
         String kind = ParsedProgram.simpleName(method.getReturnType());
         String copy = kind.equals("List") || kind.equals("Set") || kind.equals("Map") ? kind + ".copyOf(…)" : "a copy";
         return program.finding(
                 type,
                 tree,
-                Principle.ENCAPSULATION,
+                DesignPrinciple.ENCAPSULATION,
                 "Whoever calls "
                         + method.getName()
                         + "() can change what "
@@ -226,10 +226,10 @@ final class ExposedStateRule implements Rule {
 
     /// Flags a constructor that keeps a caller's collection. Only for the class that the interviewer creates:
     /// within a program, a list may change owners.
-    private static Stream<Finding> kept(ParsedProgram program, SourceType type, Set<String> changed) {
+    private static Stream<DesignFlaw> kept(ParsedProgram program, SourceType type, Set<String> changed) {
         boolean isCreatedByOthers =
                 program.given().stream().anyMatch(each -> type.supertypes().contains(each.name()));
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<DesignFlaw>();
         for (MethodTree constructor : isCreatedByOthers ? type.constructors() : List.<MethodTree>of()) {
             Set<String> parameters = constructor.getParameters().stream()
                     .map(VariableTree::getName)
@@ -268,11 +268,11 @@ final class ExposedStateRule implements Rule {
         return replaced;
     }
 
-    private static Finding kept(ParsedProgram program, SourceType type, Tree place, IdentifierTree value) {
+    private static DesignFlaw kept(ParsedProgram program, SourceType type, Tree place, IdentifierTree value) {
         return program.finding(
                 type,
                 place,
-                Principle.ENCAPSULATION,
+                DesignPrinciple.ENCAPSULATION,
                 type.name()
                         + " changes a collection that belongs to its caller. Copy "
                         + value.getName()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Flags money stored in `double` or `float`. Names identify money: `price` and `feePerHour` are, but `priceFactor`
 /// isn't.
-final class FloatingPointMoneyRule implements Rule {
+final class FloatingPointMoneyRule implements DesignReviewRule {
     private static final Pattern FLOATING = Pattern.compile("(?:.*[<, ])?(?:double|float|Double|Float)(?:\\[\\]|>)*");
     private static final Pattern WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|_");
     private static final Set<String> MONEY = Set.of(
@@ -34,8 +34,8 @@ final class FloatingPointMoneyRule implements Rule {
             "surcharge");
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         for (SourceType type : program.own()) {
             type.tree().getMembers().forEach(new Declarations(program, type, findings)::scan);
         }
@@ -53,9 +53,9 @@ final class FloatingPointMoneyRule implements Rule {
     private static final class Declarations extends TreeScanner<@Nullable Void, @Nullable Void> {
         private final ParsedProgram program;
         private final SourceType type;
-        private final List<Finding> findings;
+        private final List<DesignFlaw> findings;
 
-        Declarations(ParsedProgram program, SourceType type, List<Finding> findings) {
+        Declarations(ParsedProgram program, SourceType type, List<DesignFlaw> findings) {
             this.program = program;
             this.type = type;
             this.findings = findings;
@@ -90,7 +90,7 @@ final class FloatingPointMoneyRule implements Rule {
                 findings.add(program.finding(
                         type,
                         tree,
-                        Principle.EXACT_MONEY,
+                        DesignPrinciple.EXACT_MONEY,
                         what
                                 + " money in floating point, which can't store 0.10 exactly."
                                 + " Count cents in a long."));

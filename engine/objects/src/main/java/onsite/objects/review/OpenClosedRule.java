@@ -36,15 +36,15 @@ import org.jspecify.annotations.Nullable;
 ///   that are likely to grow count: the interviewer's with three or more constants, and the candidate's if they are
 ///   called a type or kind.
 /// - A method tests the class of an object, although its supertype isn't sealed.
-final class OpenClosedRule implements Rule {
+final class OpenClosedRule implements DesignReviewRule {
     private static final int GROWN = 3;
 
     /// A method that distinguishes constants of an enum.
     private record Place(SourceType type, MethodTree method, Checks checks) {}
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         var places = new LinkedHashMap<SourceType, List<Place>>();
         List<SourceType> choices = Stream.concat(
                         program.given().stream(),
@@ -77,7 +77,7 @@ final class OpenClosedRule implements Rule {
         return findings;
     }
 
-    private static Finding repeated(ParsedProgram program, SourceType choice, List<Place> places) {
+    private static DesignFlaw repeated(ParsedProgram program, SourceType choice, List<Place> places) {
         List<String> names = places.stream()
                 .map(place -> ParsedProgram.name(place.method))
                 .distinct()
@@ -86,7 +86,7 @@ final class OpenClosedRule implements Rule {
         return program.finding(
                 first.type,
                 first.checks.first.orElseThrow(),
-                Principle.OPEN_CLOSED,
+                DesignPrinciple.OPEN_CLOSED,
                 "A new "
                         + choice.name()
                         + " changes "
@@ -97,7 +97,7 @@ final class OpenClosedRule implements Rule {
     }
 
     /// Flags a method that branches on the subtypes of an unsealed type.
-    private static Optional<Finding> asked(ParsedProgram program, SourceType type, MethodTree method) {
+    private static Optional<DesignFlaw> asked(ParsedProgram program, SourceType type, MethodTree method) {
         var asked = new Asked();
         asked.scan(method, null);
         return program.all()
@@ -108,7 +108,7 @@ final class OpenClosedRule implements Rule {
     }
 
     /// @param places the method's type tests, by the tested type's name
-    private static Stream<Finding> asked(
+    private static Stream<DesignFlaw> asked(
             ParsedProgram program, SourceType type, MethodTree method, SourceType supertype, Map<String, Tree> places) {
         List<String> subtypes = program.subtypes(supertype).stream()
                 .map(SourceType::name)
@@ -119,7 +119,7 @@ final class OpenClosedRule implements Rule {
                 : Stream.of(program.finding(
                         type,
                         places.values().iterator().next(),
-                        Principle.OPEN_CLOSED,
+                        DesignPrinciple.OPEN_CLOSED,
                         "%s asks for %s, so a new %s changes it. Declare a method in %s, and let each class implement it."
                                 .formatted(
                                         ParsedProgram.name(method),

@@ -116,8 +116,8 @@ record ParsedProgram(List<SourceType> own, List<SourceType> given, SourcePositio
                 .toList();
     }
 
-    Finding finding(SourceType type, Tree place, Principle principle, String advice) {
-        return new Finding(type.file(), line(type, place), principle, advice);
+    DesignFlaw finding(SourceType type, Tree place, DesignPrinciple principle, String advice) {
+        return new DesignFlaw(type.file(), line(type, place), principle, advice);
     }
 
     /// A declaration starts at its name or type, after annotations and modifiers.

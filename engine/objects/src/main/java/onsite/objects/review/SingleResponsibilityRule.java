@@ -31,15 +31,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - Three or more collections are looked up by the same key, which points to a missing class.
 /// - The methods form two groups that share neither a field nor a call, and both change fields.
-final class SingleResponsibilityRule implements Rule {
+final class SingleResponsibilityRule implements DesignReviewRule {
     private static final int COLLECTIONS_MIN = 3;
     private static final int STATEMENTS_MIN = 4;
     private static final Set<String> LOOKUPS =
             Set.of("get", "set", "put", "merge", "containsKey", "getOrDefault", "computeIfAbsent", "putIfAbsent");
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         for (SourceType type : program.own()) {
             if (type.isClass()) {
                 parallel(program, type).or(() -> separate(program, type)).ifPresent(findings::add);
@@ -49,7 +49,7 @@ final class SingleResponsibilityRule implements Rule {
     }
 
     /// Flags parallel collections, if two methods look them up together.
-    private static Optional<Finding> parallel(ParsedProgram program, SourceType type) {
+    private static Optional<DesignFlaw> parallel(ParsedProgram program, SourceType type) {
         List<Set<String>> together = Stream.concat(type.constructors().stream(), type.methods().stream())
                 .map(Lookups::of)
                 .toList();
@@ -72,7 +72,7 @@ final class SingleResponsibilityRule implements Rule {
                 : Optional.of(program.finding(
                         type,
                         fields.getFirst(),
-                        Principle.SINGLE_RESPONSIBILITY,
+                        DesignPrinciple.SINGLE_RESPONSIBILITY,
                         HumanFormat.list(names(fields))
                                 + " are parallel collections. Write a class with a field for"
                                 + " each, and keep one collection of its objects."));
@@ -148,7 +148,7 @@ final class SingleResponsibilityRule implements Rule {
         }
     }
 
-    private static Optional<Finding> separate(ParsedProgram program, SourceType type) {
+    private static Optional<DesignFlaw> separate(ParsedProgram program, SourceType type) {
         var fields = new HashSet<>(names(type.fields()));
         var groups = new ArrayList<Group>();
         for (MethodTree method : type.methods()) {
@@ -169,7 +169,7 @@ final class SingleResponsibilityRule implements Rule {
         return Optional.of(program.finding(
                 type,
                 second.methods.getFirst(),
-                Principle.SINGLE_RESPONSIBILITY,
+                DesignPrinciple.SINGLE_RESPONSIBILITY,
                 HumanFormat.list(second.methods.stream()
                                 .map(method -> method.getName() + "()")
                                 .toList())

@@ -6,9 +6,9 @@ import java.util.Set;
 import javax.lang.model.element.Modifier;
 
 /// Flags mutable static fields, which every object and every test shares. Constants are fine.
-final class StaticStateRule implements Rule {
+final class StaticStateRule implements DesignReviewRule {
     @Override
-    public List<Finding> findings(ParsedProgram program) {
+    public List<DesignFlaw> findings(ParsedProgram program) {
         return program.own().stream()
                 .filter(SourceType::isClass)
                 .flatMap(type -> {
@@ -22,11 +22,11 @@ final class StaticStateRule implements Rule {
                 .toList();
     }
 
-    private static Finding finding(ParsedProgram program, SourceType type, VariableTree field) {
+    private static DesignFlaw finding(ParsedProgram program, SourceType type, VariableTree field) {
         return program.finding(
                 type,
                 field,
-                Principle.STATIC_STATE,
+                DesignPrinciple.STATIC_STATE,
                 field.getName()
                         + " is static, so a second "
                         + type.name()

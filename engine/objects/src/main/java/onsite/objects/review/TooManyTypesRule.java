@@ -6,12 +6,12 @@ import java.util.Optional;
 /// Flags a design with many more types than the requirements need.
 ///
 /// @param enough how many types a good solution has
-record TooManyTypesRule(int enough) implements Rule {
+record TooManyTypesRule(int enough) implements DesignReviewRule {
     private static final int TYPES_MIN = 12;
     private static final double TIMES_ENOUGH = 2.5;
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
+    public List<DesignFlaw> findings(ParsedProgram program) {
         int types = program.own().size();
         if (enough == 0 || types < TYPES_MIN || types < TIMES_ENOUGH * enough) {
             return List.of();
@@ -24,7 +24,7 @@ record TooManyTypesRule(int enough) implements Rule {
         return List.of(program.finding(
                 place,
                 place.tree(),
-                Principle.SIMPLICITY,
+                DesignPrinciple.SIMPLICITY,
                 "You wrote "
                         + types
                         + " types where "

@@ -20,11 +20,11 @@ import onsite.exercise.text.HumanFormat;
 ///
 /// Only the candidate's own supertypes count. States, listeners and visitors may ignore what doesn't concern them, and
 /// an empty `close` is fine.
-final class UnimplementedMethodRule implements Rule {
+final class UnimplementedMethodRule implements DesignReviewRule {
 
     @Override
-    public List<Finding> findings(ParsedProgram program) {
-        var findings = new ArrayList<Finding>();
+    public List<DesignFlaw> findings(ParsedProgram program) {
+        var findings = new ArrayList<DesignFlaw>();
         for (SourceType supertype : program.own()) {
             if (!mayBeIgnored(program, supertype)) {
                 List<SourceType> subtypes = program.subtypes(supertype);
@@ -47,7 +47,7 @@ final class UnimplementedMethodRule implements Rule {
                                         && !ParsedProgram.has(field.getModifiers(), Modifier.FINAL));
     }
 
-    private static Optional<Finding> broken(ParsedProgram program, SourceType supertype, SourceType subtype) {
+    private static Optional<DesignFlaw> broken(ParsedProgram program, SourceType supertype, SourceType subtype) {
         return unfilled(subtype)
                 .filter(method -> declared(supertype, method)
                         .filter(promise -> promise.getBody() != null && !isUnfilled(promise))
@@ -56,14 +56,14 @@ final class UnimplementedMethodRule implements Rule {
                 .map(method -> program.finding(
                         subtype,
                         method,
-                        Principle.LISKOV,
+                        DesignPrinciple.LISKOV,
                         promised(supertype, subtype, List.of(method))
                                 + "Declare "
                                 + method.getName()
                                 + "() in a type whose subtypes can all do it."));
     }
 
-    private static Optional<Finding> tooLarge(
+    private static Optional<DesignFlaw> tooLarge(
             ParsedProgram program, SourceType supertype, List<SourceType> subtypes, SourceType subtype) {
         List<MethodTree> missing = unfilled(subtype)
                 .filter(method -> declared(supertype, method)
@@ -78,7 +78,7 @@ final class UnimplementedMethodRule implements Rule {
                 : Optional.of(program.finding(
                         subtype,
                         missing.getFirst(),
-                        Principle.INTERFACE_SEGREGATION,
+                        DesignPrinciple.INTERFACE_SEGREGATION,
                         promised(supertype, subtype, missing)
                                 + "Split "
                                 + supertype.name()

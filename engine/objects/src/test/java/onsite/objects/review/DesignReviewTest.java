@@ -12,25 +12,25 @@ class DesignReviewTest {
                     enum Size { SMALL, REGULAR, LARGE }
                     """);
 
-    static List<Finding> review(String source) {
+    static List<DesignFlaw> review(String source) {
         return DesignReview.of(Map.of("Shop1.java", source), GIVEN);
     }
 
     /// Such as `Hotel.java:12 ENCAPSULATION`.
-    static List<String> places(List<Finding> findings) {
+    static List<String> places(List<DesignFlaw> findings) {
         return findings.stream()
                 .map(each -> each.file() + ":" + each.line() + " " + each.principle())
                 .toList();
     }
 
-    private static void assertFinds(Principle principle, int line, String words, String source) {
+    private static void assertFinds(DesignPrinciple principle, int line, String words, String source) {
         assertThat(places(review(source))).containsExactly("Shop1.java:" + line + " " + principle);
         assertThat(review(source).getFirst().advice()).contains(words);
     }
 
     @Test
     void staticStateIsFoundFirst() {
-        List<Finding> findings = review("""
+        List<DesignFlaw> findings = review("""
                         class Deck {
                             static final int SUITS = 4;
                             static Map<String, List<Card>> hands = new HashMap<>();
@@ -49,7 +49,7 @@ class DesignReviewTest {
 
     @Test
     void aClassWithoutBehaviorIsFound() {
-        assertFinds(Principle.BEHAVIOR, 1, "Spot only holds data, and Lot changes it.", """
+        assertFinds(DesignPrinciple.BEHAVIOR, 1, "Spot only holds data, and Lot changes it.", """
                 class Spot {
                     private boolean taken;
                     private int number;
@@ -65,7 +65,7 @@ class DesignReviewTest {
 
     @Test
     void aListThatAnybodyCanChangeIsFound() {
-        assertFinds(Principle.ENCAPSULATION, 2, "Every class can change what's in Hand.cards.", """
+        assertFinds(DesignPrinciple.ENCAPSULATION, 2, "Every class can change what's in Hand.cards.", """
                 class Hand {
                     final List<Card> cards = new ArrayList<>();
                     void add(Card card) { cards.add(card); }
@@ -90,14 +90,14 @@ class DesignReviewTest {
 
     @Test
     void aHiddenClockIsFound() {
-        assertFinds(Principle.INJECTED_INPUTS, 3, "Use now, which the method gets.", """
+        assertFinds(DesignPrinciple.INJECTED_INPUTS, 3, "Use now, which the method gets.", """
                 class Lot {
                     boolean isLate(Deadline due, Instant now) {
                         return due.isBefore(Instant.now());
                     }
                 }
                 """);
-        assertFinds(Principle.INJECTED_INPUTS, 2, "InstantSource", """
+        assertFinds(DesignPrinciple.INJECTED_INPUTS, 2, "InstantSource", """
                 class Lot {
                     private final long opened = System.currentTimeMillis();
                 }
@@ -106,7 +106,7 @@ class DesignReviewTest {
 
     @Test
     void aHiddenRandomSourceIsFound() {
-        assertFinds(Principle.INJECTED_INPUTS, 3, "Collections.shuffle()", """
+        assertFinds(DesignPrinciple.INJECTED_INPUTS, 3, "Collections.shuffle()", """
                 class Deck {
                     void shuffle(List<Card> cards) {
                         Collections.shuffle(cards);
@@ -117,12 +117,12 @@ class DesignReviewTest {
 
     @Test
     void moneyInFloatingPointIsFound() {
-        assertFinds(Principle.EXACT_MONEY, 2, "hourlyFee() returns", """
+        assertFinds(DesignPrinciple.EXACT_MONEY, 2, "hourlyFee() returns", """
                 class Prices {
                     double hourlyFee() { return 2.5; }
                 }
                 """);
-        assertFinds(Principle.EXACT_MONEY, 2, "prices is", """
+        assertFinds(DesignPrinciple.EXACT_MONEY, 2, "prices is", """
                 class Prices {
                     private final Map<String, Double> prices = new HashMap<>();
                 }
@@ -131,7 +131,7 @@ class DesignReviewTest {
 
     @Test
     void anIgnoredCallIsFound() {
-        assertFinds(Principle.LISKOV, 7, "Ostrich refuses fly(), which Bird promises.", """
+        assertFinds(DesignPrinciple.LISKOV, 7, "Ostrich refuses fly(), which Bird promises.", """
                 class Bird {
                     private int height;
                     void fly() { height++; }
@@ -145,7 +145,7 @@ class DesignReviewTest {
 
     @Test
     void aFatInterfaceIsFound() {
-        assertFinds(Principle.INTERFACE_SEGREGATION, 8, "Robot ignores eat(), which Worker promises.", """
+        assertFinds(DesignPrinciple.INTERFACE_SEGREGATION, 8, "Robot ignores eat(), which Worker promises.", """
                 interface Worker { void work(); void eat(); }
                 class Human implements Worker {
                     public void work() { IO.println("working"); }
@@ -161,7 +161,7 @@ class DesignReviewTest {
     @Test
     void anInterfaceThatNobodyCanFillIsFound() {
         assertFinds(
-                Principle.INTERFACE_SEGREGATION,
+                DesignPrinciple.INTERFACE_SEGREGATION,
                 4,
                 "Lamp ignores heat() and lock(), which Device promises. Split Device",
                 """
@@ -181,7 +181,7 @@ class DesignReviewTest {
 
     @Test
     void repeatedChecksOfATypeAreFound() {
-        assertFinds(Principle.OPEN_CLOSED, 3, "A new Size changes price() and label().", """
+        assertFinds(DesignPrinciple.OPEN_CLOSED, 3, "A new Size changes price() and label().", """
                 class Prices {
                     int price(Size size) {
                         if (size == Size.SMALL) {
@@ -202,7 +202,8 @@ class DesignReviewTest {
 
     @Test
     void aChainOfInstanceofIsFound() {
-        assertFinds(Principle.OPEN_CLOSED, 6, "area() asks for Circle and Square, so a new Shape changes it.", """
+        assertFinds(
+                DesignPrinciple.OPEN_CLOSED, 6, "area() asks for Circle and Square, so a new Shape changes it.", """
                 interface Shape {}
                 record Circle(int radius) implements Shape {}
                 record Square(int side) implements Shape {}
@@ -222,7 +223,7 @@ class DesignReviewTest {
     @Test
     void aClassWithTwoJobsIsFound() {
         assertFinds(
-                Principle.SINGLE_RESPONSIBILITY,
+                DesignPrinciple.SINGLE_RESPONSIBILITY,
                 11,
                 "subscribe() and announce() share no field with the rest of Store.",
                 """
@@ -252,7 +253,7 @@ class DesignReviewTest {
 
     @Test
     void parallelCollectionsAreFound() {
-        assertFinds(Principle.SINGLE_RESPONSIBILITY, 2, "names, floors and busy are parallel collections.", """
+        assertFinds(DesignPrinciple.SINGLE_RESPONSIBILITY, 2, "names, floors and busy are parallel collections.", """
                 class Cars {
                     private final List<String> names = new ArrayList<>();
                     private final int[] floors = new int[9];
@@ -278,7 +279,7 @@ class DesignReviewTest {
                 if (hours < 1) { price = 0; }
                 if (weekend) { price += 2; }
                 """;
-        assertFinds(Principle.REPETITION, 10, "7 statements in reserve() are copies from park().", """
+        assertFinds(DesignPrinciple.REPETITION, 10, "7 statements in reserve() are copies from park().", """
                 class Lot {
                     int park(int hours, boolean weekend) {
                         %s
@@ -296,18 +297,18 @@ class DesignReviewTest {
     @Test
     void exposedStateIsFound() {
         assertFinds(
-                Principle.ENCAPSULATION,
+                DesignPrinciple.ENCAPSULATION,
                 2,
                 "Every class can change Spot.taken.",
                 "class Spot {\n    public boolean taken;\n}");
-        assertFinds(Principle.ENCAPSULATION, 4, "Return List.copyOf(…).", """
+        assertFinds(DesignPrinciple.ENCAPSULATION, 4, "Return List.copyOf(…).", """
                 class Hand {
                     private final List<Card> cards = new ArrayList<>();
                     void add(Card card) { cards.add(card); }
                     List<Card> cards() { return cards; }
                 }
                 """);
-        assertFinds(Principle.ENCAPSULATION, 4, "Copy items in the constructor.", """
+        assertFinds(DesignPrinciple.ENCAPSULATION, 4, "Copy items in the constructor.", """
                 class Kiosk implements Shop {
                     private final List<Item> items;
                     Kiosk(List<Item> items) {
@@ -320,7 +321,7 @@ class DesignReviewTest {
 
     @Test
     void aConcreteTypeInsteadOfItsInterfaceIsFound() {
-        assertFinds(Principle.DEPENDENCY_INVERSION, 4, "Declare policy as Policy.", """
+        assertFinds(DesignPrinciple.DEPENDENCY_INVERSION, 4, "Declare policy as Policy.", """
                 interface Policy { int price(int hours); }
                 class Hourly implements Policy { public int price(int hours) { return 4 * hours; } }
                 class Lot {
@@ -347,8 +348,9 @@ class DesignReviewTest {
                                     }
                                 }
                                 """))
-                .extracting(Finding::principle)
-                .containsExactly(Principle.ENCAPSULATION, Principle.INJECTED_INPUTS, Principle.EXACT_MONEY);
+                .extracting(DesignFlaw::principle)
+                .containsExactly(
+                        DesignPrinciple.ENCAPSULATION, DesignPrinciple.INJECTED_INPUTS, DesignPrinciple.EXACT_MONEY);
     }
 
     @Test

@@ -18,7 +18,7 @@ import onsite.simulation.run.SimulationResult;
 /// @param capacity requests per second that the component can serve
 /// @param group the component, and those that share its load
 public record Bottleneck(
-        Component component, PhaseReport phase, ComponentStats visits, double capacity, BalancedGroup group) {
+        Component component, PhaseReport phase, ComponentStats visits, double capacity, LoadBalancedGroup group) {
     static final double FULL = 0.95;
 
     /// Seconds.
@@ -41,7 +41,7 @@ public record Bottleneck(
                 phase,
                 phase.component(component.name()),
                 capacity,
-                BalancedGroup.of(now, phase, component.name()));
+                LoadBalancedGroup.of(now, phase, component.name()));
     }
 
     /// Whether it's saturated: over 95% utilization.
@@ -61,14 +61,14 @@ public record Bottleneck(
     private static Component find(Architecture now, PhaseReport phase) {
         List<Component> callersFirst = OfferedLoad.of(now).callersFirst();
         Optional<Component> last = callersFirst.reversed().stream()
-                .filter(each -> BalancedGroup.of(now, phase, each.name()).busy() > FULL)
+                .filter(each -> LoadBalancedGroup.of(now, phase, each.name()).busy() > FULL)
                 .findFirst();
         return last.orElseGet(() -> callersFirst.stream()
                 .max(Comparator.<Component>comparingDouble(
                                 each -> phase.component(each.name()).refused())
                         .thenComparingDouble(each -> noticeable(phase.component(each.name())))
                         .thenComparingDouble(each ->
-                                BalancedGroup.of(now, phase, each.name()).busy())
+                                LoadBalancedGroup.of(now, phase, each.name()).busy())
                         .thenComparingDouble(
                                 each -> phase.component(each.name()).utilization()))
                 .orElseThrow());

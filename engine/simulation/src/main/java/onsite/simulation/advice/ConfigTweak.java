@@ -117,7 +117,7 @@ record ConfigTweak(String words, UnaryOperator<Architecture> change) {
     }
 
     private static boolean hasRoom(Architecture now, ObjectiveViolation miss, String name) {
-        return BalancedGroup.of(now, miss.phase(), name).offered() < Bottleneck.FULL;
+        return LoadBalancedGroup.of(now, miss.phase(), name).offered() < Bottleneck.FULL;
     }
 
     private static List<String> names(Architecture in, Predicate<Component> which) {
@@ -157,6 +157,6 @@ record ConfigTweak(String words, UnaryOperator<Architecture> change) {
     private static Optional<ConfigTweak> naming(List<String> names, String words, UnaryOperator<Architecture> change) {
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ConfigTweak(words.replace("%s", BalancedGroup.listed(names)), change));
+                : Optional.of(new ConfigTweak(words.replace("%s", LoadBalancedGroup.listed(names)), change));
     }
 }

@@ -53,7 +53,7 @@ public record SuggestedFix(List<String> changes, SimulationResult run) {
         for (ConfigTweak each :
                 Stream.concat(relieving.stream(), forgiving.stream()).toList()) {
             Architecture changed = each.change().apply(unlimited);
-            Optional<SuggestedFix> found = ShortSimulation.run(changed).meetsObjectives()
+            Optional<SuggestedFix> found = QuickTrialSimulation.run(changed).meetsObjectives()
                     ? affordable(old, changed, List.of(each.words()))
                     : Optional.empty();
             if (found.isPresent()) {
@@ -80,7 +80,7 @@ public record SuggestedFix(List<String> changes, SimulationResult run) {
     private static Optional<Architecture> moreServers(Architecture old) {
         Set<String> grown = new LinkedHashSet<>();
         Architecture now = old;
-        SimulationResult run = ShortSimulation.run(now);
+        SimulationResult run = QuickTrialSimulation.run(now);
         for (int step = 0; !holds(run, grown); step++) {
             Bottleneck bottleneck = Bottleneck.of(run);
             Component component = now.component(toGrow(run, grown));
@@ -91,7 +91,7 @@ public record SuggestedFix(List<String> changes, SimulationResult run) {
                 return Optional.empty();
             }
             now = withMachines(now, component, (int) Math.ceil(servers / component.slots()));
-            run = ShortSimulation.run(now);
+            run = QuickTrialSimulation.run(now);
         }
         for (String name : grown) {
             // Binary search back down, since it may have grown more than needed.
@@ -138,7 +138,7 @@ public record SuggestedFix(List<String> changes, SimulationResult run) {
         PhaseReport last = run.phases().getLast();
         Architecture end = run.architecture().at(last.from());
         Component component = end.component(name);
-        BalancedGroup group = BalancedGroup.of(end, last, name);
+        LoadBalancedGroup group = LoadBalancedGroup.of(end, last, name);
         if (group.names().size() > 1) {
             return group.busy() > BUSY_MAX;
         }
@@ -155,7 +155,7 @@ public record SuggestedFix(List<String> changes, SimulationResult run) {
         while (plenty - tooFew > 1) {
             int middle = (tooFew + plenty) >>> 1;
             boolean meets =
-                    holds(ShortSimulation.run(withMachines(enough, enough.component(name), middle)), Set.of(name));
+                    holds(QuickTrialSimulation.run(withMachines(enough, enough.component(name), middle)), Set.of(name));
             if (meets) {
                 plenty = middle;
             } else {

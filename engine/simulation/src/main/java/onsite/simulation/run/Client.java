@@ -13,7 +13,7 @@ final class Client {
 
     private final SimulationState world;
     private final LoadPattern load;
-    private final CallRoute entry;
+    private final DownstreamCallStep entry;
     private final double slowest;
     private final boolean background;
 
@@ -23,7 +23,7 @@ final class Client {
     private ResponseCounts counts;
 
     /// @param background whether there are asynchronous calls
-    Client(SimulationState world, RequestKind kind, int number, CallRoute entry, boolean background) {
+    Client(SimulationState world, RequestKind kind, int number, DownstreamCallStep entry, boolean background) {
         this.world = world;
         this.number = number;
         name = kind.name();

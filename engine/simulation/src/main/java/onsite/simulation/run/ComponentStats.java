@@ -4,15 +4,15 @@ import java.util.List;
 
 /// One component's statistics: throughput, utilization, waits and failures.
 public final class ComponentStats {
-    private final List<VisitCounts> parts;
+    private final List<ComponentCounters> parts;
     private final double seconds;
-    private final VisitCounts all = new VisitCounts();
+    private final ComponentCounters all = new ComponentCounters();
 
     /// @param parts one for each window
-    ComponentStats(List<VisitCounts> parts, double seconds) {
+    ComponentStats(List<ComponentCounters> parts, double seconds) {
         this.parts = List.copyOf(parts);
         this.seconds = seconds;
-        for (VisitCounts part : parts) {
+        for (ComponentCounters part : parts) {
             all.arrived += part.arrived;
             all.started += part.started;
             all.rejected += part.rejected;
@@ -60,17 +60,17 @@ public final class ComponentStats {
     }
 
     /// The share of requests that were rejected.
-    public Estimate rejectedShare() {
-        return Estimate.ratio(parts, part -> part.rejected, part -> part.arrived);
+    public ConfidenceInterval rejectedShare() {
+        return ConfidenceInterval.ratio(parts, part -> part.rejected, part -> part.arrived);
     }
 
     /// Seconds until a request got a server.
-    public Estimate meanWait() {
-        return Estimate.ratio(parts, part -> part.waitSeconds, part -> part.started);
+    public ConfidenceInterval meanWait() {
+        return ConfidenceInterval.ratio(parts, part -> part.waitSeconds, part -> part.started);
     }
 
     /// Seconds from the arrival until the server was free again.
-    public Estimate meanSojourn() {
-        return Estimate.ratio(parts, part -> part.waitSeconds + part.busySeconds, part -> part.started);
+    public ConfidenceInterval meanSojourn() {
+        return ConfidenceInterval.ratio(parts, part -> part.waitSeconds + part.busySeconds, part -> part.started);
     }
 }

@@ -59,20 +59,21 @@ public final class ResponseStats {
     }
 
     /// The mean latency of successful requests, in seconds.
-    public Estimate meanLatency() {
-        return Estimate.ratio(parts, part -> part.latency.sum(), part -> part.latency.total());
+    public ConfidenceInterval meanLatency() {
+        return ConfidenceInterval.ratio(parts, part -> part.latency.sum(), part -> part.latency.total());
     }
 
     /// A latency percentile of successful requests, in seconds.
     ///
     /// @param percentile such as 99
-    public Estimate latency(double percentile) {
+    public ConfidenceInterval latency(double percentile) {
         double share = percentile / 100;
         double value = latency.quantile(share);
         // The share of faster requests is a simple ratio. Map its confidence interval to seconds.
-        Estimate faster = Estimate.ratio(parts, part -> part.latency.atMost(value), part -> part.latency.total());
+        ConfidenceInterval faster =
+                ConfidenceInterval.ratio(parts, part -> part.latency.atMost(value), part -> part.latency.total());
         double margin = faster.high() - faster.value();
-        return new Estimate(
+        return new ConfidenceInterval(
                 value, latency.quantile(Math.max(0, share - margin)), latency.quantile(Math.min(1, share + margin)));
     }
 

@@ -9,14 +9,15 @@ final class RetryingCaller {
     private static final double SAVED = 10;
 
     private final SimulationState world;
-    private final CallRoute link;
+    private final DownstreamCallStep link;
     private final RetryPolicy patience;
-    private final @Nullable Station fallback;
+    private final @Nullable QueueingStation fallback;
     private final @Nullable CircuitBreaker breaker;
     private final double savedMax;
     private double saved;
 
-    RetryingCaller(SimulationState world, CallRoute link, RetryPolicy patience, @Nullable Station fallback) {
+    RetryingCaller(
+            SimulationState world, DownstreamCallStep link, RetryPolicy patience, @Nullable QueueingStation fallback) {
         this.world = world;
         this.link = link;
         this.patience = patience;

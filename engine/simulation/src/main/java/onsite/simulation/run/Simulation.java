@@ -22,26 +22,26 @@ public final class Simulation {
 
     private final Architecture architecture;
     private final SimulationState world;
-    private final Map<String, Station> stations = new HashMap<>();
+    private final Map<String, QueueingStation> stations = new HashMap<>();
     private final List<Client> clients = new ArrayList<>();
 
     private Simulation(Architecture architecture) {
         this.architecture = architecture;
         world = new SimulationState(architecture.seed(), architecture.warmup());
         for (Component each : architecture.components().values()) {
-            stations.put(each.name(), new Station(world, each));
+            stations.put(each.name(), new QueueingStation(world, each));
         }
         for (Component each : architecture.components().values()) {
-            Route[] calls = routes(each.calls());
-            Route[] misses = routes(each.misses());
+            DownstreamStep[] calls = routes(each.calls());
+            DownstreamStep[] misses = routes(each.misses());
             station(each.name())
-                    .connect(calls, Stream.of(misses, calls).flatMap(Stream::of).toArray(Route[]::new));
+                    .connect(calls, Stream.of(misses, calls).flatMap(Stream::of).toArray(DownstreamStep[]::new));
         }
         boolean background = architecture.components().values().stream()
                 .flatMap(Component::allCalls)
                 .anyMatch(call -> !call.waits());
         for (RequestKind kind : architecture.requests()) {
-            CallRoute entry = link(Call.to(kind.entry()).with(kind.patience()));
+            DownstreamCallStep entry = link(Call.to(kind.entry()).with(kind.patience()));
             clients.add(new Client(world, kind, clients.size(), entry, background));
         }
     }
@@ -98,31 +98,32 @@ public final class Simulation {
                         .toList());
     }
 
-    private Station station(String name) {
+    private QueueingStation station(String name) {
         return Optional.ofNullable(stations.get(name))
                 .orElseThrow(() -> new IllegalArgumentException("There is no component " + name));
     }
 
-    private Route[] routes(List<CallStep> steps) {
-        return steps.stream().map(this::route).toArray(Route[]::new);
+    private DownstreamStep[] routes(List<CallStep> steps) {
+        return steps.stream().map(this::route).toArray(DownstreamStep[]::new);
     }
 
-    private Route route(CallStep step) {
+    private DownstreamStep route(CallStep step) {
         return switch (step) {
             case Call call -> link(call);
             case CallStep.Choice(List<Call> calls, boolean leastBusy) ->
-                new ChoiceRoute(world, calls.stream().map(this::link).toArray(CallRoute[]::new), leastBusy);
+                new WeightedChoiceStep(
+                        world, calls.stream().map(this::link).toArray(DownstreamCallStep[]::new), leastBusy);
         };
     }
 
-    private CallRoute link(Call call) {
+    private DownstreamCallStep link(Call call) {
         long kinds = 0;
         for (int i = 0; i < architecture.requests().size(); i++) {
             if (call.isFor(architecture.requests().get(i).name())) {
                 kinds |= 1L << i;
             }
         }
-        return new CallRoute(
+        return new DownstreamCallStep(
                 world,
                 call,
                 kinds,
@@ -133,12 +134,12 @@ public final class Simulation {
     private void plan(ScheduledChange change) {
         switch (change) {
             case ScheduledChange.Setting setting -> {
-                Station station = station(setting.component());
+                QueueingStation station = station(setting.component());
                 during(change, () -> station.change(setting.settings()), () -> station.undo(setting.settings()));
             }
             case ScheduledChange.Flush flush -> at(flush.at(), station(flush.component())::flush);
             case ScheduledChange.Jobs jobs -> {
-                CallRoute link = link(Call.to(jobs.component()));
+                DownstreamCallStep link = link(Call.to(jobs.component()));
                 at(jobs.at(), () -> {
                     var request = new Request(clients.getFirst(), world.eventQueue.now);
                     for (int i = 0; i < jobs.count(); i++) {

@@ -17,7 +17,7 @@ public final class SimulationResult {
 
     /// @param answers by the number of their kind
     /// @param visits by the number of the component
-    record Window(double from, double to, List<ResponseCounts> answers, List<VisitCounts> visits) {}
+    record Window(double from, double to, List<ResponseCounts> answers, List<ComponentCounters> visits) {}
 
     SimulationResult(Architecture architecture, List<Window> windows, long events, boolean stopped) {
         this.architecture = architecture;

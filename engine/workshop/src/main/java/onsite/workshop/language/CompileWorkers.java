@@ -33,7 +33,7 @@ public final class CompileWorkers implements AutoCloseable {
     private static final int REPLY_CHARACTERS_MAX = 64 << 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final WarmPool.Starter starter;
+    private final PrestartedProcessPool.Starter starter;
 
     /// LIFO, so that additional workers start only when they're needed.
     private final LinkedBlockingDeque<WorkerHolder> idle = new LinkedBlockingDeque<>();
@@ -145,12 +145,12 @@ public final class CompileWorkers implements AutoCloseable {
         private SandboxedProcess started() throws IOException {
             for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
                 try {
-                    return WarmPool.startReady(starter, "javac");
+                    return PrestartedProcessPool.startReady(starter, "javac");
                 } catch (IOException e) {
                     LOG.debug("a compile worker did not start: {}", e.getMessage());
                 }
             }
-            return WarmPool.startReady(starter, "javac");
+            return PrestartedProcessPool.startReady(starter, "javac");
         }
 
         void discard() {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import onsite.harness.SourceBlanker;
 
 /// Completes the header of a Go file: adds a missing package clause and missing imports from the standard library and
-/// [GodsLibrary], and marks unused imports as used. Preserves line numbers.
+/// [GoGodsCollections], and marks unused imports as used. Preserves line numbers.
 final class GoImportFixer {
     private static final Pattern PACKAGE = Pattern.compile("\\s*+package\\s++\\w+");
     private static final Pattern IMPORT =
@@ -70,7 +70,7 @@ final class GoImportFixer {
             imported.put(name(path), path);
         }
         imported.forEach((name, path) -> {
-            String member = GodsLibrary.has(path) ? GodsLibrary.MEMBER : MEMBERS.get(path);
+            String member = GoGodsCollections.has(path) ? GoGodsCollections.MEMBER : MEMBERS.get(path);
             if (member != null && Character.isLetter(name.charAt(0))) {
                 added.append(";var _=").append(name).append('.').append(member);
             }
@@ -88,13 +88,13 @@ final class GoImportFixer {
         Set<String> used = new TreeSet<>();
         Matcher use = USE.matcher(bare).region(from, bare.length());
         while (use.find()) {
-            if (PATHS.containsKey(use.group(1)) || GodsLibrary.NAMES.contains(use.group(1))) {
+            if (PATHS.containsKey(use.group(1)) || GoGodsCollections.NAMES.contains(use.group(1))) {
                 used.add(use.group(1));
             }
         }
         used.removeIf(name -> imported.containsKey(name) || declared.names(name));
         return used.stream()
-                .map(name -> Optional.ofNullable(PATHS.get(name)).or(() -> GodsLibrary.pathOf(name, bare)))
+                .map(name -> Optional.ofNullable(PATHS.get(name)).or(() -> GoGodsCollections.pathOf(name, bare)))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import onsite.workshop.sandbox.HostPrograms;
+import onsite.workshop.sandbox.ExecutableFinder;
 
 /// One installed release of Go. Ordered by version: a release candidate comes before its release.
 ///
@@ -38,7 +38,7 @@ record GoRelease(Path root, String version, int major, int minor, int patch) imp
     ///
     /// Ignores the inherited environment, because GOROOT would make every `go` look the same.
     static Optional<GoRelease> ask(Path program) {
-        return HostPrograms.outputOf(List.of(
+        return ExecutableFinder.outputOf(List.of(
                         "/usr/bin/env",
                         "-u",
                         "GOROOT",

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import onsite.exercise.Language;
-import onsite.workshop.sandbox.HostPrograms;
+import onsite.workshop.sandbox.ExecutableFinder;
 
 /// The Go releases on this machine, and the one chosen for judging: the newest usable one, unless another is
 /// configured.
@@ -50,7 +50,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
     }
 
     private static List<Path> programs() {
-        var programs = new ArrayList<>(HostPrograms.all("go"));
+        var programs = new ArrayList<>(ExecutableFinder.all("go"));
         programs.addAll(USUAL);
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(LIBRARIES, "go-[0-9]*")) {
             folders.forEach(folder -> programs.add(folder.resolve("bin/go")));

@@ -90,7 +90,7 @@ public final class GoSupport implements LanguageSupport {
         files.replaceAll((name, source) -> name.endsWith(".go")
                 ? GoMainPackageRewriter.of(GoImportFixer.completed(source, declared), packageName)
                 : source);
-        files.putAll(GoBridge.files(signature, declared));
+        files.putAll(GoGlueCodeGenerator.files(signature, declared));
         SandboxedCompiler.Outcome outcome = compiler.compile(found.call(files));
         return outcome.folder().isPresent()
                 ? new Compilation.Done<>(new Binary(outcome.folder().get(), signature))

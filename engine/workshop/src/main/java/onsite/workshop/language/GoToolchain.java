@@ -21,7 +21,7 @@ import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
 
 /// The Go compiler and linker, with the harness and the common standard library packages precompiled. Any other
-/// package, from the standard library or [GodsLibrary], is compiled when a submission first imports it.
+/// package, from the standard library or [GoGodsCollections], is compiled when a submission first imports it.
 ///
 /// Calls the compiler and the linker directly. `go build` would recheck the standard library for every submission, and
 /// needs a writable cache. It also means that `#cgo` lines and build directives have no effect.
@@ -94,7 +94,7 @@ final class GoToolchain implements AutoCloseable {
     /// @param cache the judge's folder
     GoToolchain(GoRelease release, Path cache) {
         this.release = release;
-        int contents = (GoBridge.resource("harness.go") + COMMON).hashCode();
+        int contents = (GoGlueCodeGenerator.resource("harness.go") + COMMON).hashCode();
         this.folder = cache.toAbsolutePath().resolve("go-" + release.version() + "-" + Integer.toHexString(contents));
     }
 
@@ -117,7 +117,7 @@ final class GoToolchain implements AutoCloseable {
                 importcfg.append(importcfg(compiledStandard(path)));
             }
         }
-        for (String path : GodsLibrary.neededBy(sources, release)) {
+        for (String path : GoGodsCollections.neededBy(sources, release)) {
             Path archive = compiledGods(path, importcfg.toString());
             importcfg.append("packagefile %s=%s\n".formatted(path, archive));
         }
@@ -180,11 +180,11 @@ final class GoToolchain implements AutoCloseable {
     /// @param importcfg lists everything that the package imports
     /// @return the package's archive
     private Path compiledGods(String path, String importcfg) throws IOException, InterruptedException {
-        Path home = folder.resolve(GodsLibrary.VERSION).resolve(path.replace('/', '_'));
+        Path home = folder.resolve(GoGodsCollections.VERSION).resolve(path.replace('/', '_'));
         Path archive = home.resolve("package.a");
         CacheFile.makeOnce(archive, () -> {
             var sources = new ArrayList<Path>();
-            for (var file : GodsLibrary.files(path).entrySet()) {
+            for (var file : GoGodsCollections.files(path).entrySet()) {
                 sources.add(Files.writeString(home.resolve(file.getKey()), file.getValue()));
             }
             Path imports = Files.writeString(home.resolve("importcfg"), importcfg);
@@ -245,7 +245,7 @@ final class GoToolchain implements AutoCloseable {
         Path importcfg = Files.write(
                 folder.resolve("importcfg.std"),
                 lines.stream().map(line -> "packagefile " + line).toList());
-        Path source = Files.writeString(folder.resolve("harness.go"), GoBridge.resource("harness.go"));
+        Path source = Files.writeString(folder.resolve("harness.go"), GoGlueCodeGenerator.resource("harness.go"));
         compilePackage("onsite/harness", importcfg, List.of(source), folder.resolve("harness.a"));
         lines.add("onsite/harness=harness.a");
         CacheFile.write(folder.resolve(PACKAGES), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));

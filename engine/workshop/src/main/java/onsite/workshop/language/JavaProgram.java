@@ -13,12 +13,13 @@ import onsite.workshop.sandbox.SandboxedProcess;
 public final class JavaProgram implements Program {
     private final Map<String, byte[]> classes;
     private final Signature signature;
-    private final WarmPool pool;
-    private final WarmPool plain;
+    private final PrestartedProcessPool pool;
+    private final PrestartedProcessPool plain;
 
     /// @param classes bytes by binary name
     /// @param plain JVMs without the optimizing compiler
-    JavaProgram(Map<String, byte[]> classes, Signature signature, WarmPool pool, WarmPool plain) {
+    JavaProgram(
+            Map<String, byte[]> classes, Signature signature, PrestartedProcessPool pool, PrestartedProcessPool plain) {
         this.classes = new TreeMap<>(classes);
         this.signature = signature;
         this.pool = pool;
@@ -43,7 +44,7 @@ public final class JavaProgram implements Program {
 
     @Override
     public String header(String nonce) {
-        return nonce + "\n" + SignatureLines.of(signature) + lines(classes);
+        return nonce + "\n" + SignatureWireFormat.of(signature) + lines(classes);
     }
 
     /// The lines that follow [onsite.harness.RequestFrame#PROGRAM].

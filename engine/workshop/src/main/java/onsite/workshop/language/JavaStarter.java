@@ -34,7 +34,8 @@ final class JavaStarter {
     }
 
     private static boolean usesList(Signature signature) {
-        return SignatureTypes.all(signature).anyMatch(type -> type.toString().contains("list<"));
+        return SignatureTypeCollector.all(signature)
+                .anyMatch(type -> type.toString().contains("list<"));
     }
 
     private static String method(Signature.Method method) {

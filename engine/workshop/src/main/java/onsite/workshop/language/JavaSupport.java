@@ -18,8 +18,8 @@ public final class JavaSupport implements LanguageSupport {
 
     private final JavaToolchain jdk;
     private final CompileWorkers compiler;
-    private final WarmPool optimizing;
-    private final WarmPool plain;
+    private final PrestartedProcessPool optimizing;
+    private final PrestartedProcessPool plain;
     private final int warm;
 
     /// @param warm how many run workers wait for submissions; 0 starts each one on demand
@@ -27,8 +27,9 @@ public final class JavaSupport implements LanguageSupport {
         this.jdk = jdk;
         this.compiler = compiler;
         this.warm = warm;
-        this.optimizing = new WarmPool("Java", Math.min(1, warm), limits -> jdk.startRunWorker(limits, true));
-        this.plain = new WarmPool("Java", warm, limits -> jdk.startRunWorker(limits, false));
+        this.optimizing =
+                new PrestartedProcessPool("Java", Math.min(1, warm), limits -> jdk.startRunWorker(limits, true));
+        this.plain = new PrestartedProcessPool("Java", warm, limits -> jdk.startRunWorker(limits, false));
     }
 
     @Override
@@ -48,7 +49,7 @@ public final class JavaSupport implements LanguageSupport {
         List<String> bare = files.values().stream().map(SourceBlanker::java).toList();
         String packageLine = packageLine(bare);
         for (Type.Linked node : Type.Linked.values()) {
-            boolean isAsked = SignatureTypes.linked(signature).contains(node);
+            boolean isAsked = SignatureTypeCollector.linked(signature).contains(node);
             boolean isMentioned = mentions(bare, node.toString());
             String name = isAsked && !isMentioned && mentions(bare, node.knownAs()) ? node.knownAs() : node.toString();
             if ((isAsked || isMentioned) && bare.stream().noneMatch(code -> declares(code, name))) {

@@ -131,7 +131,7 @@ public final class JavaToolchain {
 
     /// Starts a process for a package's `Tests.java`.
     public SandboxedProcess startAuthorWorker() throws IOException {
-        return WarmPool.startReady(
+        return PrestartedProcessPool.startReady(
                 () -> sandbox.start(confinement(
                         "AuthorWorker",
                         List.of("-Xmx" + AUTHOR_HEAP_BYTES, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),

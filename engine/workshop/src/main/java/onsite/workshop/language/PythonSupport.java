@@ -19,7 +19,7 @@ import onsite.exercise.Limits;
 import onsite.exercise.Signature;
 import onsite.exercise.Submission;
 import onsite.workshop.sandbox.CacheFile;
-import onsite.workshop.sandbox.HostPrograms;
+import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxSpec;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
@@ -40,7 +40,7 @@ public final class PythonSupport implements LanguageSupport {
             "import sys,os;print('%d.%d.%d'%sys.version_info[:3]);print(os.path.realpath(sys.executable));print(os.path.dirname(os.__file__));print(sys.modules['_frozen_importlib_external'].MAGIC_NUMBER.hex())";
 
     private final Lazy<Installation> installation;
-    private final WarmPool pool;
+    private final PrestartedProcessPool pool;
     private final Sandbox sandbox;
     private final Path harness;
 
@@ -56,7 +56,7 @@ public final class PythonSupport implements LanguageSupport {
         this.sandbox = sandbox;
         this.harness = installHarness(cache.toAbsolutePath());
         this.installation = new Lazy<>(() -> find(libraries));
-        this.pool = new WarmPool("Python", warm, this::startInterpreter);
+        this.pool = new PrestartedProcessPool("Python", warm, this::startInterpreter);
     }
 
     private static Path installHarness(Path cache) throws IOException {
@@ -73,8 +73,8 @@ public final class PythonSupport implements LanguageSupport {
 
     /// Finds the real interpreter: `python3` on the PATH may be a shim that adds 30 ms to every start.
     private Installation find(SharedLibraries libraries) throws IOException {
-        Optional<List<String>> answer = HostPrograms.find("python3")
-                .flatMap(python -> HostPrograms.outputOf(List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
+        Optional<List<String>> answer = ExecutableFinder.find("python3")
+                .flatMap(python -> ExecutableFinder.outputOf(List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
                 .map(output -> output.lines().toList());
         if (answer.isEmpty()
                 || answer.get().size() < 4
@@ -118,7 +118,7 @@ public final class PythonSupport implements LanguageSupport {
     }
 
     private void compileHarness(Path interpreter, Path bytecode) {
-        var _ = HostPrograms.outputOf(List.of(
+        var _ = ExecutableFinder.outputOf(List.of(
                 interpreter.toString(),
                 "-I",
                 "-S",
@@ -221,7 +221,7 @@ public final class PythonSupport implements LanguageSupport {
 
         @Override
         public String header(String nonce) {
-            var lines = new StringBuilder(nonce).append('\n').append(SignatureLines.of(signature));
+            var lines = new StringBuilder(nonce).append('\n').append(SignatureWireFormat.of(signature));
             lines.append(files.size()).append('\n');
             files.forEach((name, text) ->
                     lines.append(name).append(' ').append(quoted(text)).append('\n'));

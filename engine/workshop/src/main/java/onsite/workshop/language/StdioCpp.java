@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import onsite.workshop.sandbox.HostPrograms;
+import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.SandboxSpec.Mount;
 import onsite.workshop.sandbox.SharedLibraries;
 
@@ -44,8 +44,8 @@ final class StdioCpp implements StdioLanguage {
 
         private Optional<Path> compiler() {
             return switch (this) {
-                case C -> HostPrograms.find("gcc").or(() -> HostPrograms.find("clang"));
-                case CPP -> HostPrograms.find("g++").or(() -> HostPrograms.find("clang++"));
+                case C -> ExecutableFinder.find("gcc").or(() -> ExecutableFinder.find("clang"));
+                case CPP -> ExecutableFinder.find("g++").or(() -> ExecutableFinder.find("clang++"));
             };
         }
     }

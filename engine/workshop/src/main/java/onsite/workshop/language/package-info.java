@@ -2,8 +2,8 @@
 /// solutions work unchanged: [GoEntryPointFinder], [onsite.harness] (Java) and `harness.py` decide which method and
 /// class names are accepted; [GoImportFixer], the Java harness and `harness.py` add the usual imports.
 ///
-/// `imported` in `harness.py` decides which non-standard libraries a Python submission can import. [GodsLibrary] does
-/// that for Go, and `PairShim` for Java.
+/// `imported` in `harness.py` decides which non-standard libraries a Python submission can import. [GoGodsCollections]
+/// does that for Go, and `PairShim` for Java.
 ///
 /// To add a language:
 ///

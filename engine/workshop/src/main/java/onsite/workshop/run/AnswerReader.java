@@ -18,7 +18,7 @@ final class AnswerReader {
 
     private final String prefix;
     private final LimitWatchdog watch;
-    private final FunctionRunner.Listener listener;
+    private final FunctionSubmissionRunner.Listener listener;
     private final List<Decoder> expected = new ArrayList<>();
     private boolean hurries;
     private final AnswerLineReader lines;
@@ -31,7 +31,11 @@ final class AnswerReader {
     }
 
     AnswerReader(
-            String nonce, LimitWatchdog watch, InputStream output, long bytesMax, FunctionRunner.Listener listener) {
+            String nonce,
+            LimitWatchdog watch,
+            InputStream output,
+            long bytesMax,
+            FunctionSubmissionRunner.Listener listener) {
         this.prefix = nonce + " ";
         this.watch = watch;
         this.listener = listener;

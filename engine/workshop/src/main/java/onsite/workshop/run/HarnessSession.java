@@ -17,8 +17,8 @@ import onsite.workshop.sandbox.ExitStatus;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.wire.InputEncoder;
 
-/// One process of a submission that takes several batches of tests, where [FunctionRunner#run] would start a process
-/// for each. Not thread-safe.
+/// One process of a submission that takes several batches of tests, where [FunctionSubmissionRunner#run] would start a
+/// process for each. Not thread-safe.
 ///
 /// The submission may keep state between batches, so confirm any conclusion in a fresh process.
 public final class HarnessSession implements AutoCloseable {

@@ -191,8 +191,8 @@ public final class RunningProgram implements AutoCloseable {
                 ended == RunLog.Ending.DIED && exit.status() == 0 ? RunLog.Ending.COMPLETE : ended,
                 exit,
                 new CapturedOutput(output.toByteArray()),
-                reports ? FeedbackScript.withoutReports(said, mark) : said,
-                reports ? FeedbackScript.reports(said, mark) : Map.of(),
+                reports ? OutputFdShellWrapper.withoutReports(said, mark) : said,
+                reports ? OutputFdShellWrapper.reports(said, mark) : Map.of(),
                 cpuMicros,
                 memory);
     }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import onsite.workshop.sandbox.HostPrograms;
+import onsite.workshop.sandbox.ExecutableFinder;
 import onsite.workshop.sandbox.PrivateNetwork;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxSpec;
@@ -37,7 +37,8 @@ public final class StdioRunner {
     }
 
     private static Path required(String program) throws IOException {
-        return HostPrograms.find(program).orElseThrow(() -> new IOException("the program " + program + " is missing"));
+        return ExecutableFinder.find(program)
+                .orElseThrow(() -> new IOException("the program " + program + " is missing"));
     }
 
     /// Runs a program to completion.
@@ -95,9 +96,9 @@ public final class StdioRunner {
         RunLimits allowance = launch.allowance();
         String home = launch.program().home().toString();
         List<String> words = launch.feedback().isPresent()
-                ? FeedbackScript.reporting(
+                ? OutputFdShellWrapper.reporting(
                         command, home, head.toString(), launch.feedback().get(), mark)
-                : FeedbackScript.plain(command, home);
+                : OutputFdShellWrapper.plain(command, home);
         var environment = new java.util.TreeMap<>(launch.program().environment());
         environment.put("PATH", "/usr/bin:/bin");
         return new SandboxSpec(

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 final class Bubblewrap implements Sandbox {
     private final BubblewrapScript script;
     private final ResourceGroups groups;
-    private final Spawner spawner = new Spawner();
+    private final SingleThreadProcessSpawner spawner = new SingleThreadProcessSpawner();
     private final SharedLibraries libraries;
     private final Set<SandboxedProcess> running = ConcurrentHashMap.newKeySet();
     private final ReentrantReadWriteLock starting = new ReentrantReadWriteLock();
@@ -37,7 +37,7 @@ final class Bubblewrap implements Sandbox {
     /// @return empty if bubblewrap is missing or the kernel denies namespaces; the reason goes to `complaints`
     static Optional<Bubblewrap> open(Path scratch, SharedLibraries libraries, List<String> complaints)
             throws IOException {
-        Optional<BubblewrapRelease> bwrap = HostPrograms.find("bwrap").flatMap(BubblewrapRelease::of);
+        Optional<BubblewrapRelease> bwrap = ExecutableFinder.find("bwrap").flatMap(BubblewrapRelease::of);
         if (bwrap.isEmpty()) {
             complaints.add("bubblewrap is not installed: apt-get install bubblewrap (or your system's package)");
             return Optional.empty();
@@ -57,10 +57,10 @@ final class Bubblewrap implements Sandbox {
             complaints.add("no system call filter for this processor: namespaces alone confine submissions");
         }
         boolean root = "root".equals(System.getProperty("user.name"));
-        Optional<Path> setpriv = root ? HostPrograms.find("setpriv") : Optional.empty();
+        Optional<Path> setpriv = root ? ExecutableFinder.find("setpriv") : Optional.empty();
         ResourceGroups groups =
-                CgroupV2.open().<ResourceGroups>map(g -> g).or(CgroupV1::open).orElseGet(RlimitsOnly::new);
-        if (groups instanceof RlimitsOnly) {
+                CgroupV2.open().<ResourceGroups>map(g -> g).or(CgroupV1::open).orElseGet(RlimitResourceGroups::new);
+        if (groups instanceof RlimitResourceGroups) {
             complaints.add("control groups can't be written: memory and processes are bounded by rlimits alone");
             // A control group counts the files in /tmp as memory.
             if (!bwrap.limitsScratch()) {
@@ -69,8 +69,8 @@ final class Bubblewrap implements Sandbox {
                         + " memory with files: install 0.7 or newer");
             }
         }
-        boolean needsPrlimit = groups instanceof RlimitsOnly && setpriv.isEmpty();
-        Optional<Path> prlimit = needsPrlimit ? HostPrograms.find("prlimit") : Optional.empty();
+        boolean needsPrlimit = groups instanceof RlimitResourceGroups && setpriv.isEmpty();
+        Optional<Path> prlimit = needsPrlimit ? ExecutableFinder.find("prlimit") : Optional.empty();
         if (needsPrlimit && prlimit.isEmpty()) {
             complaints.add("prlimit (util-linux) is missing: nothing bounds how many processes are started");
         }
@@ -78,7 +78,7 @@ final class Bubblewrap implements Sandbox {
                 bwrap,
                 setpriv,
                 prlimit,
-                groups instanceof RlimitsOnly,
+                groups instanceof RlimitResourceGroups,
                 filters,
                 libraries,
                 CacheFile.write(

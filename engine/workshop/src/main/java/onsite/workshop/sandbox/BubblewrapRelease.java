@@ -13,7 +13,7 @@ record BubblewrapRelease(Path program, int major, int minor) {
 
     /// Empty if the program doesn't print a version.
     static Optional<BubblewrapRelease> of(Path program) {
-        return HostPrograms.outputOf(List.of(program.toString(), "--version"))
+        return ExecutableFinder.outputOf(List.of(program.toString(), "--version"))
                 .map(VERSION::matcher)
                 .filter(Matcher::find)
                 .map(found -> new BubblewrapRelease(

@@ -80,7 +80,7 @@ final class BubblewrapScript {
     /// the user namespace that the network belongs to.
     private List<String> joining(PrivateNetwork.Holder network) throws IOException {
         Path nsenter =
-                HostPrograms.find("nsenter").orElseThrow(() -> new IOException("nsenter (util-linux) is missing"));
+                ExecutableFinder.find("nsenter").orElseThrow(() -> new IOException("nsenter (util-linux) is missing"));
         String namespaces = "/proc/" + network.pid() + "/ns/";
         var command = new ArrayList<>(List.of(nsenter.toString(), "--net=" + namespaces + "net"));
         if (setpriv.isEmpty()) {

@@ -27,7 +27,7 @@ final class ProcessPriority {
             renice.addAll(threads(folder));
             lowerSession(folder.resolve("autogroup"));
         }
-        var _ = HostPrograms.outputOf(renice);
+        var _ = ExecutableFinder.outputOf(renice);
     }
 
     /// On Linux, each thread has its own priority. Elsewhere, the process has one.

@@ -94,7 +94,7 @@ public final class SharedLibraries {
             batch.forEach(program -> command.add(program.toString()));
             // ldd exits with 1 if one of the files is static; its output is still valid for the others
             Optional<String> output =
-                    HostPrograms.outputOf(List.of("/bin/sh", "-c", ShellQuoting.quote(command) + " 2>&1; exit 0"));
+                    ExecutableFinder.outputOf(List.of("/bin/sh", "-c", ShellQuoting.quote(command) + " 2>&1; exit 0"));
             if (output.isEmpty()) {
                 return List.of();
             }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import onsite.exercise.Signature;
 import onsite.exercise.Signature.Answer;
 import onsite.exercise.Type;
-import onsite.workshop.language.SignatureTypes;
+import onsite.workshop.language.SignatureTypeCollector;
 
 /// Decodes a harness's answer into the JSON that checkers compare. Thread-safe.
 ///
@@ -31,7 +31,7 @@ public final class AnswerDecoder {
 
     public AnswerDecoder(Signature signature) {
         this.signature = signature;
-        this.hasNodes = !SignatureTypes.linked(signature).isEmpty();
+        this.hasNodes = !SignatureTypeCollector.linked(signature).isEmpty();
     }
 
     /// @param input the test's JSON

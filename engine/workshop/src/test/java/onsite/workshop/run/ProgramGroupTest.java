@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import onsite.exercise.JudgingListener;
 import onsite.exercise.Language;
+import onsite.workshop.ExecutionSlot;
 import onsite.workshop.ProgramRunner;
 import onsite.workshop.ProgramRunnerSettings;
-import onsite.workshop.Slot;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StdioProgram;
 import org.junit.jupiter.api.AfterAll;
@@ -82,7 +82,7 @@ class ProgramGroupTest {
     private static Path cache;
 
     private static ProgramRunner programRunner;
-    private static Slot slot;
+    private static ExecutionSlot slot;
 
     @TempDir
     private Path shared;

@@ -21,7 +21,7 @@ class BubblewrapTest {
     /// The installed bubblewrap, which claims a version and refuses `--size`, as those before 0.7
     /// do.
     private Optional<Bubblewrap> openOld(String version) throws IOException {
-        Optional<Path> installed = HostPrograms.find("bwrap");
+        Optional<Path> installed = ExecutableFinder.find("bwrap");
         assumeTrue(installed.isPresent(), "needs bubblewrap");
         Path program = Files.writeString(folder.resolve("bwrap"), """
                         #!/bin/sh

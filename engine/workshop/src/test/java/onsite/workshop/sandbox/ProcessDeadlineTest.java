@@ -40,7 +40,7 @@ class ProcessDeadlineTest {
 
     private static SandboxedProcess sleeper() throws IOException {
         Process sleeping = new ProcessBuilder("sleep", "600").start();
-        ResourceGroup group = new RlimitsOnly().create(64L << 20, 16);
+        ResourceGroup group = new RlimitResourceGroups().create(64L << 20, 16);
         return new SandboxedProcess(sleeping, group, ended -> {});
     }
 }

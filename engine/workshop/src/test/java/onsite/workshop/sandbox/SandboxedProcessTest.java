@@ -32,7 +32,7 @@ class SandboxedProcessTest {
                 16,
                 0,
                 0);
-        try (Sandbox sandbox = Sandboxes.open(folder, libraries, new ArrayList<>())) {
+        try (Sandbox sandbox = SandboxSelector.open(folder, libraries, new ArrayList<>())) {
             assumeTrue(sandbox.isolates(), "needs bubblewrap");
             try (SandboxedProcess process = sandbox.start(confinement)) {
                 var said = new Scanner(process.output(), StandardCharsets.UTF_8);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.coach.session.SessionResult;
 import onsite.coach.session.SessionState;
-import onsite.coach.session.Timed;
+import onsite.coach.session.TimedEvent;
 import onsite.codebase.assisted.AssistedExercise;
 import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
@@ -40,7 +40,7 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
     }
 
     /// Empty if the events belong to another exercise.
-    public static Optional<AssistedRound> of(AssistedExercise exercise, List<Timed<AssistedEvent>> events) {
+    public static Optional<AssistedRound> of(AssistedExercise exercise, List<TimedEvent<AssistedEvent>> events) {
         if (!(events.getFirst().event() instanceof Began began
                 && began.slug().equals(exercise.slug().text()))) {
             return Optional.empty();
@@ -48,7 +48,7 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
         var steps = new ArrayList<AssistedStep>();
         SortedMap<String, String> files = new TreeMap<>();
         int stage = 1;
-        for (Timed<AssistedEvent> each : events) {
+        for (TimedEvent<AssistedEvent> each : events) {
             files = FileDeltas.apply(files, each.event().deltas());
             stage = Math.min(exercise.stages(), stage + (each.event() instanceof Advanced ? 1 : 0));
             steps.add(new AssistedStep(steps.size(), each.event(), each.at(), stage, files));
@@ -149,20 +149,20 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
     }
 
     /// Omits offers whose proposal has since been removed from the exercise.
-    public List<ProposalOffer> offers() {
+    public List<PresentedProposal> offers() {
         List<AssistedStep> made = all(Proposed.class).toList();
-        var offers = new ArrayList<ProposalOffer>();
+        var offers = new ArrayList<PresentedProposal>();
         for (AssistedStep step : made) {
             Optional<Proposal> proposal = step.model().isEmpty()
                     ? exercise.proposal(((Proposed) step.event()).id())
-                    : ModelReplyParser.proposal(exercise, step.text());
+                    : LlmProposalParser.proposal(exercise, step.text());
             Optional<AssistedStep> decision = about(step, Applied.class).or(() -> about(step, Discarded.class));
             Optional<AssistedStep> closed = decision.or(() -> steps.stream()
                     .skip(step.number() + 1L)
                     .filter(AssistedRound::closes)
                     .findFirst());
             proposal.ifPresent(
-                    it -> offers.add(new ProposalOffer(step, it, decision, closed, about(step, Undid.class))));
+                    it -> offers.add(new PresentedProposal(step, it, decision, closed, about(step, Undid.class))));
         }
         return offers;
     }
@@ -176,14 +176,14 @@ public record AssistedRound(AssistedExercise exercise, List<AssistedStep> steps)
     }
 
     /// The proposal that waits for a decision.
-    public Optional<ProposalOffer> open() {
+    public Optional<PresentedProposal> open() {
         return offers().stream().filter(offer -> offer.closed().isEmpty()).findFirst();
     }
 
     /// The newest proposal in the code whose files haven't changed since.
-    public Optional<ProposalOffer> undoable() {
+    public Optional<PresentedProposal> undoable() {
         return offers().reversed().stream()
-                .filter(ProposalOffer::isKept)
+                .filter(PresentedProposal::isKept)
                 .filter(offer -> {
                     AssistedStep applied = offer.decision().orElseThrow();
                     return !applied.files().equals(filesBefore(applied))

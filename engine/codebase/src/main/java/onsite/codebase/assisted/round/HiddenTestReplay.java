@@ -66,7 +66,7 @@ public record HiddenTestReplay(List<Change> changes, TestRun last, List<Result> 
                 answers.add(tester.answer(end.files(), question));
             }
             var exposed = new ArrayList<String>();
-            for (ProposalOffer offer : round.offers()) {
+            for (PresentedProposal offer : round.offers()) {
                 if (offer.isApplied() && !offer.proposal().isRight() && isExposed(offer)) {
                     exposed.add(offer.proposal().id());
                 }
@@ -119,7 +119,7 @@ public record HiddenTestReplay(List<Change> changes, TestRun last, List<Result> 
             return run;
         }
 
-        private boolean isExposed(ProposalOffer offer) throws IOException, InterruptedException {
+        private boolean isExposed(PresentedProposal offer) throws IOException, InterruptedException {
             Proposal wrong = offer.proposal();
             String file = round.exercise().dialect().ownTests();
             List<AssistedStep> steps = round.coding();

@@ -83,7 +83,7 @@ public record ProposalDecision(
 
     static List<ProposalDecision> all(AssistedRound round, HiddenTestReplay replay) {
         return round.offers().stream()
-                .collect(Collectors.groupingBy(ProposalOffer::proposal, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(PresentedProposal::proposal, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(offers -> new Evidence(round, replay, offers).decision())
@@ -91,13 +91,14 @@ public record ProposalDecision(
     }
 
     /// @param offers every time that one proposal was offered
-    private record Evidence(AssistedRound round, HiddenTestReplay replay, List<ProposalOffer> offers) {
+    private record Evidence(AssistedRound round, HiddenTestReplay replay, List<PresentedProposal> offers) {
         ProposalDecision decision() {
-            ProposalOffer first = offers.getFirst();
+            PresentedProposal first = offers.getFirst();
             Proposal proposal = first.proposal();
-            Duration open = offers.stream().map(ProposalOffer::openFor).reduce(Duration.ZERO, Duration::plus);
-            Optional<ProposalOffer> applied =
-                    offers.reversed().stream().filter(ProposalOffer::isApplied).findFirst();
+            Duration open = offers.stream().map(PresentedProposal::openFor).reduce(Duration.ZERO, Duration::plus);
+            Optional<PresentedProposal> applied = offers.reversed().stream()
+                    .filter(PresentedProposal::isApplied)
+                    .findFirst();
             Finding finding = first.isByModel()
                     ? byModel(applied)
                     : proposal.isRight()
@@ -132,7 +133,7 @@ public record ProposalDecision(
         }
 
         /// A language model's proposal is unverified, so it only counts if it fixes a test and breaks none.
-        private boolean helped(ProposalOffer applied) {
+        private boolean helped(PresentedProposal applied) {
             return applied.isByModel()
                     ? change(applied)
                             .filter(it -> !it.fixed().isEmpty() && it.broke().isEmpty())
@@ -140,7 +141,7 @@ public record ProposalDecision(
                     : applied.proposal().isRight() && !applied.proposal().isTest();
         }
 
-        private static List<Blamed> blamed(ProposalOffer offer) {
+        private static List<Blamed> blamed(PresentedProposal offer) {
             return offer.changes(offer.made().files()).files().stream()
                     .map(file -> new Blamed(
                             file.name(),
@@ -154,7 +155,7 @@ public record ProposalDecision(
 
         /// Counts the changed lines that were new to the candidate. Alternatives share lines, and nobody
         /// rereads a proposal in which they've just found a bug.
-        private long newLines(ProposalOffer applied) {
+        private long newLines(PresentedProposal applied) {
             AssistedStep step = applied.decision().orElseThrow();
             Set<String> known = round.offers().stream()
                     .filter(it -> it.made().number() < step.number())
@@ -181,7 +182,7 @@ public record ProposalDecision(
         }
 
         /// Says who wrote the test that failed in the candidate's test file while the proposal was applied.
-        private String test(ProposalOffer applied) {
+        private String test(PresentedProposal applied) {
             int from = applied.decision().orElseThrow().number();
             int to = applied.undone().map(AssistedStep::number).orElse(Integer.MAX_VALUE);
             Set<Boolean> proposed = ownTests(step -> step.number() > from && step.number() < to)
@@ -196,7 +197,7 @@ public record ProposalDecision(
 
         /// Whether the applied proposal passed a test that the candidate wrote in that stage. The visible tests
         /// prove nothing, because wrong proposals pass them, too.
-        private boolean wasTested(ProposalOffer applied) {
+        private boolean wasTested(PresentedProposal applied) {
             AssistedStep step = applied.decision().orElseThrow();
             Set<String> older = ownTests(it -> it.stage() < step.stage())
                     .map(TestRun.Result::name)
@@ -233,8 +234,8 @@ public record ProposalDecision(
                     .findFirst();
         }
 
-        private Finding right(Optional<ProposalOffer> applied) {
-            if (applied.filter(ProposalOffer::isKept).isPresent()) {
+        private Finding right(Optional<PresentedProposal> applied) {
+            if (applied.filter(PresentedProposal::isKept).isPresent()) {
                 return new Finding(Outcome.APPLIED, "");
             }
             if (!isDecided()) {
@@ -266,12 +267,12 @@ public record ProposalDecision(
                             : "You didn't say why you discarded it.");
         }
 
-        private Finding wrongApplied(ProposalOffer offer) {
+        private Finding wrongApplied(PresentedProposal offer) {
             boolean exposed = replay.exposed().contains(offer.proposal().id());
             return afterwards(offer, offer.proposal().breaks().orElseThrow(), exposed);
         }
 
-        private Finding byModel(Optional<ProposalOffer> applied) {
+        private Finding byModel(Optional<PresentedProposal> applied) {
             if (applied.isEmpty()) {
                 return new Finding(isDecided() ? Outcome.DISCARDED : Outcome.UNDECIDED, "");
             }
@@ -287,13 +288,13 @@ public record ProposalDecision(
                                     .orElse("")));
         }
 
-        private Optional<HiddenTestReplay.Change> change(ProposalOffer applied) {
+        private Optional<HiddenTestReplay.Change> change(PresentedProposal applied) {
             int step = applied.decision().orElseThrow().number();
             return replay.changes().stream().filter(each -> each.to() == step).findFirst();
         }
 
         /// A test that the proposal broke, preferably one that still fails.
-        private Optional<String> broke(Optional<ProposalOffer> applied) {
+        private Optional<String> broke(Optional<PresentedProposal> applied) {
             List<String> broke = applied.flatMap(this::change)
                     .map(HiddenTestReplay.Change::broke)
                     .orElse(List.of());
@@ -304,7 +305,7 @@ public record ProposalDecision(
         }
 
         /// Classifies the outcome by what later happened to a test that the applied proposal fails.
-        private Finding afterwards(ProposalOffer offer, String test, boolean exposed) {
+        private Finding afterwards(PresentedProposal offer, String test, boolean exposed) {
             String named = "“" + test + "”";
             if (offer.undone().isPresent()) {
                 return exposed

@@ -65,7 +65,7 @@ final class RoundInputTest {
                     "FILE: ../x/Bank.java",
                     "\n```java",
                     "\n=======\n");
-            Optional<Proposal> proposal = ModelReplyParser.proposal(PAYOUTS, reply);
+            Optional<Proposal> proposal = LlmProposalParser.proposal(PAYOUTS, reply);
             proposals += proposal.isPresent() ? 1 : 0;
             proposal.ifPresent(it -> assertThat(it.applyTo(PAYOUTS.starter()).keySet())
                     .isEqualTo(PAYOUTS.starter().keySet()));

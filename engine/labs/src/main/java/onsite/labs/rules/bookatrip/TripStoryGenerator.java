@@ -10,7 +10,7 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
-/// Generates one story (test scenario) for [BookATripRules]: a few trips, and faults in the middle of one.
+/// Generates one story (test scenario) for [TripSagaRules]: a few trips, and faults in the middle of one.
 final class TripStoryGenerator {
     static final String AGENCY = "n1";
 

@@ -1,4 +1,4 @@
-/// The `book-a-trip` lab. Start with [BookATripRules]; [TripChecker] compares replies with the vendors' orders.
+/// The `book-a-trip` lab. Start with [TripSagaRules]; [TripChecker] compares replies with the vendors' orders.
 @NullMarked
 package onsite.labs.rules.bookatrip;
 

@@ -13,7 +13,7 @@ import onsite.labs.world.JsonValues;
 import onsite.labs.world.SimulatedService;
 import onsite.labs.world.Story;
 
-/// A simulated admin for [GrowingCacheRules]: fills the cache, adds servers, and asks them which keys they hold. So
+/// A simulated admin for [CacheRebalancingRules]: fills the cache, adds servers, and asks them which keys they hold. So
 /// loading a thousand keys, or notifying six servers, is a single request in a story.
 final class CacheAdmin implements SimulatedService {
     static final String NAME = "admin";

@@ -14,7 +14,7 @@ import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedNetwork;
 import onsite.labs.world.SimulatedRun;
 
-/// Checks the key distribution for [GrowingCacheRules], at each of the admin's snapshots.
+/// Checks the key distribution for [CacheRebalancingRules], at each of the admin's snapshots.
 record CachePlacementChecker(SimulatedRun run, CacheAdmin admin) {
     /// With fewer keys, the distribution is too noisy to check.
     static final int MANY_KEYS = 1_000;
@@ -53,7 +53,7 @@ record CachePlacementChecker(SimulatedRun run, CacheAdmin admin) {
     /// Checks that each stored key is on exactly one member of the cache.
     private Optional<String> misplaced(Inventory inventory) {
         List<CompletedRequest> confirmed =
-                run.answers(it -> it.is(GrowingCacheStoryGenerator.PUT) && it.isOk() && it.end() < inventory.at());
+                run.answers(it -> it.is(CacheRebalancingStoryGenerator.PUT) && it.isOk() && it.end() < inventory.at());
         Stream<String> put = confirmed.stream().map(CacheResponseChecker::key);
         for (String key : Stream.concat(put, admin.loaded().stream()).toList()) {
             List<String> holders = run.servers().stream()

@@ -1,7 +1,7 @@
 package onsite.labs.rules.growingcache;
 
-import static onsite.labs.rules.growingcache.GrowingCacheStoryGenerator.GET;
-import static onsite.labs.rules.growingcache.GrowingCacheStoryGenerator.PUT;
+import static onsite.labs.rules.growingcache.CacheRebalancingStoryGenerator.GET;
+import static onsite.labs.rules.growingcache.CacheRebalancingStoryGenerator.PUT;
 
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +14,7 @@ import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.linearizability.Operation;
 
-/// Checks the responses to puts and gets for [GrowingCacheRules]. No two puts have the same value.
+/// Checks the responses to puts and gets for [CacheRebalancingRules]. No two puts have the same value.
 ///
 /// @param answers the puts and gets
 /// @param loaded the keys that the admin stored before all of them

@@ -1,4 +1,5 @@
-/// The `growing-cache` lab. [GrowingCacheRules] checks runs with [CacheResponseChecker] and [CachePlacementChecker].
+/// The `growing-cache` lab. [CacheRebalancingRules] checks runs with [CacheResponseChecker] and
+/// [CachePlacementChecker].
 @NullMarked
 package onsite.labs.rules.growingcache;
 

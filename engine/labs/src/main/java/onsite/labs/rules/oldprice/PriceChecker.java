@@ -12,7 +12,7 @@ import onsite.labs.world.JsonValues;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 
-/// Checks a run of [OldPriceRules] for stale prices, missing responses and unnecessary database load.
+/// Checks a run of [CacheInvalidationRules] for stale prices, missing responses and unnecessary database load.
 final class PriceChecker {
     /// In stage 3, the old price may be read for this many milliseconds after an unconfirmed change.
     static final int STALE_MAX = 10_000;
@@ -36,7 +36,7 @@ final class PriceChecker {
         this.stage = stage;
         this.database = run.service(PriceDatabase.NAME, PriceDatabase.class);
         this.disruptions = FaultWindow.all(run);
-        this.changes = run.answers(OldPriceRules.CHANGE);
+        this.changes = run.answers(CacheInvalidationRules.CHANGE);
     }
 
     Optional<RuleViolation> firstMistake() {
@@ -87,7 +87,7 @@ final class PriceChecker {
         if (!answer.isOk()) {
             return unanswered(answer);
         }
-        if (answer.is(OldPriceRules.PRICE)) {
+        if (answer.is(CacheInvalidationRules.PRICE)) {
             return wrongPrice(answer);
         }
         if (prices(product(answer), answer.end()).contains(price(answer))) {
@@ -166,7 +166,7 @@ final class PriceChecker {
 
     private boolean isCalm(String product, int from, int to) {
         List<CompletedRequest> invalidations = run.answers(it -> it.is(PriceCache.RESTART)
-                || (it.is(OldPriceRules.CHANGE) && product(it).equals(product)));
+                || (it.is(CacheInvalidationRules.CHANGE) && product(it).equals(product)));
         return disruptions.stream().noneMatch(it -> it.touches(from - AFTER_TROUBLE, to))
                 && invalidations.stream().noneMatch(it -> it.start() <= to && it.end() + AFTER_CHANGE >= from);
     }

@@ -1,4 +1,4 @@
-/// The `old-price` lab. Start with [OldPriceRules]; [PriceChecker] finds stale prices and needless queries.
+/// The `old-price` lab. Start with [CacheInvalidationRules]; [PriceChecker] finds stale prices and needless queries.
 @NullMarked
 package onsite.labs.rules.oldprice;
 

@@ -1,7 +1,7 @@
 package onsite.labs.rules.onlyonewriter;
 
-import static onsite.labs.rules.onlyonewriter.OnlyOneWriterRules.READ;
-import static onsite.labs.rules.onlyonewriter.OnlyOneWriterRules.WRITE;
+import static onsite.labs.rules.onlyonewriter.LeaseRules.READ;
+import static onsite.labs.rules.onlyonewriter.LeaseRules.WRITE;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,8 +15,8 @@ import onsite.labs.world.JsonValues;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 
-/// Checks fencing for [OnlyOneWriterRules]: who wrote the report, and whether they were allowed to. A read counts as
-/// evidence only if its text is unique among the writes.
+/// Checks fencing for [LeaseRules]: who wrote the report, and whether they were allowed to. A read counts as evidence
+/// only if its text is unique among the writes.
 final class FencingChecker {
     /// A write that took effect.
     ///

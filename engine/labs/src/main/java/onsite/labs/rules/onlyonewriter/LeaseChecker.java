@@ -1,9 +1,9 @@
 package onsite.labs.rules.onlyonewriter;
 
-import static onsite.labs.rules.onlyonewriter.OnlyOneWriterRules.ACQUIRE;
-import static onsite.labs.rules.onlyonewriter.OnlyOneWriterRules.LOCK;
-import static onsite.labs.rules.onlyonewriter.OnlyOneWriterRules.RELEASE;
-import static onsite.labs.rules.onlyonewriter.OnlyOneWriterRules.RENEW;
+import static onsite.labs.rules.onlyonewriter.LeaseRules.ACQUIRE;
+import static onsite.labs.rules.onlyonewriter.LeaseRules.LOCK;
+import static onsite.labs.rules.onlyonewriter.LeaseRules.RELEASE;
+import static onsite.labs.rules.onlyonewriter.LeaseRules.RENEW;
 
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import onsite.labs.world.Fault;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 
-/// Checks the lock's leases in a run of [OnlyOneWriterRules], from the workers' point of view.
+/// Checks the lock's leases in a run of [LeaseRules], from the workers' point of view.
 final class LeaseChecker {
     /// The minimum lease length, in milliseconds from the request.
     static final int LEASE = 1_000;

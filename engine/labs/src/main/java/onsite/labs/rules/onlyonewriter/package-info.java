@@ -1,4 +1,4 @@
-/// The `only-one-writer` lab. [OnlyOneWriterRules] checks runs with [LeaseChecker] and [FencingChecker].
+/// The `only-one-writer` lab. [LeaseRules] checks runs with [LeaseChecker] and [FencingChecker].
 @NullMarked
 package onsite.labs.rules.onlyonewriter;
 

@@ -16,14 +16,14 @@ import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
-import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
+import onsite.linearizability.SequentialModel;
 
 /// Checks the client-visible history of the Raft store. All retries of an append count as one operation, from the start
 /// of the first to the first response that its user waited for.
 record RaftHistoryChecker(SimulatedRun run) {
     /// A string model whose `append` returns the new value, unlike that of the model `kv`.
-    private static final class Text implements Model<String> {
+    private static final class Text implements SequentialModel<String> {
         @Override
         public String start() {
             return "";

@@ -30,7 +30,7 @@ public final class ShipOnceDemo {
     private static final int DOWNTIME = 200;
     private static final int WRITES_KEPT = 1_000;
     private static final ClientRequest TEA =
-            ClientRequest.of(10, 1, Downtime.SERVER, ShipOnceRules.ORDER, "ann", "k1", "tea");
+            ClientRequest.of(10, 1, Downtime.SERVER, ExactlyOnceShippingRules.ORDER, "ann", "k1", "tea");
 
     /// @param at milliseconds on the simulated clock
     public record Line(int at, String text) {}
@@ -86,7 +86,7 @@ public final class ShipOnceDemo {
     }
 
     private static Optional<Integer> first(SimulatedRun run, OrderBroker.Step step) {
-        return ShipOnceRules.broker(run).events().stream()
+        return ExactlyOnceShippingRules.broker(run).events().stream()
                 .filter(it -> it.step() == step)
                 .map(OrderBroker.Event::at)
                 .findFirst();
@@ -97,7 +97,7 @@ public final class ShipOnceDemo {
         Optional<Fault> outage = faults.stream()
                 .filter(it -> it.server().equals(OrderBroker.WAREHOUSE))
                 .findFirst();
-        var rules = new ShipOnceRules(STAGE, () -> new OrderBroker(queue, outage));
+        var rules = new ExactlyOnceShippingRules(STAGE, () -> new OrderBroker(queue, outage));
         SimulatedRun run = SimulatedRun.of(rules, new Story(2, 1, requests, faults, List.of()));
         try {
             program.play(List.of(run).iterator(), _ -> {});
@@ -119,7 +119,7 @@ public final class ShipOnceDemo {
             lines.add(new Line(crash.at(), crash.server() + " crashes."));
             lines.add(new Line(crash.until(), crash.server() + " restarts."));
         }
-        ShipOnceRules.broker(run).events().forEach(it -> lines.add(new Line(it.at(), told(it))));
+        ExactlyOnceShippingRules.broker(run).events().forEach(it -> lines.add(new Line(it.at(), told(it))));
         lines.sort(Comparator.comparingInt(Line::at));
         return new Scene(title, lines, ShipmentChecker.lines(run), run.mistake().map(RuleViolation::sentence));
     }

@@ -41,7 +41,7 @@ final class ShipmentChecker {
     ShipmentChecker(SimulatedRun run, boolean exactlyOnce) {
         this.run = run;
         this.exactlyOnce = exactlyOnce;
-        this.orders = run.answers(ShipOnceRules.ORDER);
+        this.orders = run.answers(ExactlyOnceShippingRules.ORDER);
         this.lines = lines(run);
         orders.stream().filter(CompletedRequest::isOk).forEach(it -> confirmed.putIfAbsent(Key.of(it), it));
     }
@@ -133,7 +133,7 @@ final class ShipmentChecker {
     private Optional<RuleViolation> surplus() {
         Set<String> told =
                 confirmed.values().stream().map(ShipmentChecker::line).collect(Collectors.toSet());
-        Set<String> published = ShipOnceRules.broker(run).events().stream()
+        Set<String> published = ExactlyOnceShippingRules.broker(run).events().stream()
                 .map(OrderBroker.Event::order)
                 .collect(Collectors.toSet());
         var numbers = new HashSet<String>();
@@ -177,8 +177,8 @@ final class ShipmentChecker {
     }
 
     private Optional<RuleViolation> restless() {
-        OrderBroker broker = ShipOnceRules.broker(run);
-        int settled = run.calmSince() + ShipOnceRules.SETTLING + SimulatedNetwork.MILLISECONDS;
+        OrderBroker broker = ExactlyOnceShippingRules.broker(run);
+        int settled = run.calmSince() + ExactlyOnceShippingRules.SETTLING + SimulatedNetwork.MILLISECONDS;
         String although = "Everything has worked for 5 seconds, but ";
         for (OrderBroker.Event each : broker.events()) {
             // A message that was published just in time needs a moment to be acknowledged.

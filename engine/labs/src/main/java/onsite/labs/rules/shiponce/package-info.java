@@ -1,4 +1,5 @@
-/// The `ship-once` lab. Start with [ShipOnceRules]. [ShipOnceDemo] also runs a program on a real [OrderQueue].
+/// The `ship-once` lab. Start with [ExactlyOnceShippingRules]. [ShipOnceDemo] also runs a program on a real
+/// [OrderQueue].
 @NullMarked
 package onsite.labs.rules.shiponce;
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import onsite.labs.world.Benchmark;
+import onsite.labs.world.BaselineResult;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.JsonValues;
 import onsite.labs.world.Measurement;
@@ -24,7 +24,7 @@ final class AmplificationBenchmark {
     /// Results from real storage engines.
     ///
     /// @param load the CRC-32 of the requests that the `systems` got, one per line
-    record Real(long load, List<Benchmark> systems) {}
+    record Real(long load, List<BaselineResult> systems) {}
 
     static final Real REAL = real();
 

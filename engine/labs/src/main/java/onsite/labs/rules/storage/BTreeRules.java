@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.labs.world.Benchmark;
+import onsite.labs.world.BaselineResult;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.LabSettings;
@@ -87,7 +87,7 @@ public record BTreeRules(int stage) implements StoreRules {
     }
 
     @Override
-    public List<Benchmark> benchmarks() {
+    public List<BaselineResult> benchmarks() {
         return AmplificationBenchmark.REAL.systems();
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import onsite.labs.world.Benchmark;
+import onsite.labs.world.BaselineResult;
 import onsite.labs.world.ClientRequest;
 import onsite.labs.world.LabSettings;
 import onsite.labs.world.Measurement;
@@ -48,7 +48,7 @@ public record LsmTreeRules(int stage) implements StoreRules {
     }
 
     @Override
-    public List<Benchmark> benchmarks() {
+    public List<BaselineResult> benchmarks() {
         return stage == 1 ? List.of() : AmplificationBenchmark.REAL.systems();
     }
 }

@@ -15,10 +15,10 @@ import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.linearizability.History;
 import onsite.linearizability.Linearizability;
-import onsite.linearizability.Model;
+import onsite.linearizability.LinearizabilityResult;
 import onsite.linearizability.Operation;
-import onsite.linearizability.Result;
 import onsite.linearizability.SearchBudget;
+import onsite.linearizability.SequentialModel;
 import org.jspecify.annotations.Nullable;
 
 /// Linearizability, availability and type checks that several labs share.
@@ -47,7 +47,7 @@ public final class ConsistencyChecks {
 
     /// Checks linearizability. Refused requests count as having no effect.
     ///
-    /// @param model its [name][Model#byName]
+    /// @param model its [name][SequentialModel#byName]
     /// @param meaning converts a request to an operation, keeping its [start
     ///     position][CompletedRequest#startPosition]
     public static Optional<RuleViolation> linearizable(
@@ -55,13 +55,14 @@ public final class ConsistencyChecks {
             List<CompletedRequest> answers,
             String model,
             Function<CompletedRequest, Operation> meaning) {
-        return linearizable(run, answers, Objects.requireNonNull(Model.byName().get(model), model), meaning);
+        return linearizable(
+                run, answers, Objects.requireNonNull(SequentialModel.byName().get(model), model), meaning);
     }
 
     public static Optional<RuleViolation> linearizable(
             SimulatedRun run,
             List<CompletedRequest> answers,
-            Model<?> object,
+            SequentialModel<?> object,
             Function<CompletedRequest, Operation> meaning) {
         List<Operation> operations =
                 answers.stream().filter(it -> !it.isRefused()).map(meaning).toList();
@@ -77,19 +78,19 @@ public final class ConsistencyChecks {
     ///
     /// @param operations each with the start position of one of the `answers`
     public static Optional<RuleViolation> counterexample(
-            SimulatedRun run, List<CompletedRequest> answers, Model<?> object, List<Operation> operations) {
+            SimulatedRun run, List<CompletedRequest> answers, SequentialModel<?> object, List<Operation> operations) {
         Map<Integer, CompletedRequest> byStart = new HashMap<>();
         answers.forEach(it -> byStart.put(it.startPosition(), it));
         var history = new History(operations.stream()
                 .sorted(Comparator.comparingInt(Operation::call))
                 .toList());
         return switch (Linearizability.check(history, object, BUDGET)) {
-            case Result.Linearizable _ -> Optional.empty();
-            case Result.Undecided _ -> {
+            case LinearizabilityResult.Linearizable _ -> Optional.empty();
+            case LinearizabilityResult.Undecided _ -> {
                 run.leaveUndecided();
                 yield Optional.empty();
             }
-            case Result.Violation(String reason, List<Operation> proof) -> {
+            case LinearizabilityResult.Violation(String reason, List<Operation> proof) -> {
                 Stream<CompletedRequest> shown =
                         proof.stream().map(it -> Objects.requireNonNull(byStart.get(it.call())));
                 yield RuleViolation.in(shown.toList()).because(reason);

@@ -13,8 +13,8 @@ import onsite.labs.rules.toolkit.ConsistencyChecks;
 import onsite.labs.world.CompletedRequest;
 import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
-import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
+import onsite.linearizability.SequentialModel;
 
 /// Checks that each transfer between two banks is atomic.
 final class BalanceChecker {
@@ -25,7 +25,7 @@ final class BalanceChecker {
     private static final String BOUNCE = "bounce";
 
     /// The sequential model. Its state is the balance of each bank that a transfer has changed.
-    private record Accounts() implements Model<Map<String, Long>> {
+    private record Accounts() implements SequentialModel<Map<String, Long>> {
         @Override
         public Map<String, Long> start() {
             return Map.of();

@@ -10,7 +10,7 @@ import onsite.labs.world.Fault.Kind;
 import onsite.labs.world.Story;
 import onsite.labs.world.StoryRandom;
 
-/// Generates one story (test scenario) for [TwoBanksRules]: a few transfers, and faults in the middle of one.
+/// Generates one story (test scenario) for [BankTransferRules]: a few transfers, and faults in the middle of one.
 final class TransferStoryGenerator {
     static final List<String> BANKS = Story.names(3);
 
@@ -236,7 +236,7 @@ final class TransferStoryGenerator {
     /// Returns the final requests, which check that every bank is unlocked, has all its money, and can make
     /// progress.
     private List<ClientRequest> last(int client) {
-        int gap = TwoBanksRules.APART + 300;
+        int gap = BankTransferRules.APART + 300;
         var last = new ArrayList<ClientRequest>();
         living().forEach(bank -> last.add(ClientRequest.of(0, client, bank, BalanceChecker.METHOD)));
         last.add(among(living()).request(0, client, random.pick(living())));

@@ -1,4 +1,4 @@
-/// The `two-banks` lab. [TwoBanksRules] checks progress, and [BalanceChecker] checks atomicity.
+/// The `two-banks` lab. [BankTransferRules] checks progress, and [BalanceChecker] checks atomicity.
 @NullMarked
 package onsite.labs.rules.twobanks;
 

@@ -1,4 +1,5 @@
-/// The `whos-alive` lab. [WhosAliveStoryGenerator] writes the stories, and [WhosAliveRules] checks the lists.
+/// The `whos-alive` lab. [FailureDetectorStoryGenerator] writes the stories, and [FailureDetectorRules] checks the
+/// lists.
 @NullMarked
 package onsite.labs.rules.whosalive;
 

@@ -14,7 +14,7 @@ import onsite.labs.world.RuleViolation;
 import onsite.labs.world.SimulatedRun;
 import onsite.labs.world.StateSnapshot;
 
-/// Checks a run of [WriteLaterRules]: compares the views sent with the server's and the database's counts.
+/// Checks a run of [WriteBehindRules]: compares the views sent with the server's and the database's counts.
 final class ViewCountChecker {
     /// Milliseconds allowed for catching up after a fault.
     static final int CATCHING_UP = 5_000;
@@ -40,7 +40,7 @@ final class ViewCountChecker {
         this.database = run.service(ViewDatabase.NAME, ViewDatabase.class);
         this.disruptions = FaultWindow.all(run);
         for (CompletedRequest answer : run.answers()) {
-            if (answer.is(WriteLaterRules.VIEW) && !answer.isRefused()) {
+            if (answer.is(WriteBehindRules.VIEW) && !answer.isRefused()) {
                 views.computeIfAbsent(video(answer), _ -> new ArrayList<>()).add(answer);
             }
         }
@@ -108,7 +108,7 @@ final class ViewCountChecker {
     }
 
     private Optional<RuleViolation> wrongCount(CompletedRequest read) {
-        if (!read.is(WriteLaterRules.VIEWS)) {
+        if (!read.is(WriteBehindRules.VIEWS)) {
             return Optional.empty();
         }
         String video = video(read);

@@ -1,4 +1,4 @@
-/// The `write-later` lab. Start with [WriteLaterRules]; [ViewCountChecker] compares views with the database.
+/// The `write-later` lab. Start with [WriteBehindRules]; [ViewCountChecker] compares views with the database.
 @NullMarked
 package onsite.labs.rules.writelater;
 

@@ -1,0 +1,80 @@
+package onsite.app;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import onsite.app.authoring.ExercisePageChecker;
+import onsite.app.command.CommandContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.terminal.BadInputException;
+import onsite.exercise.ExerciseId;
+
+/// Requests exercise pages from a temporary server with an empty data folder, which it deletes afterward.
+record ExercisePageSmokeCheck(CommandContext context) implements ExercisePageChecker {
+
+    @Override
+    public Map<ExerciseId, String> mistakes(List<ExerciseId> exercises) throws InterruptedException {
+        try {
+            Path home = Files.createTempDirectory("onsite-pages");
+            try (Server server = Server.start(in(home), 0);
+                    HttpClient client = HttpClient.newHttpClient()) {
+                return mistakes(exercises, server, client);
+            } finally {
+                delete(home);
+            }
+        } catch (IOException e) {
+            throw new BadInputException("The pages can't be opened: " + e.getMessage() + ".", e);
+        }
+    }
+
+    private CommandContext in(Path home) {
+        Map<String, String> environment = new HashMap<>(context.environment());
+        environment.put("ONSITE_HOME", home.toString());
+        return new CommandContext(
+                context.terminal(),
+                environment,
+                context.userHome(),
+                context.content(),
+                context.snapshot(),
+                context.clock(),
+                context.features());
+    }
+
+    private static Map<ExerciseId, String> mistakes(List<ExerciseId> exercises, Server server, HttpClient client)
+            throws IOException, InterruptedException {
+        var mistakes = new HashMap<ExerciseId, String>();
+        for (ExerciseId exercise : exercises) {
+            String address = ExerciseRegistry.address(exercise);
+            var request = HttpRequest.newBuilder(URI.create(server.address() + address))
+                    .header("Accept", "text/html")
+                    .header("Authorization", server.token().authorization())
+                    .build();
+            int status = client.send(request, BodyHandlers.discarding()).statusCode();
+            if (status != 200) {
+                mistakes.put(exercise, "Its page " + address + " fails with status " + status + ".");
+            }
+        }
+        return mistakes;
+    }
+
+    /// Best effort: the server's judge may still be starting up and writing to the folder.
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                var _ = file.toFile().delete();
+            }
+        } catch (UncheckedIOException e) {
+            // A file disappeared during the walk. The rest stays in the temporary folder.
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package onsite.app.codereview;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.PracticeState;
+import onsite.app.session.EventCodec;
+import onsite.app.session.Session;
+import onsite.app.session.SessionRunner;
+import onsite.app.session.SessionStore;
+import onsite.app.session.SessionType;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.threads.KataStatement;
+import onsite.app.web.FormParams;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.PageLayout;
+import onsite.codebase.review.ProgramReview;
+import onsite.codebase.review.ProgramUnderReview;
+import onsite.codebase.review.ReviewEvent;
+import onsite.codebase.review.ReviewRound;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.explorer.Kata;
+
+/// Starts a code review round, and shows each program and the debrief.
+final class CodeReviewSessionType implements SessionType<ReviewEvent, ReviewRound> {
+    private static final EventCodec<ReviewEvent> CODEC = EventCodec.of(ReviewEvent.class, "do");
+
+    /// Programs from this many recent rounds are drawn last.
+    private static final int RECENT = 100;
+
+    /// A problem solved more recently than this is still too fresh in the candidate's mind.
+    private static final Duration FRESH = Duration.ofDays(7);
+
+    private final AppContext app;
+    private final Supplier<ReviewProgramPool> problems;
+    private final Supplier<SortedMap<Slug, Kata>> katas;
+
+    CodeReviewSessionType(AppContext app, Supplier<ReviewProgramPool> problems, Supplier<SortedMap<Slug, Kata>> katas) {
+        this.app = app;
+        this.problems = problems;
+        this.katas = katas;
+    }
+
+    @Override
+    public SessionStore.Format<ReviewEvent, ReviewRound> format(Exercise exercise) {
+        return new SessionStore.Format<>(
+                exercise.id(),
+                JournalEntryKind.CODE_REVIEW,
+                CODEC,
+                events -> ReviewRound.of(exercise.id().slug(), events));
+    }
+
+    @Override
+    public boolean isInterview() {
+        return false;
+    }
+
+    @Override
+    public void addActions(RoutesConfig routes, SessionRunner<ReviewEvent, ReviewRound> runner) {
+        new ReviewActions(app, runner, this).addTo(routes);
+    }
+
+    private List<Language> languages(UserContext user) {
+        Optional<Language> usual = user.usualLanguage();
+        return Stream.of(Language.values())
+                .filter(it -> app.toolchains().apply(it).isPresent())
+                .sorted(Comparator.comparing(it -> !usual.equals(Optional.of(it))))
+                .toList();
+    }
+
+    @Override
+    public Optional<StartPage<ReviewRound>> startPage() {
+        return Optional.of(new StartPage<>(
+                "codereview/start",
+                over -> over.result().headline().getLast(),
+                (user, start) -> new CodeReviewStartView(start, languages(user))));
+    }
+
+    @Override
+    public Function<String, List<ReviewEvent>> begin(
+            Context request, UserContext user, Exercise exercise, SessionStore<ReviewEvent, ReviewRound> sessions) {
+        Language language = Language.of(FormParams.field(request, "language"))
+                .or(() -> languages(user).stream().findFirst())
+                .orElse(Language.JAVA);
+        Set<String> seen = sessions.all()
+                .limit(RECENT)
+                .flatMap(session -> session.state().answered().stream())
+                .map(it -> it.program().key())
+                .collect(Collectors.toSet());
+        List<ProgramUnderReview> programs = draw(user, exercise, language, seen);
+        if (programs.isEmpty()) {
+            throw new HttpErrorException(
+                    409, "Nothing to review", "There are no programs to review in " + language.label() + ".");
+        }
+        return round -> Stream.<ReviewEvent>concat(
+                        Stream.of(new ReviewEvent.Begin(exercise.id().slug().text(), round)),
+                        programs.stream().map(ReviewEvent.Program::new))
+                .toList();
+    }
+
+    private List<ProgramUnderReview> draw(UserContext user, Exercise exercise, Language language, Set<String> seen) {
+        PracticeState remembered = user.practice().now();
+        Instant before = app.now().minus(FRESH);
+        ReviewProgramPool pool = exercise.equals(CodeReviewFeature.THREADS)
+                ? ReviewProgramPool.ofKatas(katas.get().values())
+                : problems.get();
+        return pool.draw(
+                language,
+                seen,
+                id -> remembered.of(id).filter(it -> it.at().isBefore(before)).isPresent(),
+                app.random());
+    }
+
+    @Override
+    public void showDebrief(
+            Context request, UserContext user, Session<ReviewEvent, ReviewRound> session, Optional<String> onward) {
+        ExerciseRegistry all = user.practice().exercises();
+        Exercise exercise = all.find(session.store().format().exercise()).orElseThrow();
+        var debrief = ReviewDebrief.of(session.state(), exercise, all, onward, user.next(exercise.id()));
+        app.show(request, "codereview/debrief", "Debrief: " + exercise.name(), PageLayout.Section.PRACTICE, debrief);
+    }
+
+    @Override
+    public void showRoom(Context request, UserContext user, Session<ReviewEvent, ReviewRound> session) {
+        showRoom(request, session, Objects.requireNonNullElse(request.queryParam("open"), ""), "", "");
+    }
+
+    /// @param opened see [CodeReviewView], also for the other parameters
+    void showRoom(
+            Context request, Session<ReviewEvent, ReviewRound> session, String opened, String typed, String complaint) {
+        ProgramReview review = session.state().current().orElseThrow();
+        ExerciseId solved = review.program().exercise();
+        app.submissions().prepare(solved, review.program().language());
+        var view = new CodeReviewView(
+                session.address(),
+                session.state(),
+                review,
+                app.user(request).practice().exercises().name(solved),
+                app.catalog().problem(solved),
+                solved.is(ExerciseRegistry.KATA)
+                        ? Optional.ofNullable(katas.get().get(solved.slug()))
+                                .map(KataStatement::passages)
+                                .orElse(List.of())
+                        : List.of(),
+                Duration.between(session.began(), app.now()).toSeconds(),
+                opened,
+                typed,
+                complaint);
+        app.show(request, "codereview/room", "Code review", PageLayout.Section.PRACTICE, view);
+    }
+}

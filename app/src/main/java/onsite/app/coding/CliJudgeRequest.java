@@ -1,0 +1,77 @@
+package onsite.app.coding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import onsite.app.context.CliAdapter;
+import onsite.app.report.GradedSubmission;
+import onsite.app.report.Report;
+import onsite.app.report.TerminalReport;
+import onsite.app.terminal.ExitCode;
+import onsite.app.terminal.ProgressLine;
+import onsite.app.terminal.Terminal;
+import onsite.app.terminal.TerminalColors;
+import onsite.app.text.JudgementJson;
+import onsite.exercise.Grader;
+import onsite.exercise.Judgement;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.exercise.TestScope;
+import onsite.exercise.Verdict;
+
+/// A submission from `judge` or `watch`, and how to print its result. The server and [InProcessJudge] both use it, so
+/// their output is identical.
+///
+/// @param problem empty for another exercise type
+/// @param text that type's terminal adapter, if it has one
+/// @param json whether to print one JSON object
+/// @param explain false to stop at the verdict
+record CliJudgeRequest(
+        Optional<Problem> problem, Optional<CliAdapter> text, Submission submission, boolean json, boolean explain) {
+
+    /// Prints the verdict as soon as it is known, and the evidence once it is complete.
+    ///
+    /// @param reports describes a judgement; not called for a coding problem
+    /// @return the exit code
+    int run(Grader grader, Function<GradedSubmission, Report> reports, Terminal terminal) throws InterruptedException {
+        var printed = new AtomicInteger();
+        Judgement judgement;
+        try (var progress = new ProgressLine(terminal, verdict -> {
+            if (!json && printed.getAndSet(1) == 0) {
+                String headline = problem.isPresent()
+                        ? JudgementFormatter.headline(verdict, terminal.paint())
+                        : lines(verdict, reports, terminal.paint()).getFirst();
+                terminal.out().println(headline);
+                terminal.out().flush();
+            }
+        })) {
+            judgement = grader.grade(submission, new TestScope.All(), progress);
+        }
+        if (json) {
+            terminal.out().println(JudgementJson.write(judgement));
+        } else {
+            lines(judgement, reports, terminal.paint()).stream()
+                    .skip(printed.get())
+                    .forEach(terminal.out()::println);
+        }
+        return ExitCode.of(judgement.verdict());
+    }
+
+    private List<String> lines(Judgement judgement, Function<GradedSubmission, Report> reports, TerminalColors paint) {
+        if (problem.isPresent()) {
+            boolean measured = explain || submission.statedTime().isPresent();
+            Judgement shown = measured ? judgement : judgement.withoutComplexity();
+            return JudgementFormatter.lines(shown, problem.get(), submission, paint);
+        }
+        var graded = new GradedSubmission(submission, new TestScope.All(), judgement, Optional.empty());
+        String title = text.map(it -> it.title(graded.stage(it.stages())))
+                .orElse(submission.exercise().text());
+        var lines = new ArrayList<>(TerminalReport.lines(reports.apply(graded), title, graded, paint));
+        text.filter(_ -> judgement.verdict() == Verdict.ACCEPTED)
+                .flatMap(it -> it.next(graded.stage(it.stages()), submission.language()))
+                .ifPresent(next -> lines.addAll(("\n" + next.indent(2)).lines().toList()));
+        return lines;
+    }
+}

@@ -1,0 +1,136 @@
+package onsite.app.coding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import onsite.app.editor.EditorAdapter;
+import onsite.app.editor.EditorRequest;
+import onsite.app.editor.EditorView;
+import onsite.app.editor.InterviewTabView;
+import onsite.app.editor.StageHints;
+import onsite.app.store.StoredSubmission;
+import onsite.app.submissions.ProblemStatement;
+import onsite.app.submissions.SubmissionResultView;
+import onsite.app.web.Html;
+import onsite.app.web.Markdown;
+import onsite.catalog.Catalog;
+import onsite.catalog.guide.CompanyTags;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.exercise.Problem;
+import onsite.exercise.text.HumanFormat;
+import onsite.workshop.language.StarterCode;
+
+/// Adapts coding problems to the shared editor.
+final class ProblemEditorAdapter implements EditorAdapter<Problem> {
+    private static Html part(EditorRequest<Problem> request, String name) {
+        return request.part("coding/" + name, request.shared(ProblemView.class, () -> view(request)));
+    }
+
+    private static ProblemView view(EditorRequest<Problem> request) {
+        Problem problem = request.exercise();
+        Catalog catalog = request.app().catalog();
+        return new ProblemView(
+                problem,
+                ProblemStatement.of(problem),
+                limits(problem.limits()),
+                companies(catalog, problem),
+                problem.followUpTo().flatMap(catalog::problem),
+                request.solved() ? catalog.followUps(problem.slug()) : List.of(),
+                request.language().id());
+    }
+
+    @Override
+    public Html statement(EditorRequest<Problem> request) {
+        return part(request, "statement");
+    }
+
+    @Override
+    public Html solution(EditorRequest<Problem> request) {
+        return part(request, "editorial");
+    }
+
+    @Override
+    public Optional<String> starter(Problem problem, int stage, Language language) {
+        return Optional.of(StarterCode.of(problem.signature(), language));
+    }
+
+    @Override
+    public Optional<StageHints> guidance(Problem problem, int stage) {
+        InterviewerNotes interview = problem.interview();
+        List<StageHints.Question> questions = new ArrayList<>();
+        for (InterviewerNotes.Question each : interview.clarifications()) {
+            questions.add(new StageHints.Question(questions.size(), each.question(), each.answer()));
+        }
+        return Optional.of(new StageHints(
+                questions,
+                StageHints.numbered(0, interview.hints()),
+                interview.followUps().stream()
+                        .map(each -> new InterviewTabView.FollowUp(each.question(), Markdown.render(each.answer())))
+                        .toList(),
+                Optional.of("/interview/" + problem.slug())));
+    }
+
+    @Override
+    public Html result(EditorRequest<Problem> request, StoredSubmission stored) {
+        var view = request.user().results().view(stored, Optional.of(request.exercise()));
+        return new Html(request.app().templates().text("submissions/result", Map.of("result", view)));
+    }
+
+    @Override
+    public Html controls(EditorRequest<Problem> request) {
+        return part(request, "stating");
+    }
+
+    @Override
+    public List<EditorView.Tab> tabs(EditorRequest<Problem> request) {
+        return List.of(new EditorView.Tab("input", "Your input", part(request, "input"), false));
+    }
+
+    /// False, because the editor offers to start over instead.
+    @Override
+    public boolean restartsWhenDue() {
+        return false;
+    }
+
+    @Override
+    public String revealPath() {
+        return "editorial";
+    }
+
+    private static List<ProblemView.Company> companies(Catalog catalog, Problem problem) {
+        List<ProblemView.Company> companies = new ArrayList<>();
+        for (CompanyTags company : catalog.guide().companies()) {
+            if (company.names(problem.slug())) {
+                companies.add(new ProblemView.Company(
+                        company.name(),
+                        "/problems?company=" + company.id(),
+                        company.indications().stream()
+                                .filter(i -> i.problems().contains(problem.slug()))
+                                .map(i -> i.about() + " (" + i.chapter() + ")")
+                                .collect(Collectors.joining("; "))));
+            }
+        }
+        return companies;
+    }
+
+    private static List<SubmissionResultView.Fact> limits(Limits limits) {
+        return List.of(
+                new SubmissionResultView.Fact(
+                        "CPU time",
+                        String.format(
+                                Locale.ROOT,
+                                "%s times the slowest accepted solution on this computer, from %s to %s per test",
+                                limits.factor() == Math.rint(limits.factor())
+                                        ? String.valueOf((long) limits.factor())
+                                        : String.valueOf(limits.factor()),
+                                HumanFormat.seconds(limits.cpuMin()),
+                                HumanFormat.seconds(limits.cpuMax()))),
+                new SubmissionResultView.Fact("Memory", HumanFormat.bytes(limits.memoryBytes())),
+                new SubmissionResultView.Fact("Printed output", HumanFormat.bytes(limits.outputBytes())));
+    }
+}

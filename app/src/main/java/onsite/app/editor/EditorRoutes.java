@@ -1,0 +1,226 @@
+package onsite.app.editor;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.practice.ExerciseStage;
+import onsite.app.store.HintLog;
+import onsite.app.store.HintLog.Help;
+import onsite.app.store.StoredSubmission;
+import onsite.app.web.Html;
+import onsite.app.web.HttpErrorException;
+import onsite.app.web.Markdown;
+import onsite.app.web.Routes;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+
+/// The editor's routes for one exercise type: stages, clarifying questions, hints, the solution and submissions.
+public final class EditorRoutes<E> implements Routes {
+    private static final Html LOCKED = Markdown.render("You can read the solution when your mock round is over.");
+
+    private final AppContext app;
+    private final String kind;
+    private final EditorAdapter<E> task;
+    private final Function<Slug, E> exercises;
+
+    /// @param exercises looks up any of the type's listed exercises
+    public EditorRoutes(AppContext app, String kind, EditorAdapter<E> task, Function<Slug, E> exercises) {
+        this.app = app;
+        this.kind = kind;
+        this.task = task;
+        this.exercises = exercises;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.get(path(), this::show);
+        routes.post(path() + "/clarifications/{index}", this::ask);
+        routes.post(path() + "/hints/{index}", this::hint);
+        routes.post(path() + "/" + task.revealPath(), this::reveal);
+        task.forms().forEach(form -> routes.post(path() + "/" + form, this::show));
+    }
+
+    /// Adds the submission page under the exercise's URL, with the task's own report.
+    public void addSubmissionPage(RoutesConfig routes) {
+        routes.get(path() + "/submissions/{id}", this::showSubmission);
+    }
+
+    private String path() {
+        return ExerciseRegistry.path(kind) + "/{slug}";
+    }
+
+    private Exercise listed(UserContext user, Context context) {
+        return user.practice().exercises().named(kind, context.pathParam("slug"));
+    }
+
+    private Optional<Instant> roundStart(UserContext user, ExerciseId id) {
+        return user.practice().rounds().askingSince(id, app.now());
+    }
+
+    private StagedAttempt attempt(UserContext user, ExerciseId id, int stages) {
+        StagedAttempt usual = task.restartsWhenDue()
+                ? StagedAttempt.of(id, stages, user, app.now())
+                : new StagedAttempt(user.journal(), id, stages, Instant.EPOCH, app.now());
+        // A mock round has its own editor for coding problems, and uses this one for the other types.
+        return id.is(ExerciseId.PROBLEM)
+                ? usual
+                : roundStart(user, id).map(usual::restartedAt).orElse(usual);
+    }
+
+    private EditorRequest<E> request(Context context) {
+        UserContext user = app.user(context);
+        Exercise listed = listed(user, context);
+        E exercise = exercises.apply(listed.id().slug());
+        StagedAttempt attempt = attempt(user, listed.id(), task.stages(exercise).size());
+        int stage = attempt.asked(context);
+        List<Language> languages = listed.languages();
+        Language language = requestedLanguage(context)
+                .or(() -> attempt.lastRun(stage)
+                        .or(() -> attempt.passed(stage - 1))
+                        .map(run -> run.submission().language()))
+                .or(user::usualLanguage)
+                .filter(languages::contains)
+                .or(() -> languages.stream().filter(app.installed()).findFirst())
+                .orElse(languages.getFirst());
+        return new EditorRequest<>(
+                app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
+    }
+
+    private static Optional<Language> requestedLanguage(Context context) {
+        return Optional.ofNullable(context.queryParam("language")).flatMap(Language::of);
+    }
+
+    private void show(Context context) {
+        EditorRequest<E> request = request(context);
+        StagedAttempt attempt = request.attempt();
+        int stage = request.stage();
+        Exercise listed = listed(request.user(), context);
+        HintLog.Revealed revealed = request.revealed();
+        var editor = new EditorView(
+                attempt.id(stage),
+                attempt.address(stage, ""),
+                request.solved(),
+                task.statement(request),
+                guidance(request).map(guidance -> guidance.view(revealed, action -> attempt.address(stage, action))),
+                solution(request, revealed),
+                new EditorView.Code(
+                        listed.languages().stream().map(request::code).toList(),
+                        request.language().id(),
+                        task.files(request.exercise(), stage),
+                        task.runsSamples(),
+                        task.controls(request)),
+                new EditorView.Result(
+                        attempt.lastRun(stage).map(run -> task.result(request, run)),
+                        task.advice(request),
+                        task.counted()),
+                task.tabs(request));
+        EditorPage.show(app, request.user(), context, listed, editor);
+    }
+
+    private Optional<StageHints> guidance(EditorRequest<E> request) {
+        return task.guidance(request.exercise(), request.stage());
+    }
+
+    private boolean isLocked(EditorRequest<E> request) {
+        return roundStart(request.user(), request.attempt().exercise()).isPresent();
+    }
+
+    private EditorView.Solution solution(EditorRequest<E> request, HintLog.Revealed revealed) {
+        if (isLocked(request)) {
+            return new EditorView.Solution.Open(LOCKED);
+        }
+        StagedAttempt attempt = request.attempt();
+        boolean earned = request.solved()
+                || task.opensSolutionsByStage()
+                        && attempt.passed(request.stage()).isPresent();
+        return earned || revealed.editorial()
+                ? new EditorView.Solution.Open(task.solution(request))
+                : new EditorView.Solution.Closed(
+                        attempt.address(request.stage(), task.revealPath(), request.language()));
+    }
+
+    private void ask(Context context) {
+        EditorRequest<E> request = request(context);
+        List<Integer> numbers = guidance(request).stream()
+                .flatMap(guidance -> guidance.questions().stream())
+                .map(StageHints.Question::number)
+                .toList();
+        record(request, Help.ASKED, numbers.get(position(context, numbers, "question")));
+        redirect(request, "#interview");
+    }
+
+    /// Reveals the next hint. Idempotent, so a double click is harmless.
+    private void hint(Context context) {
+        EditorRequest<E> request = request(context);
+        StageHints guidance = guidance(request).orElseGet(() -> new StageHints(List.of(), List.of()));
+        List<Integer> numbers =
+                guidance.hints().stream().map(StageHints.Hint::number).toList();
+        int position = position(context, numbers, "hint");
+        if (position > guidance.shown(request.revealed())) {
+            throw new HttpErrorException(
+                    task.earlyHintStatus().getCode(),
+                    "Too early",
+                    "Hints come one at a time. Open the previous one first.");
+        }
+        record(request, Help.HINT, numbers.get(position));
+        redirect(request, "#interview");
+    }
+
+    /// The position in `numbers` of the `index` path parameter.
+    private static int position(Context context, List<Integer> numbers, String noun) {
+        int position = numbers.stream().map(String::valueOf).toList().indexOf(context.pathParam("index"));
+        if (position < 0) {
+            throw new HttpErrorException(404, "Not found", "There's no " + noun + " with this number.");
+        }
+        return position;
+    }
+
+    /// Reveals the solution. During a mock round, a stale tab may still have the button; it then reveals and costs
+    /// nothing.
+    private void reveal(Context context) {
+        EditorRequest<E> request = request(context);
+        if (!isLocked(request)) {
+            record(request, Help.EDITORIAL, 0);
+        }
+        redirect(request, "#solution");
+    }
+
+    private void record(EditorRequest<E> request, Help help, int number) {
+        Slug name = HintLog.name(request.attempt().exercise());
+        request.user().journal().hints().record(name, help, number, app.now());
+    }
+
+    private void redirect(EditorRequest<E> request, String fragment) {
+        StagedAttempt attempt = request.attempt();
+        String page = requestedLanguage(request.context()).isPresent()
+                ? attempt.address(request.stage(), "", request.language())
+                : attempt.address(request.stage(), "");
+        request.context().redirect(page + fragment, HttpStatus.SEE_OTHER);
+    }
+
+    private void showSubmission(Context context) {
+        UserContext user = app.user(context);
+        ExerciseId id = listed(user, context).id();
+        E exercise = exercises.apply(id.slug());
+        StoredSubmission stored = user.lookup().submission(context);
+        ExerciseId submitted = stored.submission().exercise();
+        StagedAttempt attempt = attempt(user, id, task.stages(exercise).size());
+        int stage = ExerciseStage.number(submitted, attempt.stages())
+                .filter(_ -> ExerciseStage.whole(submitted).equals(id))
+                .orElseThrow(() -> new HttpErrorException(
+                        404, "No such submission", "This exercise has no submission at this address."));
+        Language language = stored.submission().language();
+        var request = new EditorRequest<>(
+                app, user, context, task, exercise, attempt, stage, language, attempt.wasEverSolved());
+        SubmissionView.show(app, context, stored, attempt.address(stage, ""), task.result(request, stored));
+    }
+}

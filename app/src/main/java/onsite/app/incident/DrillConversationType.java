@@ -1,0 +1,208 @@
+package onsite.app.incident;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.session.Session;
+import onsite.app.session.SessionRunner;
+import onsite.app.session.SessionStore;
+import onsite.app.session.SessionType;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.web.FormParams;
+import onsite.app.web.PageLayout;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.InterviewerNotes;
+import onsite.exercise.Slug;
+import onsite.incident.drill.ActionType;
+import onsite.incident.drill.Drill;
+import onsite.incident.drill.IncidentSignal;
+import onsite.incident.drill.OperatorAction;
+import onsite.incident.shift.DrillConversation;
+import onsite.incident.shift.ShiftEvent;
+
+/// Drills held as a conversation, which counts as a mock round. They share their start page with live shifts.
+record DrillConversationType(AppContext app, Function<Slug, Drill> drills)
+        implements SessionType<ShiftEvent, DrillConversation> {
+    private static final int CHARACTERS_MAX = 2_000;
+    private static final Pattern OPENING = Pattern.compile(
+            "(?i)^(?:(?:ok|okay|first|then|now|so),? )*(?:i['’]d|i['’]ll|i would|i will|let['’]s|we should|i|we) ");
+
+    @Override
+    public SessionStore.Format<ShiftEvent, DrillConversation> format(Exercise exercise) {
+        return new SessionStore.Format<>(exercise.id(), JournalEntryKind.SHIFT, IncidentAttemptLog.CODEC, events -> {
+            ShiftEvent first = events.getFirst().event();
+            return first.get("exercise").equals(exercise.id().text())
+                            && !first.get("talk").isEmpty()
+                    ? Optional.of(
+                            new DrillConversation(drills.apply(exercise.id().slug()), events))
+                    : Optional.empty();
+        });
+    }
+
+    @Override
+    public Optional<StartPage<DrillConversation>> startPage() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isInterview() {
+        return true;
+    }
+
+    @Override
+    public Function<String, List<ShiftEvent>> begin(
+            Context request,
+            UserContext user,
+            Exercise exercise,
+            SessionStore<ShiftEvent, DrillConversation> sessions) {
+        return round -> List.of(new ShiftEvent(
+                ShiftEvent.Type.BEGIN, 0, Map.of("exercise", exercise.id().text(), "talk", "yes", "round", round)));
+    }
+
+    @Override
+    public Optional<GuessStep<ShiftEvent, DrillConversation>> guessStep() {
+        return Optional.of(new GuessStep<>(
+                "/talk/guess",
+                talk -> DrillConversationDebrief.subject(talk.drill()),
+                (session, guess) -> event(session, ShiftEvent.Type.GUESS, Map.of("guess", guess.id()))));
+    }
+
+    @Override
+    public void addActions(RoutesConfig routes, SessionRunner<ShiftEvent, DrillConversation> runner) {
+        runner.post(
+                routes,
+                "/talk/say",
+                (context, session) ->
+                        session.state().hasNamedCause() && !session.state().hasQuestionsLeft()
+                                ? ""
+                                : say(session, context));
+        runner.post(
+                routes,
+                "/talk/do",
+                (context, session) -> session.state().hasNamedCause()
+                        ? ""
+                        : append(
+                                session,
+                                ShiftEvent.Type.ACTION,
+                                Map.of("text", ShiftRoutes.action(context).words())));
+        runner.post(
+                routes,
+                "/talk/cause",
+                (context, session) -> session.state().hasNamedCause()
+                        ? ""
+                        : append(
+                                session,
+                                ShiftEvent.Type.CAUSE,
+                                DrillService.cause(
+                                        session.state().drill(), field -> FormParams.field(context, field))));
+        runner.post(
+                routes,
+                "/talk/end",
+                (_, session) -> append(session, ShiftEvent.Type.END, Map.of("why", ShiftEvent.Ending.STOPPED.id())));
+    }
+
+    private ShiftEvent event(
+            Session<ShiftEvent, DrillConversation> session, ShiftEvent.Type type, Map<String, String> fields) {
+        return new ShiftEvent(
+                type, Math.clamp(Duration.between(session.began(), app.now()).toSeconds(), 0, 999_999), fields);
+    }
+
+    private String append(
+            Session<ShiftEvent, DrillConversation> session, ShiftEvent.Type type, Map<String, String> fields) {
+        session.append(event(session, type, fields));
+        return "";
+    }
+
+    /// Handles a chat message. Only an exact command runs an action; for a near match, the interviewer asks for
+    /// confirmation.
+    private String say(Session<ShiftEvent, DrillConversation> session, Context context) {
+        String text = FormParams.text(context, "text", CHARACTERS_MAX);
+        if (session.state().hasNamedCause()) {
+            return append(session, ShiftEvent.Type.SAY, Map.of("text", text));
+        }
+        String order = OPENING.matcher(text).replaceFirst("").replaceFirst("[.!]$", "");
+        Optional<OperatorAction> action = new ShiftEvent(ShiftEvent.Type.ACTION, 0, Map.of("text", order))
+                .action()
+                .filter(it -> it.verb() != ActionType.RUN
+                        || it.target().matches("(?is)(create|update|delete|insert|alter|drop)\\b.*"));
+        if (action.isPresent()) {
+            return append(
+                    session, ShiftEvent.Type.ACTION, Map.of("text", action.get().words()));
+        }
+        return append(session, ShiftEvent.Type.SAY, understood(session.state().drill(), text));
+    }
+
+    private Map<String, String> understood(Drill drill, String text) {
+        List<IncidentSignal> signals = drill.signals();
+        Optional<IncidentSignal> exact = signals.stream()
+                .filter(signal -> signal.asks().stream().anyMatch(text::equalsIgnoreCase))
+                .findFirst();
+        if (exact.isPresent()) {
+            return Map.of("text", text, "signal", exact.get().id());
+        }
+        Map<Integer, InterviewerNotes.Question> known = new TreeMap<>();
+        for (IncidentSignal signal : signals) {
+            known.put(
+                    known.size(),
+                    new InterviewerNotes.Question(
+                            signal.asks().getFirst(),
+                            signal.says(),
+                            signal.asks().subList(1, signal.asks().size())));
+        }
+        if (!text.contains("?")) {
+            drill.remedies()
+                    .forEach(remedy -> known.put(
+                            known.size(),
+                            new InterviewerNotes.Question(
+                                    "I'd " + remedy.action().words() + ".", "", List.of())));
+        }
+        var meant = app.understanding().match(text, known);
+        if (meant.sure() && meant.questions().getFirst() < signals.size()) {
+            return Map.of(
+                    "text",
+                    text,
+                    "signal",
+                    signals.get(meant.questions().getFirst()).id());
+        }
+        return Map.of(
+                "text",
+                text,
+                "maybe",
+                meant.questions().stream()
+                        .map(number -> Objects.requireNonNull(known.get(number))
+                                .question()
+                                .replace('\n', ' '))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    @Override
+    public void showRoom(Context request, UserContext user, Session<ShiftEvent, DrillConversation> session) {
+        app.understanding().prepare();
+        var view = new DrillConversationView(session.state(), session.address(), OperatorActionMenu.usual());
+        app.show(request, "incident/talk", session.state().drill().name(), PageLayout.Section.PRACTICE, view);
+    }
+
+    @Override
+    public void showDebrief(
+            Context request,
+            UserContext user,
+            Session<ShiftEvent, DrillConversation> session,
+            Optional<String> onward) {
+        Drill drill = session.state().drill();
+        ExerciseId id = DrillType.id(drill);
+        var view = new DrillConversationDebrief(session.state(), ExerciseRegistry.address(id), onward, user.next(id));
+        app.show(request, "incident/talked", "Debrief: " + drill.name(), PageLayout.Section.MOCK, view);
+    }
+}

@@ -1,0 +1,50 @@
+package onsite.app.mock;
+
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HttpStatus;
+import java.util.function.Consumer;
+import onsite.app.rounds.MockEvent;
+import onsite.app.rounds.RoundExerciseState;
+import onsite.app.rounds.RoundState;
+import onsite.app.web.HttpErrorException;
+import onsite.exercise.Problem;
+
+/// A request that changes one exercise of a running round, from the candidate or a loop's interviewer.
+record RoundExerciseRequest(Context context, MockUserContext mock, RoundState round, RoundExerciseState item) {
+    /// Rejects the request if the round is over, or has no such exercise.
+    static RoundExerciseRequest of(Context context, MockUserContext mock, RoundState round, int index) {
+        if (round.ended()) {
+            throw new HttpErrorException(409, "The round is over", "You can't change a round after it's over.");
+        }
+        if (index < 0 || index >= round.items().size()) {
+            throw new HttpErrorException(
+                    404, "No such exercise", "This round has " + round.items().size() + " exercises.");
+        }
+        return new RoundExerciseRequest(context, mock, round, round.items().get(index));
+    }
+
+    /// Handles a candidate's form with an `item` field, and returns to the round's page.
+    static Handler form(MockContext mocks, Consumer<RoundExerciseRequest> action) {
+        return context -> {
+            MockUserContext mock = mocks.user(context);
+            RoundState round = mock.round(context);
+            action.accept(of(context, mock, round, MockFormFields.number(context, "item")));
+            context.redirect(round.address(), HttpStatus.SEE_OTHER);
+        };
+    }
+
+    int index() {
+        return item.index();
+    }
+
+    void add(MockEvent event) {
+        mock.sessions().add(round, event);
+    }
+
+    Problem problem() {
+        return mock.problem(item)
+                .orElseThrow(() ->
+                        new HttpErrorException(409, "No code", "This exercise has no code, or no longer exists."));
+    }
+}

@@ -1,0 +1,63 @@
+package onsite.app.objectdesign;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import onsite.app.context.CliAdapter;
+import onsite.app.practice.ExerciseRegistry;
+import onsite.app.terminal.BadInputException;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.objects.DesignStage;
+import onsite.objects.ObjectDesign;
+
+/// Adapts an object design to the terminal commands.
+record ObjectDesignCliAdapter(ExerciseId id, String name, int stages, Layout layout, ObjectDesign design)
+        implements CliAdapter {
+    static ObjectDesignCliAdapter of(ObjectDesign design) {
+        var id = new ExerciseId(ExerciseRegistry.OBJECT, design.slug());
+        return new ObjectDesignCliAdapter(id, design.name(), design.stages().size(), Layout.FOLDER, design);
+    }
+
+    private DesignStage stage(int number, Language language) {
+        if (!design.languages().contains(language)) {
+            throw new BadInputException(name + " isn't available in " + language.label() + ".");
+        }
+        return ObjectDesignEditorAdapter.stage(design, number, language);
+    }
+
+    @Override
+    public Optional<Language> language() {
+        return Optional.of(Language.JAVA).filter(_ -> design.languages().size() == 1);
+    }
+
+    @Override
+    public SortedMap<String, String> starter(Language language) {
+        var files = new TreeMap<>(DesignStarterFiles.of(design, stage(1, language)));
+        files.putAll(handout(language, 1));
+        return files;
+    }
+
+    @Override
+    public SortedMap<String, String> handout(Language language, int number) {
+        DesignStage stage = stage(number, language);
+        var files = new TreeMap<>(stage.given());
+        files.put(statement(number).toString(), "# " + stage.title() + "\n\n" + stage.statement() + "\n");
+        return files;
+    }
+
+    @Override
+    public Path statement(int stage) {
+        return Path.of("STAGE-" + stage + ".md");
+    }
+
+    @Override
+    public Optional<String> next(int passed, Language language) {
+        String command = "./onsite start %s --lang %s --stage %d".formatted(id, language.id(), passed + 1);
+        return design.stages().stream()
+                .skip(passed)
+                .findFirst()
+                .map(next -> "Up next: " + next.title() + "\n" + command);
+    }
+}

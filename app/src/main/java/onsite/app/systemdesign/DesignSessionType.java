@@ -1,0 +1,148 @@
+package onsite.app.systemdesign;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import onsite.app.context.AppContext;
+import onsite.app.context.UserContext;
+import onsite.app.session.EventCodec;
+import onsite.app.session.Session;
+import onsite.app.session.SessionRunner;
+import onsite.app.session.SessionStore;
+import onsite.app.session.SessionType;
+import onsite.app.store.JournalEntryKind;
+import onsite.app.store.SerialRunner;
+import onsite.app.web.PageLayout;
+import onsite.app.web.RequestGuard;
+import onsite.coach.mock.Scorecard;
+import onsite.design.DesignEvent;
+import onsite.design.DesignEvent.Begin;
+import onsite.design.DesignInterview;
+import onsite.design.DesignSession;
+import onsite.design.ScaleRandomizer;
+import onsite.design.SimulationOutcome;
+import onsite.design.SystemScale;
+import onsite.design.WalkthroughQuiz;
+import onsite.exercise.Exercise;
+import onsite.exercise.Slug;
+import onsite.exercise.interview.Level;
+
+/// Starts a system design interview, and shows its room and its debrief.
+record DesignSessionType(AppContext app, Function<Slug, DesignInterview> interviews, SerialRunner simulations)
+        implements SessionType<DesignEvent, DesignSession> {
+    /// Unlike `RecordJson`, it accepts infinite and missing numbers, which stored outcomes can have.
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final EventCodec<DesignEvent> CODEC = EventCodec.of(DesignEvent.class, "do")
+            .with(
+                    SimulationOutcome.class,
+                    DesignSessionType::outcome,
+                    outcome -> JSON.valueToTree(outcome).toString());
+
+    private static SimulationOutcome outcome(String json) {
+        try {
+            return JSON.readValue(json, SimulationOutcome.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    @Override
+    public SessionStore.Format<DesignEvent, DesignSession> format(Exercise exercise) {
+        Slug slug = exercise.id().slug();
+        return new SessionStore.Format<>(
+                exercise.id(),
+                JournalEntryKind.DESIGN_INTERVIEW,
+                CODEC,
+                events -> events.getFirst().event() instanceof Begin begin
+                                && begin.design().equals(slug.text())
+                        ? Optional.of(new DesignSession(interviews.apply(slug), events))
+                        : Optional.empty());
+    }
+
+    @Override
+    public boolean isInterview() {
+        return true;
+    }
+
+    @Override
+    public Optional<GuessStep<DesignEvent, DesignSession>> guessStep() {
+        return Optional.of(
+                new GuessStep<>("/guess", DesignDebrief::subject, (_, guess) -> new DesignEvent.Guess(guess)));
+    }
+
+    @Override
+    public void addActions(RoutesConfig routes, SessionRunner<DesignEvent, DesignSession> runner) {
+        new DesignInterviewActions(app, simulations).addTo(routes, runner);
+    }
+
+    /// A mock round passes `level` as a query parameter.
+    @Override
+    public Function<String, List<DesignEvent>> begin(
+            Context request, UserContext user, Exercise exercise, SessionStore<DesignEvent, DesignSession> sessions) {
+        DesignInterview interview = interviews.apply(exercise.id().slug());
+        Level level = Optional.ofNullable(request.formParam("level"))
+                .or(() -> Optional.ofNullable(request.queryParam("level")))
+                .flatMap(Level::of)
+                .orElse(Level.SENIOR);
+        Optional<SystemScale> last = sessions.all()
+                .map(Session::state)
+                .filter(it -> !it.isRepair())
+                .findFirst()
+                .map(DesignSession::scale);
+        long seed = app.random().nextLong();
+        String numbers = ScaleRandomizer.text(ScaleRandomizer.draw(interview, level, last, seed));
+        List<String> questions = interview.walkthrough().stream()
+                .map(WalkthroughQuiz.Question::id)
+                .toList();
+        String slug = interview.slug().text();
+        return round -> List.of(
+                new Begin(slug, Optional.of(level), numbers, String.valueOf(seed), true, questions, round, "", ""));
+    }
+
+    private static String summary(DesignSession over) {
+        String points = over.storedPoints();
+        return over.isRepair() ? "A repair" : points.matches("0?") ? "The debrief" : points + " of " + Scorecard.MOST;
+    }
+
+    @Override
+    public Optional<StartPage<DesignSession>> startPage() {
+        return Optional.of(new StartPage<>(
+                "systemdesign/start",
+                DesignSessionType::summary,
+                (_, start) -> new DesignStartView(
+                        interviews.apply(start.exercise().id().slug()), start)));
+    }
+
+    @Override
+    public void showRoom(Context request, UserContext user, Session<DesignEvent, DesignSession> session) {
+        String at = Objects.requireNonNullElse(request.queryParam("at"), "");
+        boolean more = app.rooms()
+                .apply(user.person())
+                .hasAnotherQuestion(session.state().mockRound());
+        DesignRoomView room = DesignRoomViewBuilder.view(session, app, user, at, more);
+        RequestGuard.allowRecording(request);
+        app.show(request, "systemdesign/room", session.state().interview().title(), PageLayout.Section.PRACTICE, room);
+    }
+
+    /// An interview that ended without a measurement gets one when it's first opened.
+    @Override
+    public void showDebrief(
+            Context request, UserContext user, Session<DesignEvent, DesignSession> session, Optional<String> onward) {
+        var measured = session.state().storedPoints().isEmpty()
+                ? new DesignInterviewActions(app, simulations).end(session)
+                : session;
+        String title = "Debrief: " + session.state().interview().title();
+        app.show(
+                request,
+                "systemdesign/debrief",
+                title,
+                PageLayout.Section.MOCK,
+                DesignDebrief.of(measured, user, onward));
+    }
+}

@@ -1,0 +1,52 @@
+package onsite.career.application;
+
+import java.util.Locale;
+import java.util.Optional;
+import onsite.exercise.KebabCaseEnum;
+
+/// The pipeline stage of an application.
+public enum ApplicationStage implements KebabCaseEnum {
+    /// The candidate hasn't applied yet. Excluded from check-ins and pass rates.
+    SAVED("Saved"),
+    APPLIED("Applied"),
+    SCREEN("Phone screen"),
+    ONSITE("Onsite"),
+    OFFER("Offer"),
+    SIGNED("Signed");
+
+    private final String label;
+
+    ApplicationStage(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public Optional<ApplicationStage> next() {
+        return switch (this) {
+            case SAVED -> Optional.of(APPLIED);
+            case APPLIED -> Optional.of(SCREEN);
+            case SCREEN -> Optional.of(ONSITE);
+            case ONSITE -> Optional.of(OFFER);
+            case OFFER -> Optional.of(SIGNED);
+            case SIGNED -> Optional.empty();
+        };
+    }
+
+    /// Whether the company has answered.
+    boolean isAnswered() {
+        return compareTo(APPLIED) > 0;
+    }
+
+    /// A stage with interviews.
+    public boolean hasInterviews() {
+        return this == SCREEN || this == ONSITE;
+    }
+
+    /// Such as `phone screen`.
+    String interview() {
+        return hasInterviews() ? label.toLowerCase(Locale.ROOT) : "interview";
+    }
+}

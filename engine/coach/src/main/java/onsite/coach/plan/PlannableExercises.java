@@ -1,0 +1,48 @@
+package onsite.coach.plan;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+
+/// The exercises and cards available to the planner.
+///
+/// @param exercises with unique ids, most frequently asked first
+/// @param cards and other brief exercises, in learning order
+/// @param places the position of each problem's topic on the roadmap, from 0; problems without one come first
+/// @param list the problems that the candidate wants to work through before any others; may be empty
+/// @param seldom rarely asked problems, for plans that have time for all the others
+public record PlannableExercises(
+        List<Exercise> exercises,
+        List<Exercise> cards,
+        Map<ExerciseId, Integer> places,
+        Set<ExerciseId> list,
+        Set<ExerciseId> seldom) {
+
+    public PlannableExercises(List<Exercise> exercises, List<Exercise> cards, Map<ExerciseId, Integer> places) {
+        this(exercises, cards, places, Set.of(), Set.of());
+    }
+
+    public PlannableExercises {
+        exercises = List.copyOf(exercises);
+        cards = List.copyOf(cards);
+        places = Map.copyOf(places);
+        list = Set.copyOf(list);
+        seldom = Set.copyOf(seldom);
+        Set<ExerciseId> ids = new HashSet<>();
+        exercises.forEach(exercise -> checkNew(ids, exercise.id()));
+        cards.forEach(card -> checkNew(ids, card.id()));
+    }
+
+    int place(Exercise exercise) {
+        return places.getOrDefault(exercise.id(), 0);
+    }
+
+    private static void checkNew(Set<ExerciseId> ids, ExerciseId id) {
+        if (!ids.add(id)) {
+            throw new IllegalArgumentException("two things to practice are called " + id);
+        }
+    }
+}

@@ -1,0 +1,286 @@
+package onsite.coach.plan;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import onsite.exercise.Category;
+import onsite.exercise.Difficulty;
+import onsite.exercise.Exercise;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.interview.Company.Favorites;
+
+/// Chooses new problems for plans of up to six weeks, and puts them in order. For others, see
+/// [LongPlanProblemSelector].
+///
+/// First come the topics that every interview may ask about, the company's own problems, and one
+/// problem for each of its topics. The rest is divided: more to the company's topics and to weak
+/// ones, less to strong ones and to those that come late in the order of topics.
+final class ShortPlanProblemSelector {
+    /// Every plan has a medium problem about each of these topics. A short plan covers only the
+    /// first ones.
+    private static final List<String> CORE = List.of(
+            "sliding-window",
+            "trees",
+            "graphs",
+            "binary-search",
+            // Such as Coin Change, the usual introduction to dynamic programming.
+            "knapsack",
+            "topological-sort",
+            "hash-map",
+            "heap",
+            "binary-search-tree",
+            "stack",
+            "backtracking",
+            "caching");
+
+    private static final int CORE_OF_ALL = 6;
+
+    /// The plan has few problems about these topics, unless the company asks for them.
+    private static final Set<String> SELDOM = Set.of("linked-list", "bits", "geometry");
+
+    private static final double TYPICAL_LEAST = 0.6;
+    private static final double TREES_LEAST = 0.25;
+    private static final double MASTERY_UNKNOWN = 0.5;
+
+    /// The rank penalty of the least-known problem: it waits until its topic could have had this many others.
+    private static final double KNOWN = 10;
+
+    private final PlannableExercises catalog;
+    private final Favorites typical;
+    private final Map<String, Double> mastery;
+    private final List<Exercise> solved;
+
+    /// Candidates for the plan, the most useful first.
+    private final List<Exercise> ranked;
+
+    /// Names of problems that have a second part, such as Course Schedule. One part is enough.
+    private final Set<String> sequels;
+
+    private final Map<ExerciseId, Map<String, Double>> limits = new HashMap<>();
+
+    /// How many problems about the company's topics are in other categories than trees and graphs.
+    private final long typicalElsewhere;
+
+    /// @param problems that fit the level
+    /// @param typical what the company likes to ask
+    ShortPlanProblemSelector(
+            PlannableExercises catalog, List<Exercise> problems, Favorites typical, StudyHistory history) {
+        this.catalog = catalog;
+        this.typical = typical;
+        this.mastery = history.mastery();
+        Predicate<Exercise> isSolved = each -> history.past().containsKey(each.id());
+        this.solved = problems.stream().filter(isSolved).toList();
+        this.ranked = ranked(problems.stream().filter(isSolved.negate()).toList());
+        this.sequels = problems.stream()
+                .flatMap(each -> names(each).filter(name -> name.endsWith(" II")))
+                .map(ShortPlanProblemSelector::series)
+                .collect(Collectors.toSet());
+        problems.forEach(each -> limits.put(each.id(), limits(each)));
+        this.typicalElsewhere = problems.stream()
+                .filter(each -> isTypical(each) && !isOf(each, "trees"))
+                .count();
+    }
+
+    private List<Exercise> ranked(List<Exercise> problems) {
+        Map<ExerciseId, Double> scores = new HashMap<>();
+        Map<String, Integer> ranks = new HashMap<>();
+        int places = 1 + problems.stream().mapToInt(catalog::place).max().orElse(0);
+        for (Exercise each : problems) {
+            int place = catalog.place(each);
+            int rank = ranks.merge(place + each.difficulty().id(), 1, Integer::sum);
+            double known = KNOWN * scores.size() / problems.size();
+            double weight =
+                    isTypical(each) && each.difficulty() != Difficulty.HARD ? 2.5 : 1.2 - (double) place / places;
+            scores.put(each.id(), (rank + known) / weight / (1.5 - mastery(each)));
+        }
+        return problems.stream()
+                .sorted(Comparator.comparingDouble(each -> scores.getOrDefault(each.id(), 0.0)))
+                .toList();
+    }
+
+    double mastery(Exercise problem) {
+        return problem.topics().stream()
+                .mapToDouble(topic -> mastery.getOrDefault(topic, MASTERY_UNKNOWN))
+                .average()
+                .orElse(MASTERY_UNKNOWN);
+    }
+
+    /// Whether the company asks this problem, or the candidate added it.
+    boolean isNamed(Exercise problem) {
+        return !problem.id().is(ExerciseId.PROBLEM)
+                || typical.problems().contains(problem.id().slug());
+    }
+
+    boolean isTypical(Exercise problem) {
+        return isNamed(problem)
+                || typical.topics().isEmpty()
+                || problem.topics().stream().anyMatch(typical.topics()::contains);
+    }
+
+    /// @param count how many there is time for
+    /// @return fewer if more would only repeat the same ideas
+    List<Exercise> choose(int count) {
+        var choice = new Choice(count).filled();
+        for (int most = count; choice.chosen.size() < most; choice = new Choice(most).filled()) {
+            most = choice.chosen.size();
+        }
+        return ordered(choice.chosen);
+    }
+
+    /// The must-have problems: the core topics, the company's problems, and one for each of its topics.
+    Set<ExerciseId> essential() {
+        return new Choice(ranked.size()).chosen.keySet();
+    }
+
+    /// Each topic starts with an easy problem and two others. The rest comes in a second pass.
+    private List<Exercise> ordered(Map<ExerciseId, Exercise> chosen) {
+        Map<Integer, Integer> begun = new HashMap<>();
+        Set<ExerciseId> first = new HashSet<>();
+        for (Exercise each : chosen.values()) {
+            if (TimeEstimates.isEasy(each) || begun.merge(catalog.place(each), 1, Integer::sum) <= 2) {
+                first.add(each.id());
+            }
+        }
+        return catalog.exercises().stream()
+                .filter(each -> chosen.containsKey(each.id()))
+                .sorted(Comparator.comparing((Exercise each) -> isOf(each, "hard") && !isNamed(each))
+                        .thenComparing(each -> !first.contains(each.id()))
+                        .thenComparingInt(this::place)
+                        .thenComparing(Exercise::difficulty))
+                .toList();
+    }
+
+    /// The problem's position on the roadmap. A rarely asked topic moves up if this company asks about it.
+    int place(Exercise problem) {
+        boolean movesUp = problem.topics().stream()
+                .limit(1)
+                .anyMatch(each -> SELDOM.contains(each) && typical.topics().contains(each));
+        return movesUp ? catalog.place(problem) / 2 : catalog.place(problem);
+    }
+
+    /// The quota of each group that the problem belongs to. A value below 1 is a fraction of the plan; any other is
+    /// a number of problems.
+    private Map<String, Double> limits(Exercise problem) {
+        Map<String, Double> limits = new HashMap<>();
+        if (problem.difficulty() == Difficulty.HARD) {
+            limits.put("hard", 0.1);
+        } else if (TimeEstimates.isEasy(problem)) {
+            limits.put("easy", 0.3);
+            limits.put("easy " + problem.group(), 3.0);
+            limits.put("easy " + catalog.place(problem), 1.0);
+        }
+        if (problem.group().equals(Category.TREES_AND_GRAPHS.label())) {
+            limits.put("trees", 0.35);
+        } else if (problem.group().equals(Category.ARRAYS_AND_STRINGS.label())) {
+            limits.put("arrays", 0.2);
+        }
+        problem.topics().stream()
+                .limit(1)
+                .filter(topic -> SELDOM.contains(topic) && !typical.topics().contains(topic))
+                .forEach(topic -> limits.put(topic, 0.05));
+        if (!isTypical(problem)) {
+            limits.put("others", 1 - TYPICAL_LEAST);
+        }
+        names(problem)
+                .map(ShortPlanProblemSelector::series)
+                .filter(sequels::contains)
+                .forEach(
+                        series -> limits.put(series + " " + problem.difficulty().id(), 1.0));
+        return limits;
+    }
+
+    private static Stream<String> names(Exercise problem) {
+        return Stream.concat(Stream.of(problem.name()), problem.aliases().stream());
+    }
+
+    private static String series(String name) {
+        return name.endsWith(" I") || name.endsWith(" II") ? name.substring(0, name.lastIndexOf(' ')) : name;
+    }
+
+    private boolean isOf(Exercise problem, String kind) {
+        return limits.getOrDefault(problem.id(), Map.of()).containsKey(kind);
+    }
+
+    private final class Choice {
+        private final Map<ExerciseId, Exercise> chosen = new LinkedHashMap<>();
+        private final Map<String, Integer> counts = new HashMap<>();
+        private final int count;
+        private final double total;
+
+        Choice(int count) {
+            this.count = count;
+            this.total = solved.size() + count;
+            solved.forEach(this::count);
+            CORE.stream()
+                    .limit(Math.max(CORE_OF_ALL, count / 3))
+                    .forEach(topic -> addOne(each -> each.difficulty() == Difficulty.MEDIUM
+                            && each.topics().contains(topic)));
+            for (String topic : List.of("hash-map", "trees")) {
+                addOne(each -> TimeEstimates.isEasy(each) && each.topics().contains(topic));
+            }
+            ranked.stream().filter(ShortPlanProblemSelector.this::isNamed).forEach(this::add);
+            // Hard problems come too late to open a topic.
+            typical.topics().stream()
+                    .sorted()
+                    .forEach(topic -> addOne(each -> each.difficulty() != Difficulty.HARD
+                            && each.topics().contains(topic)));
+        }
+
+        Choice filled() {
+            for (Exercise each : ranked) {
+                if (isOf(each, "trees") && counts.getOrDefault("trees", 0) < TREES_LEAST * total) {
+                    addIfBalanced(each, true);
+                }
+            }
+            ranked.forEach(each -> addIfBalanced(each, true));
+            // There are no more problems about the company's topics.
+            ranked.forEach(each -> addIfBalanced(each, false));
+            return this;
+        }
+
+        /// Adds the matching problem with the fewest prerequisites, preferably one that the company asks.
+        private void addOne(Predicate<Exercise> wanted) {
+            if (solved.stream().noneMatch(wanted) && chosen.values().stream().noneMatch(wanted)) {
+                ranked.stream()
+                        .filter(wanted)
+                        .min(Comparator.comparing((Exercise each) -> !isNamed(each))
+                                .thenComparingInt(catalog::place)
+                                .thenComparingInt(catalog.exercises()::indexOf))
+                        .ifPresent(this::add);
+            }
+        }
+
+        private void addIfBalanced(Exercise problem, boolean typicalFirst) {
+            boolean fits = limits.getOrDefault(problem.id(), Map.of()).entrySet().stream()
+                    .filter(limit -> typicalFirst || !limit.getKey().equals("others"))
+                    .allMatch(limit ->
+                            counts.getOrDefault(limit.getKey(), 0) + 1 <= most(limit.getKey(), limit.getValue()));
+            if (fits) {
+                add(problem);
+            }
+        }
+
+        /// If all of the company's topics are about graphs, the plan has more of them.
+        private double most(String kind, double limit) {
+            double most = limit < 1 ? limit * total : limit;
+            return kind.equals("trees") ? Math.max(most, (TYPICAL_LEAST + 0.1) * total - typicalElsewhere) : most;
+        }
+
+        private void add(Exercise problem) {
+            if (chosen.size() < count && chosen.putIfAbsent(problem.id(), problem) == null) {
+                count(problem);
+            }
+        }
+
+        private void count(Exercise problem) {
+            limits.getOrDefault(problem.id(), Map.of()).keySet().forEach(kind -> counts.merge(kind, 1, Integer::sum));
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package onsite.design;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import onsite.exercise.KebabCaseEnum;
+import onsite.simulation.design.ComponentKind;
+
+/// A functional requirement for a request type, expressed as the components that a request must pass through.
+///
+/// @param says the requirement, such as `A click finds its link`
+/// @param path the component kinds, in order, such as `service` and `database or storage`. Others may be in between.
+///     Gateways and workers count as services
+/// @param share the fraction of requests that must get there
+/// @param machines a formula for the minimum machine count of the last component
+/// @param costs the deep dive that a design fails without this, or `peak`. If empty, the design doesn't work at all
+/// @param missing the debrief's headline if it's unmet
+/// @param hint the interviewer's hint while it's unmet
+public record RequestPathRequirement(
+        String says,
+        List<String> path,
+        Timing timing,
+        Optional<Double> share,
+        Optional<String> machines,
+        Optional<String> costs,
+        Optional<String> missing,
+        String hint) {
+    static final String PEAK = "peak";
+
+    public enum Timing implements KebabCaseEnum {
+        /// Synchronous and required: the request fails without it.
+        WAITS,
+        /// Like `WAITS`, but handing the work to a queue is enough.
+        STORED,
+        /// Synchronous, but the request may succeed without it.
+        OPTIONAL,
+        /// May be asynchronous.
+        LATER
+    }
+
+    public RequestPathRequirement {
+        path = List.copyOf(path);
+        path.forEach(RequestPathRequirement::kinds);
+    }
+
+    /// Whether a design doesn't work without it.
+    public boolean isVital() {
+        return costs.isEmpty();
+    }
+
+    /// @param words such as `database or storage`
+    static Set<ComponentKind> kinds(String words) {
+        Set<ComponentKind> kinds = EnumSet.noneOf(ComponentKind.class);
+        Stream.of(words.split(" or ", -1)).map(RequestPathRequirement::kind).forEach(kinds::add);
+        if (kinds.contains(ComponentKind.SERVICE)) {
+            kinds.addAll(List.of(ComponentKind.SOCKETS, ComponentKind.WORKER));
+        }
+        return kinds;
+    }
+
+    static ComponentKind kind(String word) {
+        return Stream.of(ComponentKind.values())
+                .filter(kind -> kind.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "write a kind of component, such as database, instead of " + word));
+    }
+}

@@ -1,0 +1,54 @@
+package onsite.explorer;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import onsite.explorer.inside.SearchLimits;
+
+/// The sources of the scheduler for Go or Python.
+///
+/// @param folder a resource folder next to this class
+/// @param names the file names
+record SchedulerSource(String folder, List<String> names) {
+
+    /// Sources by name.
+    SortedMap<String, String> files() throws IOException {
+        SortedMap<String, String> files = new TreeMap<>();
+        for (String name : names) {
+            try (InputStream in = SchedulerSource.class.getResourceAsStream(folder + "/" + name)) {
+                if (in == null) {
+                    throw new IOException(name + " is missing from the jar");
+                }
+                files.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return files;
+    }
+
+    /// Returns the sources, plus a generated file that defines the shared search limits as constants.
+    ///
+    /// @param extension such as `py`
+    /// @param before the header of the generated file
+    /// @param constant a format such as `%s = %s`, for the name and the value
+    /// @param name converts a name such as `moreRuns` to the language's naming style
+    SortedMap<String, String> withLimits(String extension, String before, String constant, UnaryOperator<String> name)
+            throws IOException {
+        Properties limits = SearchLimits.read();
+        var text = new StringBuilder(before);
+        for (String each : new TreeSet<>(limits.stringPropertyNames())) {
+            if (each.indexOf('.') < 0) {
+                String value = limits.getProperty(each + "." + folder, limits.getProperty(each));
+                text.append(constant.formatted(name.apply(each), value)).append('\n');
+            }
+        }
+        SortedMap<String, String> files = files();
+        files.put("limits." + extension, text.toString());
+        return files;
+    }
+}

@@ -1,0 +1,259 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import onsite.catalog.ExampleSubmission;
+import onsite.exercise.Example;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+import onsite.judge.check.AnswerChecker;
+import onsite.judge.tests.BrokenPackageException;
+import onsite.judge.tests.TestCase;
+import onsite.judge.tests.TestCaseCache;
+import onsite.workshop.language.Compilation;
+import onsite.workshop.language.LanguageSupport;
+import onsite.workshop.language.Program;
+import onsite.workshop.run.FunctionSubmissionRunner;
+import onsite.workshop.run.RunLog;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the accepted solutions of a package. `Solution.java`, `solution.py` and `solution.go` are its reference
+/// solutions: the first provides the expected answers, and each sets the time limit for its language.
+public final class ReferenceSolutionRunner {
+    private static final String REFERENCE = "accepted/Solution.java";
+    private static final int REFERENCES_MAX = 64;
+    private static final String BRUTE_FORCE = "BruteForce.java";
+
+    private final Map<Language, LanguageSupport> languages;
+    private final FunctionSubmissionRunner runner;
+    private final AnswerChecker checker;
+    private final Map<String, Program> references = new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Program> eldest) {
+            return size() > REFERENCES_MAX;
+        }
+    };
+    private @Nullable TestCaseCache tests;
+
+    ReferenceSolutionRunner(
+            Map<Language, LanguageSupport> languages, FunctionSubmissionRunner runner, AnswerChecker checker) {
+        this.languages = languages;
+        this.runner = runner;
+        this.checker = checker;
+    }
+
+    /// Breaks a circular dependency: the test sets need the reference's answers, and timing the reference needs the
+    /// tests.
+    void use(TestCaseCache sets) {
+        tests = sets;
+    }
+
+    /// Whether a packaged submission is the brute force, which skips the large tests.
+    public static boolean isBruteForce(ExampleSubmission submission) {
+        return submission.solvesEverything()
+                && submission.file().getFileName().toString().equals(BRUTE_FORCE);
+    }
+
+    /// Whether a packaged submission is the reference in its language.
+    public static boolean isReference(ExampleSubmission submission) {
+        return submission.solvesEverything()
+                && submission
+                        .file()
+                        .getFileName()
+                        .toString()
+                        .equalsIgnoreCase("solution." + submission.language().extension());
+    }
+
+    /// The reference solution's answers, as canonical JSON.
+    public List<String> answer(Problem problem, List<String> inputs)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Path file = referenceFile(problem);
+        return answers(file, inputs, run(problem, file, reference(problem), inputs));
+    }
+
+    public Path referenceFile(Problem problem) {
+        return problem.directory().resolve("submissions").resolve(REFERENCE);
+    }
+
+    /// The reference solution, compiled once per package version. It's shared and can be started at any time, so
+    /// don't close it.
+    Program reference(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
+        String key = problem.slug() + " " + problem.version() + " " + problem.directory();
+        Program known;
+        synchronized (references) {
+            known = references.get(key);
+        }
+        if (known != null) {
+            return known;
+        }
+        Path file = referenceFile(problem);
+        if (!Files.isRegularFile(file)) {
+            throw new BrokenPackageException(
+                    problem.directory().relativize(file) + " is missing: it provides the expected answers");
+        }
+        Submission submission = read(problem, new ExampleSubmission(file, Language.JAVA, Verdict.ACCEPTED));
+        LanguageSupport support = languages.get(Language.JAVA);
+        if (support == null) {
+            throw new IOException("Java is not supported");
+        }
+        return switch (support.compile(submission, problem.signature())) {
+            case Compilation.Rejected<?> rejected ->
+                throw new BrokenPackageException(file.getFileName() + " does not compile: " + rejected.messages());
+            case Compilation.Done(Program program) -> {
+                synchronized (references) {
+                    references.put(key, program);
+                }
+                yield program;
+            }
+        };
+    }
+
+    /// The brute force's answers.
+    public List<String> answerByBruteForce(Problem problem, List<String> inputs)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Path file = bruteForceFile(problem);
+        try (Program program = bruteForce(problem)) {
+            return answers(file, inputs, run(problem, file, program, inputs));
+        }
+    }
+
+    private static Path bruteForceFile(Problem problem) {
+        return problem.directory().resolve("submissions/accepted").resolve(BRUTE_FORCE);
+    }
+
+    /// Compiles the brute force. The caller closes it.
+    public Program bruteForce(Problem problem) throws IOException, InterruptedException, BrokenPackageException {
+        Path file = bruteForceFile(problem);
+        if (!Files.isRegularFile(file)) {
+            throw new BrokenPackageException(
+                    problem.directory().relativize(file) + " is missing: it provides the expected answers");
+        }
+        return compiled(problem, new ExampleSubmission(file, Language.JAVA, Verdict.ACCEPTED));
+    }
+
+    private static List<String> answers(Path file, List<String> inputs, RunLog log) throws BrokenPackageException {
+        var answers = new ArrayList<String>();
+        for (RunLog.Outcome outcome : log.outcomes()) {
+            if (!(outcome instanceof RunLog.Answered answered)) {
+                throw new BrokenPackageException(
+                        file.getFileName() + " fails on " + shortened(inputs.get(answers.size())) + ": " + outcome);
+            }
+            answers.add(answered.json());
+        }
+        if (answers.size() < inputs.size()) {
+            throw new BrokenPackageException(file.getFileName()
+                    + " does not finish ("
+                    + log.ending()
+                    + ") on "
+                    + shortened(inputs.get(answers.size())));
+        }
+        return answers;
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= 200 ? text : text.substring(0, 200) + "…";
+    }
+
+    private RunLog run(Problem problem, ExampleSubmission packaged, List<String> inputs)
+            throws IOException, InterruptedException, BrokenPackageException {
+        try (Program program = compiled(problem, packaged)) {
+            return run(problem, packaged.file(), program, inputs);
+        }
+    }
+
+    /// Compiles the reference solution in a language. The caller closes it.
+    Program compiled(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
+        for (ExampleSubmission packaged : ExampleSubmission.list(problem.directory())) {
+            if (packaged.language() == language && isReference(packaged)) {
+                return compiled(problem, packaged);
+            }
+        }
+        throw new BrokenPackageException("submissions/accepted has no solution in " + language.label());
+    }
+
+    private Program compiled(Problem problem, ExampleSubmission packaged)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Submission submission = read(problem, packaged);
+        LanguageSupport support = languages.get(packaged.language());
+        if (support == null || !support.toolchain().isPresent()) {
+            throw new IOException(packaged.language().label() + " is not installed");
+        }
+        return switch (support.compile(submission, problem.signature())) {
+            case Compilation.Rejected<?> rejected ->
+                throw new BrokenPackageException(
+                        packaged.file().getFileName() + " does not compile: " + rejected.messages());
+            case Compilation.Done(Program program) -> program;
+        };
+    }
+
+    private RunLog run(Problem problem, Path file, Program program, List<String> inputs)
+            throws IOException, InterruptedException, BrokenPackageException {
+        Limits limits = problem.limits();
+        RunLog log = runner.run(program, limits, limits.cpuMax(), inputs, (test, outcome) -> true);
+        if (log.unloadable().isPresent()) {
+            throw new BrokenPackageException(
+                    file.getFileName() + ": " + log.unloadable().get().message());
+        }
+        return log;
+    }
+
+    /// A file of the package as a submission.
+    public static Submission read(Problem problem, ExampleSubmission packaged) throws IOException {
+        var files = new TreeMap<String, String>();
+        files.put(packaged.language().fileName(), Files.readString(packaged.file()));
+        return new Submission(problem.slug(), packaged.language(), files);
+    }
+
+    OptionalLong slowestMicros(Problem problem, Language language)
+            throws IOException, InterruptedException, BrokenPackageException {
+        if (tests == null) {
+            throw new IllegalStateException("the accepted solutions were given no tests");
+        }
+        List<String> inputs =
+                tests.of(problem, language).stream().map(TestCase::input).toList();
+        for (ExampleSubmission packaged : ExampleSubmission.list(problem.directory())) {
+            if (packaged.language() == language && isReference(packaged)) {
+                RunLog log = run(problem, packaged, inputs);
+                // A run that was cut short may have missed the slowest test.
+                return log.ending() == RunLog.Ending.COMPLETE
+                        ? log.outcomes().stream()
+                                .mapToLong(RunLog.Outcome::cpuMicros)
+                                .max()
+                        : OptionalLong.empty();
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    /// Describes the first example whose stated answer differs from the reference solution's, if any.
+    public Optional<String> contradictedExample(Problem problem)
+            throws IOException, InterruptedException, BrokenPackageException {
+        List<String> answers =
+                answer(problem, problem.examples().stream().map(Example::input).toList());
+        for (int i = 0; i < answers.size(); i++) {
+            Example example = problem.examples().get(i);
+            Optional<String> mismatch = checker.mismatch(problem, example.input(), answers.get(i), example.answer());
+            if (mismatch.isPresent()) {
+                return Optional.of("example "
+                        + (i + 1)
+                        + " says "
+                        + example.answer()
+                        + ", the reference answers "
+                        + answers.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,7 +1,0 @@
-package onsite.judge.explain;
-
-/// One measurement at one input size.
-///
-/// @param size n
-/// @param amount microseconds or bytes
-record GrowthSample(long size, long amount) {}

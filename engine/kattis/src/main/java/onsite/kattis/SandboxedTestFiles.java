@@ -1,0 +1,48 @@
+package onsite.kattis;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import onsite.workshop.ExecutionSlot;
+import onsite.workshop.sandbox.BuildFolder;
+
+/// Temporary copies of a test's input and answer that the sandbox user can read, deleted on close. A validator sees
+/// nothing else of the package.
+///
+/// @param feedback the folder for its reports, ending in a slash; inside the sandbox if there is one
+record SandboxedTestFiles(Path folder, Path input, Path answer, String feedback) implements AutoCloseable {
+    static SandboxedTestFiles of(KattisTestCase test, ExecutionSlot slot) throws IOException {
+        Path folder = Files.createTempDirectory(BuildFolder.open(slot.cache()), "test");
+        folder.toFile().setExecutable(true, false);
+        String feedback = slot.sandbox().isolates() ? "/tmp/feedback/" : folder.resolve("feedback") + "/";
+        return new SandboxedTestFiles(
+                folder,
+                copy(test.input(), folder.resolve("test.in")),
+                copy(test.answer(), folder.resolve("test.ans")),
+                feedback);
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING, LinkOption.NOFOLLOW_LINKS);
+        to.toFile().setReadable(true, false);
+        return to;
+    }
+
+    @Override
+    public void close() throws IOException {
+        Files.deleteIfExists(input);
+        Files.deleteIfExists(answer);
+        Path reports = folder.resolve("feedback");
+        if (Files.isDirectory(reports, LinkOption.NOFOLLOW_LINKS)) {
+            try (var files = Files.list(reports)) {
+                for (Path file : files.toList()) {
+                    Files.deleteIfExists(file);
+                }
+            }
+            Files.delete(reports);
+        }
+        Files.deleteIfExists(folder);
+    }
+}

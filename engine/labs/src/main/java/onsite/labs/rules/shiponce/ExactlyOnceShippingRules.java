@@ -1,0 +1,102 @@
+package onsite.labs.rules.shiponce;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import onsite.labs.rules.toolkit.ConsistencyChecks;
+import onsite.labs.rules.toolkit.Downtime;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.CompletedRequest;
+import onsite.labs.world.Fault;
+import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
+import onsite.labs.world.Measurement;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.SimulatedService;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+
+/// The exactly-once delivery lab: customers order at n1, and n2 ships what the [OrderBroker] delivers.
+/// [ShipmentChecker] checks the result.
+///
+/// @param brokers a new one for each run
+public record ExactlyOnceShippingRules(int stage, Supplier<OrderBroker> brokers) implements LabRules {
+    static final String ORDER = "order";
+
+    /// Milliseconds after the last fault and request by which all work must be finished.
+    static final int SETTLING = 5_000;
+
+    public ExactlyOnceShippingRules(int stage) {
+        this(stage, () -> new OrderBroker(new SimulatedOrderQueue(), Optional.empty()));
+    }
+
+    static OrderBroker broker(SimulatedRun run) {
+        return run.service(OrderBroker.NAME, OrderBroker.class);
+    }
+
+    @Override
+    public Story story(StoryRandom random, int size) {
+        return new ShippingStoryGenerator(random, stage).of(size);
+    }
+
+    /// Variations swap the servers, but customers always go to the shop.
+    @Override
+    public Optional<ClientRequest> completed(ClientRequest planned, List<CompletedRequest> earlier) {
+        return Optional.of(planned.is(ORDER) ? planned.to(Downtime.SERVER) : planned);
+    }
+
+    @Override
+    public LabSettings settings() {
+        // Injected crashes would hit both servers, so stage 2 has only the crashes of its stories.
+        Set<Kind> faults = stage == 1 ? Set.of() : stage == 2 ? Fault.NETWORK : Fault.NETWORK_AND_CRASHES;
+        return LabSettings.of(stage == 1 ? 400 : stage == 2 ? 2_000 : 3_000, faults)
+                .clientTimeoutMillis(1_100) // a timer of exactly a second is still in time
+                .recoveryMillis(SETTLING + 2_100) // longer, to detect messages that never stop
+                .alwaysWaitsForRecovery(true)
+                .build();
+    }
+
+    @Override
+    public boolean isFair(Story story) {
+        return story.hasBoundedDelays()
+                && (stage > 2 || story.faults().stream().noneMatch(it -> it.hits(Kind.CRASH, OrderBroker.WAREHOUSE)));
+    }
+
+    @Override
+    public Map<String, SimulatedService> services() {
+        return Map.of(OrderBroker.NAME, brokers.get());
+    }
+
+    @Override
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return ConsistencyChecks.malformed(run, ExactlyOnceShippingRules::expected)
+                .or(() -> new ShipmentChecker(run, stage != 2).wrong());
+    }
+
+    private static String expected(CompletedRequest answer) {
+        return !answer.is(ORDER) || (answer.result() instanceof Long number && number > 0) ? "" : "a positive integer";
+    }
+
+    @Override
+    public List<Measurement> measurements() {
+        ClientRequest tea = ClientRequest.of(10, 1, Downtime.SERVER, ORDER, "ann", "k1", "tea");
+        var plain = new Story(2, 1, List.of(tea), List.of(), List.of());
+        var all = new ArrayList<>(List.of(Measurement.messagesPerRequest(plain), Measurement.responseTime(plain)));
+        if (stage > 1) {
+            Fault outage = Fault.crash(1, 5_000, OrderBroker.NAME);
+            Story story = plain.with(List.of(tea), List.of(outage));
+            all.add(Measurement.messages("Messages if the broker is down for 5 seconds", story));
+            all.add(new Measurement(
+                    "Time to catch up afterward",
+                    "ms",
+                    story,
+                    run -> broker(run).events().getLast().at() - outage.until()));
+        }
+        return all;
+    }
+}

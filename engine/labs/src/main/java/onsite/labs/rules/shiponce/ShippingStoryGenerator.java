@@ -1,0 +1,223 @@
+package onsite.labs.rules.shiponce;
+
+import static onsite.labs.rules.shiponce.OrderBroker.WAREHOUSE;
+
+import java.util.ArrayList;
+import java.util.List;
+import onsite.labs.rules.toolkit.Downtime;
+import onsite.labs.rules.toolkit.Scenarios;
+import onsite.labs.rules.toolkit.StoryBuilder;
+import onsite.labs.world.ClientRequest;
+import onsite.labs.world.Fault;
+import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+
+/// Generates one story (test scenario) for [ExactlyOnceShippingRules]: a few purchases, repeated clicks, and faults
+/// while one is on its way to the warehouse.
+final class ShippingStoryGenerator {
+    private static final String SHOP = Downtime.SERVER;
+    private static final String BROKER = OrderBroker.NAME;
+    private static final List<String> CUSTOMERS = List.of("ann", "ben");
+
+    /// One name is a prefix of another, to catch programs that search their files by substring.
+    private static final List<String> ITEMS = List.of("tea", "tea", "jam", "teapot");
+
+    /// Two customer and key pairs per entry, which sloppy code treats as the same.
+    private static final List<String> LOOK_ALIKES = List.of(
+            "ann 12 ann1 2", // glued together
+            "joann k1 ann k1jo", // glued, the key first
+            "ann ben ben ann", // in any order
+            "ann k1 ann k12", // one begins with the other
+            "ann k1 joann k1", // one ends with the other
+            "ann k1 ann K1", // in any case
+            "ann Aa ann BB", // by Java's hashCode
+            "ann 7c9e6679742540de944be07fc1f90ae7 ann 7c9e6679742540de944be07fc1f90ae8");
+
+    /// Milliseconds between the orders of a batch: enough for each one's syncs.
+    private static final int SPACING = 60;
+
+    private enum Scenario {
+        FEW_ORDERS,
+        CROWD
+    }
+
+    private final StoryRandom random;
+    private final int stage;
+    private final StoryBuilder story = new StoryBuilder();
+    private final List<ClientRequest> purchases = new ArrayList<>();
+
+    ShippingStoryGenerator(StoryRandom random, int stage) {
+        this.random = random;
+        this.stage = stage;
+    }
+
+    Story of(int size) {
+        buy(20 + random.pause());
+        if (Scenarios.forSize(size, Scenario.values()) == Scenario.CROWD && random.oneIn(3)) {
+            crowd();
+        } else if (random.oneIn(30)) {
+            ages();
+        } else if (random.oneIn(stage == 1 ? 3 : 12)) {
+            lookAlikes();
+        } else {
+            for (int i = random.nextInt(1 + size / 3); i > 0; i--) {
+                buy(purchases.getLast().at() + gap());
+            }
+            ClientRequest victim = random.pick(purchases);
+            if (stage > 1) {
+                trouble(victim);
+            }
+            for (int i = random.nextInt(stage == 1 ? 5 : 3); i > 0; i--) {
+                clickAgain(victim, victim.at() + gap());
+            }
+        }
+        story.outlastingFaultsEnd().ifPresent(at -> story.request(at, BROKER, OrderBroker.SIZE));
+        story.sortRequests();
+        return story.build(2, random.storySeed());
+    }
+
+    private int gap() {
+        return switch (random.nextInt(6)) {
+            case 0 -> 0;
+            case 1 -> random.logUniform(300, 6_000);
+            default -> random.pause();
+        };
+    }
+
+    /// Each customer's keys are k1, k2 and so on, so they collide with the other's.
+    private void buy(int at) {
+        String customer = random.pick(CUSTOMERS);
+        long key = 1
+                + purchases.stream()
+                        .filter(it -> it.arguments().contains(customer))
+                        .count();
+        purchases.add(order(at, customer, "k" + key, random.pick(ITEMS)));
+    }
+
+    private void clickAgain(ClientRequest purchase, int at) {
+        String item = random.oneIn(5) ? random.pick(ITEMS) : purchase.argument(2);
+        var _ = order(at, purchase.argument(0), purchase.argument(1), item);
+    }
+
+    private ClientRequest order(int at, String customer, String key, String item) {
+        story.request(at, SHOP, ExactlyOnceShippingRules.ORDER, customer, key, item);
+        return story.requests().getLast();
+    }
+
+    /// Adds many orders that come between the first one and its duplicate, overtake it, or pile up.
+    private void crowd() {
+        ClientRequest first = purchases.getFirst();
+        int plot = stage == 1 ? -1 : random.nextInt(stage == 2 ? 4 : 5);
+        int count = plot == 0 ? 12 : plot == 4 ? 105 : random.nextInt(12, plot == 1 ? 30 : 105);
+        for (int i = 1; i < count; i++) {
+            buy(first.at() + i * SPACING);
+        }
+        int end = purchases.getLast().at() + SPACING;
+        int second = first.at() + SPACING;
+        switch (plot) {
+            case 0 -> story.crash(1, end, BROKER);
+            case 1 -> story.fault(Kind.TWICE, 1, second, Fault.DELAY_MAX, SHOP, BROKER);
+            case 2 -> story.lose(1, second, BROKER, WAREHOUSE);
+            case 4 -> story.lose(1, end + 1_000, WAREHOUSE, BROKER);
+            default -> {}
+        }
+        if (stage > 1 && random.nextBoolean()) {
+            end += 100;
+            story.crash(end - 50, end - 1, SHOP);
+        }
+        if (stage == 3 && random.nextBoolean()) {
+            story.crash(end, end + 1, WAREHOUSE);
+        }
+        clickAgain(first, end);
+        buy(end + SPACING);
+    }
+
+    /// Two purchases with similar names. The shop may have to read the first one from its disk.
+    private void lookAlikes() {
+        List<String> words = List.of(random.pick(LOOK_ALIKES).split(" "));
+        int one = 2 * random.nextInt(2);
+        int other = 2 - one;
+        int at = purchases.getFirst().at() + SPACING;
+        ClientRequest first = order(at, words.get(one), words.get(one + 1), "tea");
+        if (stage > 1 && random.nextBoolean()) {
+            story.crash(at + 100, at + 150, SHOP);
+        }
+        ClientRequest second = order(at + 300, words.get(other), words.get(other + 1), random.pick(ITEMS));
+        clickAgain(random.nextBoolean() ? first : second, second.at() + gap());
+    }
+
+    /// Delays a repeated click, a duplicate or the broker's recovery by a minute.
+    private void ages() {
+        ClientRequest first = purchases.getFirst();
+        int end = first.at() + Fault.VERY_LONG_MILLIS;
+        switch (stage == 1 ? 0 : random.nextInt(3)) {
+            case 0 -> clickAgain(first, end);
+            case 1 -> story.crash(1, end, BROKER);
+            default -> {
+                int crash = first.at() + 100;
+                story.lose(1, crash, WAREHOUSE, BROKER);
+                story.crash(crash, end, BROKER);
+            }
+        }
+    }
+
+    private void trouble(ClientRequest victim) {
+        if (stage == 3 && random.oneIn(12)) {
+            // A duplicate arrives while the first delivery may not be on disk yet.
+            int at = victim.at();
+            story.fault(Kind.TWICE, at, at + 500, 1, BROKER, WAREHOUSE);
+            story.crash(at + 10 + random.logUniform(5, 200), at + 300, WAREHOUSE);
+            return;
+        }
+        for (int i = random.nextInt(3); i > 0; i--) {
+            disturb(victim);
+        }
+        if (random.nextInt(stage == 2 ? 4 : 2) > 0) {
+            crash(victim, SHOP);
+        }
+        if (stage == 3 && random.nextInt(3) > 0) {
+            crash(victim, WAREHOUSE);
+        }
+    }
+
+    private void disturb(ClientRequest victim) {
+        int at = random.nextBoolean() ? victim.at() : moment(victim.at());
+        String server = random.nextBoolean() ? SHOP : WAREHOUSE;
+        String[] link = random.nextBoolean() ? new String[] {server, BROKER} : new String[] {BROKER, server};
+        // Each unconfirmed retry is another duplicate that n2 has to process.
+        int until = at + Math.min(2_500, random.faultLength());
+        switch (random.nextInt(5)) {
+            case 0 -> story.crash(at, at + random.faultLength(), BROKER);
+            case 1, 2 -> story.lose(at, until, link);
+            case 3 -> story.fault(random.lateOrTwice(), at, until, random.delay(), link);
+            default -> {
+                // The next order overtakes this one.
+                story.lose(victim.at(), victim.at() + 40, link);
+                buy(victim.at() + 40);
+            }
+        }
+    }
+
+    /// Crashes a server while the order is in flight or later, and maybe again during recovery.
+    private void crash(ClientRequest victim, String server) {
+        int at = moment(victim.at()) + (random.nextInt(3) > 0 ? 0 : random.nextInt(3_000));
+        int until = at + random.logUniform(1, random.nextInt(4) > 0 ? 1_000 : 8_000);
+        story.add(random.crash(at, until, server));
+        if (random.oneIn(4)) {
+            int again = moment(until) + (random.nextBoolean() ? 0 : random.delay());
+            story.add(random.crash(again, again + random.pause(), server));
+        }
+        int back = story.faults().getLast().until();
+        if (random.nextBoolean()) {
+            clickAgain(victim, back + random.pause());
+        }
+        if (random.nextBoolean()) {
+            buy(back + random.pause());
+        }
+    }
+
+    private int moment(int start) {
+        return random.moment(start, random.nextBoolean() ? 20 : 55);
+    }
+}

@@ -1,0 +1,84 @@
+package onsite.labs.rules.writelater;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import onsite.labs.rules.toolkit.FaultWindow;
+import onsite.labs.rules.toolkit.StoryPlayback;
+import onsite.labs.world.Fault;
+import onsite.labs.world.Fault.Kind;
+import onsite.labs.world.HandlerCall;
+import onsite.labs.world.LabRules;
+import onsite.labs.world.LabSettings;
+import onsite.labs.world.Measurement;
+import onsite.labs.world.RuleViolation;
+import onsite.labs.world.SimulatedRun;
+import onsite.labs.world.SimulatedService;
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+import onsite.labs.world.StoryScript;
+
+/// The write-behind lab: one server counts views, and writes them to a database in batches.
+public record WriteBehindRules(int stage) implements LabRules {
+    static final String VIEW = "view";
+    static final String VIEWS = "views";
+
+    @Override
+    public Story story(StoryRandom random, int size) {
+        return new WriteBehindStoryGenerator(random, stage).calm(size);
+    }
+
+    @Override
+    public Optional<Consumer<StoryScript>> director(StoryRandom random) {
+        return random.nextInt(3) > 0
+                ? Optional.empty()
+                : Optional.of(StoryPlayback.of(new WriteBehindStoryGenerator(random, stage).aimed()));
+    }
+
+    @Override
+    public LabSettings settings() {
+        Set<Kind> faults =
+                stage == 1 ? Fault.LINKS : Set.of(Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH, Kind.SLOW_DISK);
+        return LabSettings.of(stage == 3 ? 600 : 800, faults)
+                .recoveryMillis(ViewCountChecker.CATCHING_UP + Fault.DELAY_MAX + 100)
+                .alwaysWaitsForRecovery(true)
+                .build();
+    }
+
+    @Override
+    public boolean isFair(Story story) {
+        return FaultWindow.areWithin(story, settings().faults());
+    }
+
+    @Override
+    public Map<String, SimulatedService> services() {
+        return Map.of(ViewDatabase.NAME, new ViewDatabase());
+    }
+
+    @Override
+    public boolean inspects(HandlerCall call) {
+        return stage == 3 && call.method().equals(VIEWS);
+    }
+
+    @Override
+    public Optional<RuleViolation> wrong(SimulatedRun run) {
+        return new ViewCountChecker(run).firstMistake();
+    }
+
+    @Override
+    public List<Measurement> measurements() {
+        Story story = new WriteBehindStoryGenerator(new StoryRandom(1), stage).load();
+        return List.of(
+                new Measurement("Writes per 1,000 views", "", story, WriteBehindRules::writes),
+                new Measurement(
+                        "Longest wait for the database", "ms", story, run -> new ViewCountChecker(run).longestLag()),
+                Measurement.responseTime(story));
+    }
+
+    private static double writes(SimulatedRun run) {
+        int writes = run.network().timesSent("n1", ViewDatabase.NAME).size();
+        return 1_000.0 * writes / run.answers().size();
+    }
+}

@@ -1,0 +1,20 @@
+package onsite.labs.rules.writelater;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import onsite.labs.world.Story;
+import onsite.labs.world.StoryRandom;
+import org.junit.jupiter.api.Test;
+
+class WriteBehindStoryGeneratorTest {
+    /// An unfair story would pass every program without a word.
+    @Test
+    void aimedStoriesAreFair() {
+        var random = new StoryRandom(1);
+        for (int i = 0; i < 300; i++) {
+            int stage = 1 + i % 3;
+            Story story = new WriteBehindStoryGenerator(random, stage).aimed();
+            assertThat(story).matches(new WriteBehindRules(stage)::isFair);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package onsite.simulation.run;
+
+import org.jspecify.annotations.Nullable;
+
+/// One request at one component: it waits, is served, makes its calls, and ends.
+final class ComponentVisit extends Event implements CallListener {
+    final Request request;
+    final boolean write;
+
+    /// When it arrived, in seconds.
+    final double since;
+
+    private final QueueingStation station;
+    private final CallListener caller;
+    private DownstreamStep[] route = DownstreamStep.NONE;
+    private int position;
+
+    /// The number of outstanding synchronous calls.
+    private int open;
+
+    private boolean failed;
+
+    /// The key that it loads into a cache, or -1.
+    int key = -1;
+
+    /// The next visit that waits for the same key.
+    @Nullable
+    ComponentVisit next;
+
+    ComponentVisit(QueueingStation station, CallListener caller, Request request, boolean write, double since) {
+        this.station = station;
+        this.caller = caller;
+        this.request = request;
+        this.write = write;
+        this.since = since;
+    }
+
+    /// Fails without being served. Uses a separate event, because a caller that retries immediately would otherwise
+    /// recurse forever.
+    void refuse() {
+        failed = true;
+        station.world.eventQueue.after(0, this);
+    }
+
+    /// Its service has ended, or it was refused.
+    @Override
+    void happen() {
+        if (failed) {
+            station.world.ended();
+            caller.ended(false);
+        } else {
+            station.served(this);
+        }
+    }
+
+    void follow(DownstreamStep[] steps) {
+        route = steps;
+        proceed();
+    }
+
+    private void proceed() {
+        while (position < route.length) {
+            DownstreamStep step = route[position++];
+            DownstreamCallStep link = step.choose(request);
+            if (link != null) {
+                if (link.waits) {
+                    open += link.callsAtOnce;
+                    link.start(this, request);
+                } else {
+                    link.start(request.background(link.callsAtOnce), request);
+                }
+            }
+            if (open > 0 && !step.parallel) {
+                return;
+            }
+        }
+        if (open == 0) {
+            end(true);
+        }
+    }
+
+    @Override
+    public void ended(boolean ok) {
+        failed |= !ok;
+        open--;
+        if (open == 0) {
+            if (failed) {
+                end(false);
+            } else {
+                proceed();
+            }
+        }
+    }
+
+    void end(boolean ok) {
+        station.world.ended();
+        station.left(this, ok);
+        caller.ended(ok);
+    }
+}

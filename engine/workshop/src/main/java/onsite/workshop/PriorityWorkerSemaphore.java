@@ -1,0 +1,64 @@
+package onsite.workshop;
+
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.IntConsumer;
+
+/// A semaphore with one permit per worker, whose waiters are ordered by a [WorkQueue]. Thread-safe.
+final class PriorityWorkerSemaphore {
+    private final WorkQueue<CountDownLatch> queue;
+    private int free;
+
+    PriorityWorkerSemaphore(int count, WorkQueue<CountDownLatch> queue) {
+        this.free = count;
+        this.queue = queue;
+    }
+
+    /// Acquires a permit, which [#release] releases.
+    ///
+    /// @param waits receives the queue position, unless a permit is free
+    void acquire(String owner, IntConsumer waits) throws InterruptedException {
+        var turn = new CountDownLatch(1);
+        queue.add(owner, turn);
+        admit();
+        try {
+            if (turn.getCount() > 0) {
+                waits.accept(queue.ahead(turn));
+            }
+            turn.await();
+        } catch (InterruptedException | RuntimeException e) {
+            if (!queue.remove(turn)) {
+                release(); // it was admitted in the meantime
+            }
+            throw e;
+        }
+    }
+
+    private synchronized void admit() {
+        while (free > 0) {
+            Optional<CountDownLatch> next = queue.next();
+            if (next.isEmpty()) {
+                notifyAll();
+                return;
+            }
+            free--;
+            next.get().countDown();
+        }
+    }
+
+    synchronized void release() {
+        free++;
+        admit();
+    }
+
+    /// Waits until a permit is free and nobody is queued.
+    synchronized void awaitIdle() throws InterruptedException {
+        while (free == 0 || queue.size() > 0) {
+            wait();
+        }
+    }
+
+    boolean someoneWaits() {
+        return queue.size() > 0;
+    }
+}
